@@ -1,373 +1,327 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// A target depends only on lower layers. Deploy/test fails on any import that is not listed here.
+// Sources/README.md explains the layers. Deploy/test fails on an import that is not listed here,
+// and on a dependency that points to a higher layer.
 
-let nio: Target.Dependency = .product(name: "NIOCore", package: "swift-nio")
-let nioPosix: Target.Dependency = .product(name: "NIOPosix", package: "swift-nio")
-let nioEmbedded: Target.Dependency = .product(name: "NIOEmbedded", package: "swift-nio")
-let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
-let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
-let grdbSQLite: Target.Dependency = .product(name: "GRDBSQLite", package: "GRDB.swift")
-let arguments: Target.Dependency = .product(
-    name: "ArgumentParser",
-    package: "swift-argument-parser"
-)
-let lifecycle: Target.Dependency = .product(
-    name: "ServiceLifecycle",
-    package: "swift-service-lifecycle"
-)
+// MARK: - Other packages
 
-let hummingbird: Target.Dependency = .product(name: "Hummingbird", package: "hummingbird")
-let hummingbirdCore: Target.Dependency = .product(name: "HummingbirdCore", package: "hummingbird")
-
-let httpTypes: Target.Dependency = .product(name: "HTTPTypes", package: "swift-http-types")
-
-let configuration: Target.Dependency = .product(
-    name: "Configuration",
-    package: "swift-configuration"
-)
-
-let systemLibraries: [Target] = [
-    .systemLibrary(
-        name: "CNghttp2",
-        pkgConfig: "libnghttp2",
-        providers: [.apt(["libnghttp2-dev"])]
-    ),
-    .systemLibrary(name: "COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
-    // Wraps SQLite's variadic configuration functions. GRDB's module provides the rest of SQLite.
-    .systemLibrary(
-        name: "CSQLiteSettings",
-        pkgConfig: "sqlite3",
-        providers: [.apt(["libsqlite3-dev"])]
-    ),
-    .systemLibrary(
-        name: "CCurl",
-        pkgConfig: "libcurl",
-        providers: [.apt(["libcurl4-openssl-dev"])]
-    ),
-    .systemLibrary(name: "CGMime", pkgConfig: "gmime-3.0", providers: [.apt(["libgmime-3.0-dev"])]),
+/// Each package with the oldest version that is tested, and the products that targets use.
+let packages: [(repository: String, from: Version, products: [String])] = [
+    ("apple/swift-argument-parser", "1.8.2", ["ArgumentParser"]),
+    ("apple/swift-configuration", "1.4.0", ["Configuration"]),
+    ("apple/swift-http-types", "1.8.0", ["HTTPTypes"]),
+    ("apple/swift-log", "1.16.2", ["Logging"]),
+    ("apple/swift-nio", "2.101.2", ["NIOCore", "NIOEmbedded", "NIOPosix"]),
+    ("groue/GRDB.swift", "7.10.0", ["GRDB", "GRDBSQLite"]),
+    ("hummingbird-project/hummingbird", "2.28.1", ["Hummingbird", "HummingbirdCore"]),
+    ("swift-server/swift-service-lifecycle", "2.13.0", ["ServiceLifecycle"]),
 ]
 
-/// Pure targets use no clock, random source, files or network.
-let pureTargets: [Target] = [
-    .target(name: "ClusterPrimitives", dependencies: ["COpenSSL"]),
-    .target(name: "CaseModel", dependencies: ["ClusterPrimitives"]),
-    .target(name: "RaftCore", dependencies: ["ClusterPrimitives"]),
-    .target(name: "CoordinatorCore", dependencies: ["ClusterPrimitives", "CaseModel"]),
+// MARK: - Sources
+
+let base = [
+    system("CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev"),
+    system("CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
+    system("CNghttp2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
+    system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
+    system("CSQLiteSettings", pkgConfig: "sqlite3", apt: "libsqlite3-dev"),
+    library("Sources/Base/Primitives", uses: ["COpenSSL"]),
 ]
 
-let shellTargets: [Target] = [
-    .target(
-        name: "CaseProtocol",
-        dependencies: ["ClusterPrimitives", "CaseModel", "CoordinatorCore"]
+let network = [
+    library(
+        "Sources/Network/HTTP2Transport",
+        uses: ["CNghttp2", "COpenSSL", "NIOCore", "NIOPosix"]
     ),
-    .target(
-        name: "HTTP2Transport",
-        dependencies: ["CNghttp2", "COpenSSL", nio, nioPosix]
-    ),
-    .target(
-        name: "HTTP1Transport",
-        dependencies: [
-            "HTTP2Transport", httpTypes, hummingbird, hummingbirdCore, logging, nio, nioPosix,
+    library(
+        "Sources/Network/HTTP1Transport",
+        uses: [
+            "HTTP2Transport", "HTTPTypes", "Hummingbird", "HummingbirdCore", "Logging", "NIOCore",
+            "NIOPosix",
         ]
     ),
-    .target(
-        name: "RPC",
-        dependencies: [
-            "HTTP2Transport", "CaseProtocol", "ClusterPrimitives", nio, nioPosix,
+    library(
+        "Sources/Network/RPC",
+        uses: ["CaseProtocol", "HTTP2Transport", "Primitives", "NIOCore", "NIOPosix"]
+    ),
+]
+
+let cluster = [
+    library("Sources/Cluster/RaftCore", uses: ["Primitives"]),
+    library("Sources/Cluster/ReplicationLog", uses: ["Primitives", "RaftCore"]),
+    library("Sources/Cluster/ReplicaDriver", uses: ["Primitives", "RaftCore"]),
+    library(
+        "Sources/Cluster/ShardRuntime",
+        uses: [
+            "CaseModel", "CaseProtocol", "CaseStore", "CoordinatorCore", "HTTP2Transport",
+            "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "Logging",
+            "NIOCore", "NIOPosix",
         ]
     ),
-    .target(name: "ReplicationLog", dependencies: ["ClusterPrimitives", "RaftCore"]),
-    .target(
-        name: "CaseStore",
-        dependencies: [
-            "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CSQLiteSettings", "RaftCore",
-            grdb,
-            grdbSQLite,
+]
+
+let cases = [
+    library("Sources/Cases/CaseModel", uses: ["Primitives"]),
+    library("Sources/Cases/CoordinatorCore", uses: ["CaseModel", "Primitives"]),
+    library("Sources/Cases/CaseProtocol", uses: ["CaseModel", "CoordinatorCore", "Primitives"]),
+    library(
+        "Sources/Cases/CaseStore",
+        uses: [
+            "CSQLiteSettings", "CaseModel", "CoordinatorCore", "Primitives", "RaftCore", "GRDB",
+            "GRDBSQLite",
         ]
     ),
-    .target(name: "ReplicaDriver", dependencies: ["ClusterPrimitives", "RaftCore"]),
-    // Runs replicas on injected serial queues (lanes) and event loops. The server backs them with
-    // real threads. The simulator runs them in simulated time.
-    .target(
-        name: "ShardRuntime",
-        dependencies: [
-            "ClusterPrimitives", "CaseModel", "RaftCore", "CoordinatorCore", "ReplicationLog",
-            "CaseStore", "ReplicaDriver", "CaseProtocol", "HTTP2Transport", "RPC", nio, nioPosix,
-            logging,
+]
+
+let server = [
+    library(
+        "Sources/Server/Mail",
+        uses: ["CCurl", "CGMime", "COpenSSL", "CaseModel", "Primitives"]
+    ),
+    library(
+        "Sources/Server/CaseBackup",
+        uses: [
+            "CCurl", "CaseModel", "CaseStore", "CoordinatorCore", "Mail", "Primitives", "RaftCore",
+            "ShardRuntime",
         ]
     ),
-    .target(
-        name: "CaseDelivery",
-        dependencies: ["CCurl", "CGMime", "COpenSSL", "ClusterPrimitives", "CaseModel"]
-    ),
-    .target(
-        name: "CaseBackup",
-        dependencies: [
-            "CCurl", "CaseDelivery", "CaseModel", "CaseStore", "ClusterPrimitives",
-            "CoordinatorCore", "RaftCore", "ShardRuntime",
+    library(
+        "Sources/Server/CaseServices",
+        uses: [
+            "CaseBackup", "CaseModel", "CaseProtocol", "CaseStore", "CoordinatorCore",
+            "HTTP2Transport", "Mail", "Primitives", "RPC", "ShardRuntime", "Logging", "NIOCore",
+            "NIOPosix",
         ]
     ),
-    // The product's features, one folder each. Features must not use consensus or the log directly.
-    .target(
-        name: "CaseFeatures",
-        dependencies: [
-            "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CaseProtocol", "CaseStore", "RPC",
-            "ShardRuntime", "CaseDelivery", "CaseBackup", "HTTP2Transport", nio, nioPosix, logging,
+    library(
+        "Sources/Server/CaseServer",
+        uses: [
+            "CaseBackup", "CaseModel", "CaseProtocol", "CaseServices", "CaseStore",
+            "CoordinatorCore", "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore",
+            "ReplicaDriver", "ReplicationLog", "ShardRuntime", "Hummingbird", "Logging", "NIOCore",
+            "NIOPosix", "ServiceLifecycle",
         ]
     ),
-    .target(
-        name: "CaseNode",
-        dependencies: [
-            "ClusterPrimitives", "CaseModel", "RaftCore", "CoordinatorCore", "CaseProtocol",
-            "HTTP1Transport", "HTTP2Transport", "RPC", "ReplicationLog", "CaseStore",
-            "ReplicaDriver", "ShardRuntime", "CaseFeatures", "CaseBackup", nio, nioPosix, logging,
-            lifecycle, hummingbird,
+]
+
+let deskAssets = [
+    "alerts.js", "console.css", "console.js", "drafts.js", "files.js", "keys.js", "list.js",
+    "pages.css", "presence.js", "regions.js", "sending.js", "stream.js", "times.js", "visits.js",
+]
+
+let clients = [
+    library(
+        "Sources/Clients/CaseClient",
+        uses: [
+            "CaseModel", "CaseProtocol", "CoordinatorCore", "HTTP2Transport", "Primitives", "RPC",
+            "NIOCore", "NIOPosix",
         ]
     ),
-    .target(
-        name: "CaseClient",
-        dependencies: [
-            "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CaseProtocol", "HTTP2Transport",
-            "RPC", nio, nioPosix,
-        ]
-    ),
-    .target(
-        name: "CaseConsole",
-        dependencies: [
-            "CaseClient", "ClusterPrimitives", "HTTP1Transport", "HTTP2Transport", hummingbird,
-            httpTypes, lifecycle, logging, nio, nioPosix,
+    library(
+        "Sources/Clients/CaseDesk",
+        uses: [
+            "CaseClient", "HTTP1Transport", "HTTP2Transport", "Primitives", "HTTPTypes",
+            "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ],
-        resources: [
-            "alerts.js", "console.css", "console.js", "drafts.js", "files.js", "keys.js", "list.js",
-            "pages.css", "presence.js", "regions.js", "sending.js", "stream.js", "times.js",
-            "visits.js",
-        ].map { .embedInCode("Assets/\($0)") }
+        embeds: deskAssets.map { "Assets/\($0)" }
     ),
 ]
 
-let programs: [Target] = [
-    .executableTarget(
-        name: "casenode",
-        dependencies: [
-            "CaseBackup", "CaseClient", "CaseConsole", "CaseFeatures", "CaseNode",
-            "ClusterPrimitives", "CoordinatorCore", arguments, configuration,
-            logging,
-            lifecycle,
+let programs = [
+    program(
+        "Sources/Programs/casenode",
+        uses: [
+            "CaseBackup", "CaseClient", "CaseDesk", "CaseServer", "CaseServices", "CoordinatorCore",
+            "Primitives", "ArgumentParser", "Configuration", "Logging", "ServiceLifecycle",
         ]
     ),
-    .executableTarget(
-        name: "casectl",
-        dependencies: [
-            "CaseClient", "CaseProtocol", "CaseModel", "ClusterPrimitives", "HTTP2Transport",
-            "COpenSSL",
-            arguments,
+    program(
+        "Sources/Programs/casectl",
+        uses: [
+            "COpenSSL", "CaseClient", "CaseModel", "CaseProtocol", "HTTP2Transport", "Primitives",
+            "ArgumentParser",
         ]
     ),
-    .executableTarget(
-        name: "caseagent",
-        dependencies: ["CCurl", "CaseClient", "ClusterPrimitives", arguments]
+    program(
+        "Sources/Programs/caseagent",
+        uses: ["CCurl", "CaseClient", "Primitives", "ArgumentParser"]
     ),
-    .executableTarget(
-        name: "casebench",
-        dependencies: [
-            "CaseClient", "CaseProtocol", "ClusterPrimitives", arguments, nio, nioPosix,
+    program(
+        "Sources/Programs/casebench",
+        uses: ["CaseClient", "CaseProtocol", "Primitives", "ArgumentParser", "NIOCore", "NIOPosix"]
+    ),
+]
+
+// MARK: - Tests
+
+let support = [
+    library("Tests/Support/TestSupport"),
+    library("Tests/Support/ProcessSupport", uses: ["CaseClient", "Primitives", "TestSupport"]),
+]
+
+let moduleTests = [
+    suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
+    suite("Tests/Modules/Cases/CaseModelTests", uses: ["CaseModel", "Primitives"]),
+    suite(
+        "Tests/Modules/Cases/CaseProtocolTests",
+        uses: ["CaseModel", "CaseProtocol", "Primitives"]
+    ),
+    suite(
+        "Tests/Modules/Cases/CaseStoreTests",
+        uses: [
+            "CaseModel", "CaseStore", "CoordinatorCore", "NaiveShard", "Primitives", "RaftCore",
+            "TestSupport", "GRDB", "GRDBSQLite",
+        ]
+    ),
+    suite(
+        "Tests/Modules/Cases/CoordinatorCoreTests",
+        uses: ["CaseModel", "CoordinatorCore", "NaiveShard", "Primitives"]
+    ),
+    suite(
+        "Tests/Modules/Clients/CaseClientTests",
+        uses: [
+            "CaseClient", "CaseModel", "CaseProtocol", "HTTP2Transport", "Primitives",
+            "ProcessSupport", "RPC", "TestSupport", "casebench", "casectl", "NIOCore", "NIOPosix",
+        ]
+    ),
+    suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk"]),
+    suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore"]),
+    suite(
+        "Tests/Modules/Cluster/ReplicaDriverTests",
+        uses: ["Primitives", "RaftCore", "ReplicaDriver"]
+    ),
+    suite(
+        "Tests/Modules/Cluster/ReplicationLogTests",
+        uses: ["DiskSimulator", "Primitives", "RaftCore", "ReplicationLog"]
+    ),
+    suite(
+        "Tests/Modules/Network/HTTP2TransportTests",
+        uses: [
+            "CNghttp2", "COpenSSL", "HTTP2Transport", "Primitives", "TestSupport", "NIOCore",
+            "NIOEmbedded", "NIOPosix",
+        ]
+    ),
+    suite(
+        "Tests/Modules/Network/RPCTests",
+        uses: [
+            "CNghttp2", "CaseProtocol", "HTTP2Transport", "Primitives", "RPC", "TestSupport",
+            "NIOCore", "NIOPosix",
+        ]
+    ),
+    suite(
+        "Tests/Modules/Server/CaseServerTests",
+        uses: [
+            "CaseModel", "CaseProtocol", "CaseServer", "CaseServices", "CaseStore",
+            "CoordinatorCore", "DiskSimulator", "HTTP2Transport", "Mail", "Primitives",
+            "ProcessSupport", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
+            "TestSupport", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
+        ]
+    ),
+    suite(
+        "Tests/Modules/Server/MailTests",
+        uses: ["CaseModel", "Mail", "Primitives", "TestSupport"],
+        exclude: ["Mails"]
+    ),
+]
+
+let simulation = [
+    library("Tests/Simulation/NaiveShard", uses: ["CaseModel", "CoordinatorCore", "Primitives"]),
+    library("Tests/Simulation/HistoryChecker", uses: ["CaseModel", "Primitives"]),
+    library("Tests/Simulation/DiskSimulator", uses: ["Primitives", "ReplicationLog"]),
+    library(
+        "Tests/Simulation/ClusterSimulator",
+        uses: [
+            "CaseModel", "CaseServices", "CaseStore", "CoordinatorCore", "DiskSimulator",
+            "HistoryChecker", "Primitives", "RaftCore", "ReplicaDriver", "ReplicationLog",
+            "ShardRuntime", "GRDB", "GRDBSQLite", "Logging", "NIOCore",
+        ]
+    ),
+    program(
+        "Tests/Simulation/clustersim",
+        uses: ["ClusterSimulator", "Primitives", "ArgumentParser"]
+    ),
+    suite(
+        "Tests/Simulation/ClusterSimulatorTests",
+        uses: [
+            "CaseModel", "CaseStore", "ClusterSimulator", "DiskSimulator", "HistoryChecker",
+            "Primitives", "RaftCore", "ReplicationLog", "GRDB", "GRDBSQLite",
         ]
     ),
 ]
 
-let tests: [Target] = [
-    // A sample third-party program. It can use only the public API of CaseClient.
-    .executableTarget(
+let chaos = [
+    program(
+        "Tests/Chaos/ControlNode",
+        name: "casenode-control",
+        uses: ["CaseServer", "DiskSimulator", "Logging", "ServiceLifecycle"]
+    ),
+    library(
+        "Tests/Chaos/ChaosHarness",
+        uses: [
+            "CaseClient", "CaseModel", "CaseProtocol", "CaseStore", "HistoryChecker", "Primitives",
+            "ProcessSupport", "NIOCore", "NIOPosix",
+        ]
+    ),
+    program("Tests/Chaos/casechaos", uses: ["ChaosHarness", "Primitives", "ArgumentParser"]),
+    suite(
+        "Tests/Chaos/ChaosHarnessTests",
+        uses: [
+            "CaseClient", "CaseModel", "CaseProtocol", "ChaosHarness", "HistoryChecker",
+            "Primitives", "ProcessSupport", "casenode", "NIOCore", "NIOPosix",
+        ]
+    ),
+]
+
+let endToEnd = [
+    program(
+        "Tests/EndToEnd/Client",
         name: "outside",
-        dependencies: ["CaseClient"],
-        path: "Tests/OutsideClient",
+        uses: ["CaseClient"],
         exclude: ["check"],
         packageAccess: false
     ),
-    .executableTarget(
-        name: "casenode-control",
-        dependencies: ["CaseNode", "DiskSimulator", logging, lifecycle],
-        path: "Tests/ControlNode"
-    ),
-    .target(name: "TestSupport", path: "Tests/TestSupport"),
-    .target(
-        name: "ProcessSupport",
-        dependencies: ["CaseClient", "ClusterPrimitives", "TestSupport"],
-        path: "Tests/ProcessSupport"
-    ),
-    .target(
-        name: "NaiveShard",
-        dependencies: ["CaseModel", "ClusterPrimitives", "CoordinatorCore"],
-        path: "Tests/NaiveShard"
-    ),
-    .target(
-        name: "HistoryChecker",
-        dependencies: ["CaseModel", "ClusterPrimitives"],
-        path: "Tests/HistoryChecker"
-    ),
-    .target(
-        name: "ChaosHarness",
-        dependencies: [
-            "CaseClient", "CaseModel", "CaseProtocol", "CaseStore", "ClusterPrimitives",
-            "HistoryChecker", "ProcessSupport", nio, nioPosix,
-        ],
-        path: "Tests/ChaosHarness"
-    ),
-    .executableTarget(
-        name: "casechaos",
-        dependencies: ["ChaosHarness", "ClusterPrimitives", arguments],
-        path: "Tests/ChaosProgram"
-    ),
-    .testTarget(
-        name: "ChaosHarnessTests",
-        dependencies: [
-            "CaseClient", "CaseModel", "CaseProtocol", "ChaosHarness", "ClusterPrimitives",
-            "HistoryChecker", "ProcessSupport", "casenode", nio, nioPosix,
-        ]
-    ),
-    .testTarget(
+    suite(
+        "Tests/EndToEnd/Process",
         name: "ProcessTests",
-        dependencies: [
-            "CaseClient", "CaseProtocol", "CaseNode", "ClusterPrimitives", "ProcessSupport", "RPC",
-            "ReplicationLog", "ShardRuntime", "caseagent", "casebench", "casenode",
-            "casenode-control", "casectl", nio, nioPosix,
+        uses: [
+            "CaseClient", "CaseProtocol", "CaseServer", "Primitives", "ProcessSupport", "RPC",
+            "ReplicationLog", "ShardRuntime", "caseagent", "casebench", "casectl", "casenode",
+            "casenode-control", "NIOCore", "NIOPosix",
         ],
         exclude: ["Python"]
     ),
-    .target(
-        name: "DiskSimulator",
-        dependencies: ["ClusterPrimitives", "ReplicationLog"],
-        path: "Tests/DiskSimulator"
-    ),
-    .target(
-        name: "ClusterSimulator",
-        dependencies: [
-            "CaseFeatures", "CaseModel", "CaseStore", "ClusterPrimitives", "CoordinatorCore",
-            "DiskSimulator", "HistoryChecker", "RaftCore", "ReplicaDriver", "ReplicationLog",
-            "ShardRuntime", grdb,
-            grdbSQLite, logging, nio,
-        ],
-        path: "Tests/ClusterSimulator"
-    ),
-    .executableTarget(
-        name: "clustersim",
-        dependencies: ["ClusterSimulator", "ClusterPrimitives", arguments],
-        path: "Tests/ClusterSimulatorProgram"
-    ),
-    .testTarget(
-        name: "ClusterSimulatorTests",
-        dependencies: [
-            "ClusterSimulator", "CaseModel", "CaseStore", "ClusterPrimitives", "DiskSimulator",
-            "HistoryChecker", "RaftCore", "ReplicationLog", grdb, grdbSQLite,
-        ]
-    ),
-    .testTarget(name: "ClusterPrimitivesTests", dependencies: ["ClusterPrimitives"]),
-    .testTarget(name: "CaseConsoleTests", dependencies: ["CaseConsole", "CaseClient"]),
-    .testTarget(name: "CaseModelTests", dependencies: ["CaseModel", "ClusterPrimitives"]),
-    .testTarget(name: "RaftCoreTests", dependencies: ["RaftCore", "ClusterPrimitives"]),
-    .testTarget(
-        name: "CoordinatorCoreTests",
-        dependencies: ["CoordinatorCore", "CaseModel", "ClusterPrimitives", "NaiveShard"]
-    ),
-    .testTarget(
-        name: "HTTP2TransportTests",
-        dependencies: [
-            "HTTP2Transport", "ClusterPrimitives", "COpenSSL", "CNghttp2", "TestSupport", nio,
-            nioPosix, nioEmbedded,
-        ]
-    ),
-    .testTarget(
-        name: "RPCTests",
-        dependencies: [
-            "RPC", "HTTP2Transport", "CNghttp2", "CaseProtocol", "ClusterPrimitives", "TestSupport",
-            nio, nioPosix,
-        ]
-    ),
-    .testTarget(
-        name: "ReplicationLogTests",
-        dependencies: ["ReplicationLog", "RaftCore", "ClusterPrimitives", "DiskSimulator"]
-    ),
-    .testTarget(
-        name: "CaseStoreTests",
-        dependencies: [
-            "CaseStore", "CaseModel", "CoordinatorCore", "ClusterPrimitives", "RaftCore", grdb,
-            "NaiveShard", "TestSupport", grdbSQLite,
-        ]
-    ),
-    .testTarget(
-        name: "ReplicaDriverTests",
-        dependencies: ["ReplicaDriver", "RaftCore", "ClusterPrimitives"]
-    ),
-    .testTarget(
-        name: "CaseNodeTests",
-        dependencies: [
-            "CaseNode", "CaseFeatures", "CaseDelivery", "CaseModel", "CaseProtocol", "CaseStore",
-            "ClusterPrimitives", "CoordinatorCore", "DiskSimulator", "HTTP2Transport",
-            "ProcessSupport", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
-            "TestSupport", lifecycle, logging, nio, nioPosix,
-        ]
-    ),
-    .testTarget(
-        name: "CaseProtocolTests",
-        dependencies: ["CaseProtocol", "CaseModel", "ClusterPrimitives"]
-    ),
-    .testTarget(
-        name: "CaseDeliveryTests",
-        dependencies: ["CaseDelivery", "CaseModel", "ClusterPrimitives"],
-        exclude: ["Mails"]
-    ),
-    .testTarget(
-        name: "CaseClientTests",
-        dependencies: [
-            "CaseClient", "CaseProtocol", "CaseModel", "ClusterPrimitives", "HTTP2Transport",
-            "ProcessSupport", "RPC", "TestSupport", nio, nioPosix, "casectl", "casebench",
-        ]
-    ),
 ]
 
-// `Deploy/simulate --faults` sets this variable to compile in deliberate bugs that the simulator
-// must find.
-let settings: [SwiftSetting] =
-    Context.environment["CASECLUSTER_FAULTS"] == "1" ? [.define("CASECLUSTER_FAULTS")] : []
-for target in pureTargets + shellTargets + programs + tests { target.swiftSettings = settings }
+// MARK: - The package
+
+let sources = [base, network, cluster, cases, server, clients, programs]
+let tests = [support, moduleTests, simulation, chaos, endToEnd]
 
 let package = Package(
     name: "CaseCluster",
     platforms: [.macOS(.v15)],
-    products: [
-        .library(name: "CaseClient", targets: ["CaseClient"]),
-        .executable(name: "casenode", targets: ["casenode"]),
-        .executable(name: "casectl", targets: ["casectl"]),
-        .executable(name: "caseagent", targets: ["caseagent"]),
-        .executable(name: "casebench", targets: ["casebench"]),
-    ],
-    dependencies: [
-        .package(url: "https://github.com/apple/swift-nio.git", exact: "2.101.2"),
-        .package(url: "https://github.com/apple/swift-log.git", exact: "1.16.2"),
-        .package(url: "https://github.com/apple/swift-argument-parser.git", exact: "1.8.2"),
+    products: [.library(name: "CaseClient", targets: ["CaseClient"])]
+        + programs.map { .executable(name: $0.name, targets: [$0.name]) },
+    dependencies: packages.map {
         .package(
-            url: "https://github.com/apple/swift-configuration.git",
-            exact: "1.4.0",
-            traits: [.defaults, "YAML"]
-        ),
-        .package(url: "https://github.com/groue/GRDB.swift.git", exact: "7.10.0"),
-        .package(
-            url: "https://github.com/swift-server/swift-service-lifecycle.git",
-            exact: "2.13.0"
-        ),
-        .package(url: "https://github.com/apple/swift-http-types.git", exact: "1.8.0"),
-        .package(
-            url: "https://github.com/hummingbird-project/hummingbird.git",
-            exact: "2.28.1"
-        ),
-    ],
-    targets: systemLibraries + pureTargets + shellTargets + programs + tests,
+            url: "https://github.com/\($0.repository).git",
+            from: $0.from,
+            traits: $0.products == ["Configuration"] ? [.defaults, "YAML"] : [.defaults]
+        )
+    },
+    targets: (sources + tests).flatMap { $0 },
     swiftLanguageModes: [.v6]
 )
 
-// Deploy/check lists test targets in this variable. The package then contains only those targets
+// `Deploy/Scripts/simulate --faults` compiles in deliberate bugs that the simulator must find.
+if Context.environment["CASECLUSTER_FAULTS"] == "1" {
+    for target in package.targets where target.type != .system {
+        target.swiftSettings = [.define("CASECLUSTER_FAULTS")]
+    }
+}
+
+// Deploy/Scripts/check lists test targets in this variable. The package then contains only those targets
 // and their dependencies, so that an incremental build takes seconds.
 if let names = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",") {
     var needed = names.map(String.init)
@@ -386,3 +340,62 @@ if let names = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",") {
     package.targets.removeAll { !kept.contains($0.name) && (!needsPackages || $0.isTest) }
     if !needsPackages { (package.dependencies, package.products) = ([], []) }
 }
+
+// MARK: - Kinds of targets
+
+@MainActor func library(_ path: String, uses: [String] = [], embeds: [String] = []) -> Target {
+    .target(
+        name: folder(path),
+        dependencies: uses.map(dependency),
+        path: path,
+        resources: embeds.isEmpty ? nil : embeds.map { .embedInCode($0) }
+    )
+}
+
+@MainActor func program(
+    _ path: String,
+    name: String? = nil,
+    uses: [String],
+    exclude: [String] = [],
+    packageAccess: Bool = true
+) -> Target {
+    .executableTarget(
+        name: name ?? folder(path),
+        dependencies: uses.map(dependency),
+        path: path,
+        exclude: exclude,
+        packageAccess: packageAccess
+    )
+}
+
+@MainActor func suite(
+    _ path: String,
+    name: String? = nil,
+    uses: [String],
+    exclude: [String] = []
+) -> Target {
+    .testTarget(
+        name: name ?? folder(path),
+        dependencies: uses.map(dependency),
+        path: path,
+        exclude: exclude
+    )
+}
+
+func system(_ name: String, pkgConfig: String, apt: String) -> Target {
+    .systemLibrary(
+        name: name,
+        path: "Sources/Base/\(name)",
+        pkgConfig: pkgConfig,
+        providers: [.apt([apt])]
+    )
+}
+
+/// A product of another package, or else a target of this one.
+@MainActor func dependency(_ name: String) -> Target.Dependency {
+    packages.first { $0.products.contains(name) }.map {
+        .product(name: name, package: folder($0.repository))
+    } ?? .byName(name: name)
+}
+
+func folder(_ path: String) -> String { String(path.split(separator: "/").last!) }

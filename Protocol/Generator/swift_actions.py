@@ -1,0 +1,170 @@
+"""Writes casectl's verbs, the desk's buttons, the client's functions and the nodes' request checks from the table of actions,
+`ExecuteRequest.action` in casecluster/v1/cases.proto. `Action` in options.proto explains a row.
+
+usage: swift_actions.py [--check]
+"""
+import json
+import re
+import sys
+
+from swift_types import TYPES, block, camel, generated, listed, option, source, switch, write
+
+EXAMPLE_ID = "0H5K2N8QT40V7"
+MODEL = TYPES[".casecluster.node.CaseAction"]
+
+
+def literal(value):
+    return json.dumps(value, ensure_ascii=False)
+
+
+def paragraphs(doc):
+    return [" ".join(part.split()) for part in "\n".join(line[3:] for line in doc).split("\n\n")]
+
+
+class Argument:
+    """A field of an action's message: a text, a name, a flag, a number, a time (int64) or an enumeration."""
+
+    def __init__(self, field, action):
+        self.field, self.name, name, row = field, field.name, field.described.name, action.row
+        self.path = literal(f"{action.member.described.name}.{name}")
+        self.option = dict(pair.split("=") for pair in row.rename).get(name, name).replace("_", "-")
+        self.is_required, self.is_name, self.is_hidden = name in row.required, name in row.names, name in row.hidden
+        self.is_asked = self.is_required or name in row.asked
+        self.is_enumeration = field.described.type == field.described.TYPE_ENUM
+        self.type, self.zero = (field.target.swift, "nil") if field.target else (field.element, field.scalar[1])
+        self.is_text = self.type == "String" and not self.is_name
+        self.default = "" if self.is_asked else f" = {self.zero}"
+
+    def declaration(self):
+        text = paragraphs(self.field.doc)[0].replace(" Required.", "")
+        text += " Use - for standard input." * self.is_text
+        text += " Write 2025-01-31T08:00:00Z, or a span such as 2h." * (self.type == "Int64")
+        text = literal(text)[:-1] + f" One of: \\({self.type}.choices)." * self.is_enumeration + '"'
+        transform = f", transform: {self.type}.parse" if self.is_enumeration else ""
+        type = ("String" if self.is_asked else "String?") if self.type == "Int64" else self.type
+        if self.is_enumeration and not self.is_asked:
+            type += "?"
+        default = "" if type.endswith("?") else self.default
+        wrapper = "Flag" if self.type == "Bool" else "Option"
+        help = ".private" if self.is_hidden else f'.init({text}, valueName: "{self.field.described.name}")'
+        names = f'name: .customLong("{self.option}"), help: {help}'
+        return [f"@{wrapper}({names}{transform})", f"var {self.name}: {type}{default}"]
+
+    def from_option(self):
+        if self.type == "Int64":
+            return f"try Times.future({self.name})"
+        return f"try Texts.read({self.name})" if self.is_text else self.name
+
+    def from_form(self):
+        value = f'value("{self.field.described.name}")'
+        parsed = f"{self.type}(label: {value})" if self.is_enumeration else f"{self.type}({value}) ?? {self.zero}"
+        return {"String": value, "Bool": f"!{value}.isEmpty"}.get(self.type, parsed)
+
+    def checked(self, wanted):
+        """The expression that turns the field into `wanted`, a value of the nodes' `CaseAction`."""
+        value = f"body.{self.name}"
+        if self.field.shape == "optional" and wanted.shape == "plain":
+            value = f"Check.present({value}, {self.path})"
+        if self.type == "String":
+            limit = "CaseLimits.nameBytesMax" if self.is_name else "CaseLimits.textBytesMax"
+            value = f"Check.{'name' if self.is_required else 'length'}({value}, {self.path}, bytesMax: {limit})"
+        # A message may name a queue or a team, which must exist.
+        is_ready = wanted.element == self.type and (self.is_enumeration or not self.field.target)
+        return value if is_ready else f"directory.resolve({value}, {self.path})"
+
+
+class Action:
+    def __init__(self, member):
+        self.member, self.name, self.row = member, member.name, option(member.described, "action")
+        self.label = member.described.name.replace("_", "-")
+        self.verb = self.row.verb or self.label
+        self.command = f"{self.name[0].upper()}{self.name[1:]}Verb"
+        self.arguments = [a for a in (Argument(field, self) for field in member.target.fields) if a.option]
+        self.function, *labels = re.findall(r"\w+", self.row.function) or [self.name]
+        self.labels = labels + [a.name for a in self.arguments[len(labels):]]
+        unknown = {*self.row.required, *self.row.asked, *self.row.names} - {f.described.name for f in member.target.fields}
+        if unknown or not self.row.group or not member.doc:
+            sys.exit(f"{self.label}: " + (f"has no field {min(unknown)}" if unknown else "needs a comment and a group"))
+
+    def call(self, value):
+        values = [f"{label}: ".removeprefix("_: ") + value(a) for label, a in zip(self.labels, self.arguments)]
+        return f".{self.function}" + (f"({', '.join(values)})" if values else "")
+
+    def client(self):
+        if not self.arguments:
+            return [*self.member.doc, f"public static let {self.function} = CaseOperation(.{self.name}(.init()))"]
+        parameters = [f"{label} " * (label != a.name) + f"{a.name}: {a.type}{'?' * (a.is_enumeration and not a.is_asked)}{a.default}" for label, a in zip(self.labels, self.arguments)]
+        if self.member.target.home:
+            body = [f"CaseOperation(.{self.name}(.init({', '.join(a.field.label + a.name for a in self.arguments)})))"]
+        else:
+            body = block(f"CaseOperation(.{self.name}(.with {{", [f"$0.{a.name} = {a.name}" for a in self.arguments], "}))")
+        return self.member.doc + block(f"public static func {self.function}({', '.join(parameters)}) -> CaseOperation {{", body)
+
+    def from_form(self):
+        needed = [a for a in self.arguments if a.is_enumeration and a.is_asked]
+        guards = [f"guard let {a.name} = {a.from_form()} else {{ return nil }}" for a in needed]
+        return block(f'case "{self.label}":', guards + ["self = " + self.call(lambda a: a.name if a in needed else a.from_form())])[:-1]
+
+    def casectl(self):
+        abstract, *rest = paragraphs(self.member.doc)
+        examples = "".join(f"\n  casectl case {self.verb} {EXAMPLE_ID} {example}" for example in self.row.example)
+        texts = {"commandName": self.verb, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples)),
+                 "shouldDisplay": False if self.row.withdrawn else None, "aliases": [self.label] * bool(self.row.verb)}
+        body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text or text is False])
+        if "verb" in self.row.custom:
+            return block(f"extension {self.command} {{", body)
+        body += [line for a in self.arguments for line in a.declaration()]
+        body += ["@OptionGroup var attached: FileOptions", "var files: [String] { attached.file }"] * self.row.files
+        body += ["@OptionGroup var copies: CopyOptions"] * self.row.copies + ["@OptionGroup var target: VerbOptions"]
+        if len(texts := [a.name for a in self.arguments if a.is_text]) > 1:
+            body += [f"func validate() throws {{ try Texts.checkStandardInput({', '.join(texts)}) }}"]
+        body += block("func action() throws -> CaseOperation {", [self.call(Argument.from_option) + ".inCopy(copies)" * self.row.copies])
+        return block(f"struct {self.command}: CaseVerb {{", body)
+
+    def button(self):
+        b = self.row.button
+        fields = ", ".join(f".{camel(name)}" for name in b.form)
+        return (f'Move(action: "{self.label}", english: {literal(b.en)}, swedish: {literal(b.sv)}, icon: .{b.icon}, key: "{b.key}", '
+                f"fields: [{fields}], isNext: {literal(b.next)}, leavesDesk: {literal(b.leaves)})")
+
+    def check(self):
+        """The request's fields become the values of the nodes' action of the same name, in their order."""
+        if "check" in self.row.custom:
+            return f"case .{self.name}(let body): try body.action(directory)"
+        model = next((m for m in MODEL.fields if m.name == self.name), None) or sys.exit(f"{self.label}: is no CaseAction in command.proto")
+        is_shared = model.target is self.member.target
+        wanted = model.target.fields if is_shared else MODEL.values(model)
+        if len(wanted) != len(self.arguments):
+            sys.exit(f"{self.label}: has {len(self.arguments)} fields in cases.proto and {len(wanted)} in command.proto")
+        values = ", ".join(w.label * (w is not model) + a.checked(w) for a, w in zip(self.arguments, wanted))
+        if not values:
+            return f"case .{self.name}: .{self.name}"
+        return f"case .{self.name}(let body): {'try ' * ('(' in values)}.{self.name}({f'.init({values})' if is_shared else values})"
+
+
+def sources():
+    members = TYPES[".casecluster.v1.ExecuteRequest"].fields
+    actions = [Action(m) for m in members if m.is_member]
+
+    def file(module, imports, *parts):
+        return generated(module, "Actions"), source("casecluster/v1/cases.proto", imports, parts)
+
+    plain = [a for a in actions if "function" not in a.row.custom]
+    named = switch("name", [line for a in plain for line in a.from_form()] + ["default: return nil"])
+    yield file("CaseClient", ["CaseModel", "CaseProtocol"], block("extension CaseOperation {", [
+        *(line for a in plain for line in [*a.client(), ""]),
+        "/// The action of this name, with its fields read from a form; nil for an unknown name.",
+        *block("package init?(named name: String, _ value: (_ field: String) -> String) {", named)]))
+    groups = [f'CommandGroup(name: "{group}", subcommands: [{", ".join(a.command + ".self" for a in actions if a.row.group == group)}])'
+              for group in dict.fromkeys(a.row.group for a in actions)]
+    yield file("casectl", ["ArgumentParser", "CaseClient", "CaseModel"],
+               block("extension CaseCommand {", listed("static let verbs = [", groups, "]")), *(a.casectl() for a in actions))
+    buttons = [a.button() for a in sorted(actions, key=lambda a: a.row.button.order) if a.row.HasField("button")]
+    yield file("CaseDesk", [], block("extension Move {", listed("static let all = [", buttons, "]")))
+    checks = ['case nil: throw RequestError("action", "is required, or is not known here")', *(a.check() for a in actions)]
+    yield file("CaseProtocol", ["CaseModel", "Primitives"], block("extension PBExecuteRequest {", [
+        "/// The action, checked field by field, with names resolved in the directory.",
+        *block("package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {", switch("action", checks))]))
+
+
+write(sources())

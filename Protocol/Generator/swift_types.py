@@ -1,0 +1,490 @@
+"""Writes the Swift types of all .proto files. Protocol/Specs/types.md has the rules.
+
+usage: swift_types.py [--check]      with --check nothing is written, and a file that is out of date is an error
+Needs grpcio-tools, for its protoc.
+"""
+import functools
+import importlib
+import json
+import pathlib
+import re
+import sys
+import tempfile
+import textwrap
+
+import grpc_tools.protoc
+from google.protobuf import descriptor_pb2
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+# From the bottom up. A type of the clients' protocol goes into the first of the two pure modules that uses it, or else into
+# CaseProtocol.
+MODULES = ["CaseModel", "CoordinatorCore", "CaseProtocol", "CaseStore", "ShardRuntime", "CaseBackup", "CaseServices"]
+PB = descriptor_pb2.FieldDescriptorProto
+SCALARS = {
+    PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),
+    PB.TYPE_UINT32: ("UInt32", "0"), PB.TYPE_UINT64: ("UInt64", "0"), PB.TYPE_INT64: ("Int64", "0"),
+    PB.TYPE_INT32: ("Int32", "0"), PB.TYPE_FIXED32: ("Fixed32", "Fixed32(0)"),
+}
+TYPES = {}  # By their full names.
+
+
+def compile_protos():
+    """Returns the files with their comments, and the Python module that knows our options."""
+    with tempfile.TemporaryDirectory() as out:
+        common = pathlib.Path(grpc_tools.__file__).parent / "_proto"
+        files = sorted(map(str, ROOT.glob("Protocol/**/*.proto")))
+        flags = [f"-I{ROOT}/Protocol", f"-I{common}", f"--python_out={out}", f"-o{out}/set", "--include_source_info", "--include_imports"]
+        if grpc_tools.protoc.main(["protoc", *flags, *files]):
+            sys.exit(1)
+        sys.path.insert(0, out)
+        options = importlib.import_module("casecluster.v1.options_pb2")
+        return descriptor_pb2.FileDescriptorSet.FromString(pathlib.Path(out, "set").read_bytes()).file, options
+
+
+FILES, OPTIONS = compile_protos()
+
+
+def option(described, name):
+    return described.options.Extensions[getattr(OPTIONS, name)]
+
+
+def camel(name):
+    first, *rest = name.lower().split("_")
+    return first + "".join(word.upper() if word in ("id", "ai", "url") else word.capitalize() for word in rest)
+
+
+def block(head, lines, end="}"):
+    return [head, *("    " + line if line else "" for line in lines), end]
+
+
+def switch(subject, lines):
+    return [f"switch {subject} {{", *lines, "}"]
+
+
+def listed(head, items, end=")"):
+    return block(head, [item + "," for item in items[:-1]] + items[-1:], end)
+
+
+class Field:
+    def __init__(self, described, doc):
+        self.described, self.doc, self.number, self.name = described, doc, described.number, camel(described.name)
+        self.shape = "repeated" if described.label == PB.LABEL_REPEATED else "optional" if described.proto3_optional else "plain"
+        self.wrapper, self.since = option(described, "swift"), option(described, "since")
+        self.is_member = described.HasField("oneof_index") and not described.proto3_optional
+        self.label = "" if option(described, "unlabeled") else f"{self.name}: "
+
+    @property
+    def target(self):
+        """The message or enumeration of ours that the field holds, unless a Swift type wraps it."""
+        return None if self.wrapper else TYPES.get(self.described.type_name)
+
+    @property
+    def scalar(self):
+        """The Swift type and zero of a number, a text or bytes."""
+        return SCALARS[self.described.type]
+
+    @property
+    def element(self):
+        if not self.described.type_name and self.described.type not in SCALARS:
+            sys.exit(f"{self.described.name}: {PB.Type.Name(self.described.type)} is not supported")
+        return self.wrapper or (self.target.swift if self.target else SCALARS[self.described.type][0])
+
+    @property
+    def type(self):
+        return {"plain": "{}", "optional": "{}?", "repeated": "[{}]"}[self.shape].format(self.element)
+
+    @property
+    def parameter(self):
+        zero = None if self.wrapper or self.target else SCALARS[self.described.type][1]
+        default = option(self.described, "preset") or {"plain": zero, "optional": "nil", "repeated": "[]"}[self.shape]
+        has_default = default and not option(self.described, "explicit")
+        return f"{'' if self.label else '_ '}{self.name}: {self.type}" + (f" = {default}" if has_default else "")
+
+    @property
+    def read(self):
+        return f"try reader.{self.shape}({self.number})"
+
+    def write(self, value):
+        return f"writer.{self.shape}({self.number}, {value})"
+
+    def equal(self, left, right):
+        return f"{left}.hasSameBytes(as: {right})" if self.element == "String" else f"{left} == {right}"
+
+    def each(self, value, statement):
+        """Runs a statement on the value or values; `{}` stands for one of them."""
+        head = {"optional": f"if let item = {value}", "repeated": f"for item in {value}"}.get(self.shape)
+        return f"{head} {{ {statement.format('item')} }}" if head else statement.format(value)
+
+    def versions(self, value, is_member=False):
+        """Statements that raise `needed` to the version that the value needs."""
+        lines = []
+        if self.since and not is_member:
+            if self.shape == "plain" and (self.described.type_name or self.wrapper in ("CaseID", "SHA256Digest")):
+                sys.exit(f"{self.described.name}: must be optional, since older data lacks it and its type has no default")
+            is_set = {"plain": "!{}.isProtoDefault", "optional": "{} != nil", "repeated": "!{}.isEmpty"}[self.shape]
+            lines.append(f"if {is_set.format(value)} {{ needed = max(needed, {self.since}) }}")
+        held = TYPES.get(self.described.type_name)
+        if held and held.is_versioned:
+            raw = ".rawValue" if self.wrapper else ""
+            lines.append(self.each(value, f"needed = max(needed, {{}}{raw}.versionNeeded)"))
+        return lines
+
+
+class Type:
+    def __init__(self, described, file, parent, path, docs):
+        self.described, self.parent, self.doc, self.file = described, parent, docs(path), file
+        self.is_clients = not option(file, "module")
+        self.access = "public" if self.is_clients else "package"
+        self.home = None if self.is_clients else file
+        self.fields, self.nested = [], []
+        self.full_name = f"{parent.full_name if parent else '.' + file.package}.{described.name}"
+        TYPES[self.full_name] = self
+
+    @property
+    def name(self):
+        """A type that only calls use has a prefix, since the nodes may store a type of the same name."""
+        return "PB" * (not self.home and not self.parent) + self.described.name
+
+    @property
+    def swift(self):
+        return f"{self.parent.swift}.{self.name}" if self.parent else self.name
+
+
+class Enumeration(Type):
+    can_be_unknown = True
+
+    def __init__(self, described, file, parent, path, docs):
+        super().__init__(described, file, parent, path, docs)
+        prefix = max(0, len(described.value[0].name) - len("UNSPECIFIED"))
+        # In an optional field, Swift would take `.none` for nil.
+        self.values = [(re.sub("^none$", "nothing", camel(v.name[prefix:])), v, docs(path + (2, i))) for i, v in enumerate(described.value) if v.number]
+        self.labels = [f'case .{name}: "{v.name[prefix:].lower().replace("_", "-")}"' for name, v, _ in self.values]
+        self.later = [(name, option(v, "value_since")) for name, v, _ in self.values if option(v, "value_since")]
+        self.is_versioned = bool(self.later)
+
+    def declaration(self):
+        body = [f"{self.access} typealias RawValue = UInt8", ""]
+        body += [line for name, value, doc in self.values for line in [*doc, f"case {name} = {value.number}"]]
+        body += ["", *block(f"{self.access} var label: String {{", switch("self", self.labels))]
+        if self.later:
+            cases = [f"case .{name}: {version}" for name, version in self.later] + ["default: .first"]
+            body += ["", *block(f"{self.access} var versionNeeded: ClusterVersion {{", switch("self", cases))]
+        return self.doc + block(f"{self.access} enum {self.name}: UInt8, ProtoEnumeration {{", body)
+
+
+class Message(Type):
+    """Becomes a struct."""
+    keyword = "struct"
+
+    def __init__(self, described, file, parent, path, docs):
+        super().__init__(described, file, parent, path, docs)
+        self.fields = [Field(field, docs(path + (2, i))) for i, field in enumerate(described.field)]
+        self.ascending = sorted(self.fields, key=lambda field: field.number)
+        self.nested = [Enumeration(e, file, self, path + (4, i), docs) for i, e in enumerate(described.enum_type)]
+        self.nested += [message(m, file, self, path + (3, i), docs) for i, m in enumerate(described.nested_type)]
+
+    @functools.cached_property
+    def is_versioned(self):
+        return any(field.since or field.versions("") for field in self.fields)
+
+    @property
+    def can_be_unknown(self):
+        """True if a newer node may send a value that this type cannot hold."""
+        return bool(self.home) and (self.keyword == "enum" or any(f.target and f.target.can_be_unknown for f in self.fields))
+
+    def declaration(self):
+        access = self.access
+        parts = self.members() + [
+            block(f"{access} func writeFields(to writer: inout ProtoWriter) {{", self.writing()),
+            block(f"{access} init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {{", self.reading()),
+        ]
+        if comparing := self.comparing():
+            parts.append(block(f"{access} static func == (left: Self, right: Self) -> Bool {{", comparing))
+        if self.is_versioned:
+            body = ["var needed = ClusterVersion.first", *self.versions(), "return needed"]
+            parts.append(block(f"{access} var versionNeeded: ClusterVersion {{", body))
+        if self.is_clients and self.fields:
+            names = ", ".join(f'{f.number}: "{f.described.name}"' for f in self.fields)
+            parts.append([f"public static var fieldNames: KeyValuePairs<UInt64, String> {{ [{names}] }}"])
+        body = [line for part in parts if part for line in ["", *part]][1:]
+        protocol = "ProtoMessage" if self.home else "CallMessage"
+        return self.doc + block(f"{access} {self.keyword} {self.name}: Hashable, Sendable, {protocol} {{", body)
+
+    def members(self):
+        head = listed(f"{self.access} init(", [f.parameter for f in self.fields], ") {")
+        parts = [nested.declaration() for nested in self.nested] + [
+            [line for f in self.fields for line in [*f.doc, f"{self.access} var {f.name}: {f.type}"]],
+            head[:-1] + block(head[-1], [f"self.{f.name} = {f.name}" for f in self.fields]),
+        ]
+        if shown := [f.label + f.name for f in self.fields if option(f.described, "customer")]:
+            parts.append(["/// A copy of the fields that the customer may read.",
+                          *block("package var customerFields: Self {", listed("Self(", shown))])
+        return parts
+
+    def writing(self):
+        return [f.write(f"self.{f.name}") for f in reversed(self.ascending)]
+
+    def reading(self):
+        return [f"self.{f.name} = {f.read}" for f in self.ascending]
+
+    def comparing(self):
+        """Empty without texts: Swift's own comparison is right then."""
+        tests = [f"guard {f.equal('left.' + f.name, 'right.' + f.name)} else {{ return false }}" for f in self.fields]
+        return tests + ["return true"] if any(f.element == "String" for f in self.fields) else []
+
+    def versions(self):
+        return [line for f in self.fields for line in f.versions(f"self.{f.name}")]
+
+    def view(self):
+        """An initializer of the clients' message that copies the fields of the same name."""
+        shown = {f.name: f for f in TYPES[f".casecluster.v1.{option(self.described, 'shown_as')}"].fields}
+        body = ["self.init()"]
+        for f in (f for f in self.fields if f.name in shown):
+            if f.element == shown[f.name].element and (f.shape != "optional" or shown[f.name].shape == "optional"):
+                body.append(f"self.{f.name} = value.{f.name}")
+            else:
+                item = "{}" if f.element == shown[f.name].element else ".init({})" if f.target else \
+                    "{}.description" if f.wrapper == "CaseID" else "{}.rawValue"
+                body.append(f.each(f"value.{f.name}", f"self.{f.name}" + (f".append({item})" if f.shape == "repeated" else f" = {item}")))
+        # A record with fields for staff is not for other modules to show as it is.
+        access = "" if any(option(f.described, "customer") for f in self.fields) else "package "
+        return block(f"extension PB{option(self.described, 'shown_as')} {{", block(f"{access}init(_ value: {self.swift}) {{", body))
+
+
+class CallMessage(Message):
+    """A message that is never stored. Becomes a struct in which every field may be missing."""
+
+    def __init__(self, *place):
+        super().__init__(*place)
+        self.choice = [f for f in self.fields if f.is_member]
+        self.choice_name = camel(self.described.oneof_decl[0].name) if self.choice else None
+        if self.choice and any(self.choice[0].number < f.number < max(m.number for m in self.choice) for f in self.fields if not f.is_member):
+            sys.exit(f"{self.name}: a field's number lies between those of the oneof")
+        self.ascending = [f for f in self.ascending if not f.is_member or f is self.choice[0]]
+
+    def members(self):
+        parts, stored = [nested.declaration() for nested in self.nested], []
+        if self.choice:
+            type = self.choice_name[0].upper() + self.choice_name[1:]
+            parts.append(block(f"public enum {type}: Hashable, Sendable {{", [line for m in self.choice for line in [*m.doc, f"case {m.name}({m.type})"]]))
+            stored.append(f"public var {self.choice_name}: {type}?")
+        for f in (f for f in self.fields if not f.is_member):
+            zero = {"optional": "", "repeated": " = []"}.get(f.shape, " = " + (".init()" if f.target else "" if f.described.type_name else f.scalar[1]))
+            stored += [*f.doc, f"public var {f.name}: {f.type}{zero}"]
+        return parts + [stored, ["public init() {}"]]
+
+    def writing(self):
+        def lines(f):
+            if f.is_member:
+                return switch(f"self.{self.choice_name}", [f"case .{m.name}(let value): writer.put({m.number}, value)" for m in self.choice] + ["case nil: break"])
+            return [f"writer.unlessEmpty({f.number}, self.{f.name})" if f.target and f.shape == "plain" else f.write(f"self.{f.name}")]
+        return [line for f in reversed(self.ascending) for line in lines(f)]
+
+    def reading(self):
+        def lines(f):
+            if f.is_member:
+                cases = [f"case {m.number}: self.{self.choice_name} = .{m.name}(try reader.take())" for m in self.choice]
+                return [f"_ = try reader.reaches({min(m.number for m in self.choice)})", *switch("reader.field", cases + ["default: break"]),
+                        f"try reader.endOneOf({sorted(m.number for m in self.choice)})"]
+            if f.target and f.shape == "plain":
+                return [f"if let value: {f.type} = try reader.optional({f.number}) {{ self.{f.name} = value }}"]
+            if f.target and f.target.can_be_unknown and (f.shape == "optional" or isinstance(f.target, Message)):
+                return [f"self.{f.name} = try reader.{'known' if f.shape == 'optional' else 'allKnown'}({f.number})"]
+            return [f"self.{f.name} = {f.read}"]
+        return [line for f in self.ascending for line in lines(f)]
+
+    def comparing(self):
+        return []
+
+
+class Choice(Message):
+    """A message that is one oneof. Becomes an enum; the fields of a nested message become a case's associated values."""
+    keyword = "enum"
+
+    def is_spread(self, member):
+        return member.target and (member.target.parent is self or member.target.name == "Nothing")
+
+    def values(self, member):
+        return member.target.fields if self.is_spread(member) else [] if member.element == "Bool" else [member]
+
+    def pattern(self, member, name, used=lambda value: True):
+        names = ", ".join(f"let {name}{v.number}" if used(v) else "_" for v in self.values(member))
+        return f".{member.name}" + (f"({names})" if names else "")
+
+    def declaration(self):
+        protocol = option(self.described, "members_adopt")
+        if not protocol:
+            return super().declaration()
+        table = listed(f"static let members: [UInt64: any {protocol}.Type] = [", [f"{m.number}: {m.type}.self" for m in self.fields], "]")
+        numbers = [f"extension {m.type} {{ static let fieldNumber: UInt64 = {m.number} }}" for m in self.fields]
+        return self.doc + block(f"enum {self.name} {{", table) + ["", *numbers]
+
+    def members(self):
+        cases = []
+        for m in self.fields:
+            presets = {v: f" = {option(v.described, 'preset')}" for v in self.values(m) if option(v.described, "preset")}
+            values = ", ".join(("" if v is m else v.label) + v.type + presets.get(v, "") for v in self.values(m))
+            cases += [*m.doc, "indirect " * option(m.described, "indirect") + f"case {m.name}" + (f"({values})" if values else "")]
+        numbers = switch("self", [f"case .{m.name}: {m.number}" for m in self.fields])
+        return [cases, ["/// The number of the member that is set.", *block("package var fieldNumber: UInt8 {", numbers)]]
+
+    def writing(self):
+        lines = []
+        for m in self.fields:
+            if self.is_spread(m):
+                body = ["let end = writer.count", *(v.write(f"value{v.number}") for v in reversed(m.target.ascending)),
+                        f"writer.nest({m.number}, since: end)"]
+            else:
+                body = [f"writer.put({m.number}, {f'value{m.number}' if self.values(m) else 'true'})"]
+            lines += block(f"case {self.pattern(m, 'value')}:", body)[:-1]
+        return switch("self", lines)
+
+    def reading(self):
+        lines = []
+        for m in self.fields:
+            if self.is_spread(m):
+                if m.target.fields != m.target.ascending:
+                    sys.exit(f"{m.target.swift}: declare its fields in the order of their numbers")
+                values = ", ".join(v.label + v.read for v in m.target.fields)
+                body = ["let outer = try reader.enter()", f"self = .{m.name}" + (f"({values})" if values else ""),
+                        "try reader.leave(outer)", "try reader.advance()"]
+            elif self.values(m):
+                body = [f"self = .{m.name}(try reader.take())"]
+            else:
+                body = [f'guard try reader.take() else {{ throw reader.fault({m.number}, "must be true") }}', f"self = .{m.name}"]
+            lines += block(f"case {m.number}:", body)[:-1]
+        return switch("reader.field", lines + ["default: throw reader.unexpected"])
+
+    def comparing(self):
+        if not any(v.element == "String" for m in self.fields for v in self.values(m)):
+            return []
+        cases = [f"case ({self.pattern(m, 'left')}, {self.pattern(m, 'right')}): return "
+                 + " && ".join(v.equal(f"left{v.number}", f"right{v.number}") for v in self.values(m))
+                 for m in self.fields if self.values(m)]
+        return ["guard left.fieldNumber == right.fieldNumber else { return false }",
+                *switch("(left, right)", cases + ["default: return true"])]
+
+    def versions(self):
+        lines = []
+        for m in self.fields:
+            def inner(value):
+                return value.versions(f"value{value.number}", is_member=value is m)
+            body = [f"needed = {m.since}"] * bool(m.since) + [line for v in self.values(m) for line in inner(v)]
+            lines += block(f"case {self.pattern(m, 'value', inner)}:", body or ["break"])[:-1]
+        return switch("self", lines)
+
+
+def message(described, file, *place):
+    members = [field for field in described.field if field.HasField("oneof_index") and not field.proto3_optional]
+    is_stored = option(file, "module") or f".{file.package}.{described.name}" in SHARED
+    if described.options.map_entry or is_stored and 0 < len(members) < len(described.field):
+        sys.exit(f"{described.name}: maps, and a oneof beside other fields, are not supported")
+    return (CallMessage if not is_stored else Choice if members else Message)(described, file, *place)
+
+
+def load(file):
+    comments = {tuple(place.path): place.leading_comments for place in file.source_code_info.location}
+
+    def docs(path):
+        return ["///" + line for line in comments.get(path, "").splitlines()]
+    for i, described in enumerate(file.enum_type):
+        Enumeration(described, file, None, (5, i), docs)
+    for i, described in enumerate(file.message_type):
+        message(described, file, None, (4, i), docs)
+
+
+def shared_types():
+    """The clients' types that the pure modules use, each with the file of its first user."""
+    messages = {f".{file.package}.{m.name}": m for file in FILES for m in file.message_type}
+    homes = {}
+
+    def visit(described, file):
+        for nested in described.nested_type:
+            visit(nested, file)
+        for name in (field.type_name for field in described.field):
+            if name.startswith(".casecluster.v1.") and name not in homes:
+                homes[name] = file
+                if name in messages:
+                    visit(messages[name], file)
+    for module in MODULES[:2]:
+        for file in (f for f in FILES if option(f, "module") == module):
+            for described in file.message_type:
+                visit(described, file)
+    return homes
+
+
+def generated(module, name):
+    return f"{next(ROOT.glob(f'Sources/*/{module}')).relative_to(ROOT)}/Generated/{name}.swift"
+
+
+def source(origin, imports, parts):
+    head = [f"// Written by Protocol/generate from {origin}. Do not edit.", "", *(f"import {name}" for name in sorted(imports))]
+    return "\n\n".join("\n".join(part) for part in [head, *parts] if part) + "\n"
+
+
+def methods(file, service):
+    def method(m):
+        types = ", ".join(TYPES[name].swift for name in (m.input_type, m.output_type))
+        return f'package static let {m.name[0].lower()}{m.name[1:]} = ProtocolMethod<{types}>(path: "/{file.package}.{service.name}/{m.name}")'
+    return [f"/// The methods of `{file.package}.{service.name}`.", *block(f"package enum {service.name}Methods {{", [method(m) for m in service.method])]
+
+
+def descriptor(file):
+    """A file as reflection returns it."""
+    plain = descriptor_pb2.FileDescriptorProto.FromString(file.SerializeToString())
+    plain.ClearField("source_code_info")
+    names = [f"{file.package}.{part.name}" for part in [*file.message_type, *file.enum_type, *file.extension]]
+    return listed("ProtocolFile(", [
+        f'name: "{file.name}"', f"imports: {json.dumps(list(file.dependency))}", f"symbols: {json.dumps(names)}",
+        f"services: {json.dumps([f'{file.package}.{service.name}' for service in file.service])}",
+        "extensions: [" + ", ".join(f'("{e.extendee[1:]}", {e.number})' for e in file.extension) + "]",
+        'hex: """\n' + "\\\n".join(textwrap.wrap(plain.SerializeToString(deterministic=True).hex(), 120)) + '\n"""'], "),")
+
+
+def sources():
+    for file in FILES:
+        module = option(file, "module") or "CaseProtocol"
+        own = [t for t in TYPES.values() if (t.home or t.file) is file and not t.parent and t.name != "Nothing"]
+        imports = {"Primitives", *MODULES[:MODULES.index(module)]} - {"CaseProtocol"}
+        imports |= {"CaseProtocol" for t in own for f in t.fields if t.home and f.target and not f.target.home}
+        if own:
+            parts = [t.declaration() for t in own] + [methods(file, service) for service in file.service]
+            yield generated(module, f"{pathlib.Path(file.name).stem}.proto"), source(file.name, imports, parts)
+    views = [t.view() for t in TYPES.values() if isinstance(t, Message) and option(t.described, "shown_as")]
+    yield "Sources/Cases/CaseProtocol/Generated/Views.swift", source("casecluster/node", MODULES[:2], views)
+
+    # Clients do not reach the nodes' own service.
+    offered = [f for f in FILES if f.name.startswith(("casecluster/v1", "grpc")) and not f.name.endswith("peer.proto")]
+    files = block("package static let all = google + [", [line for f in offered for line in descriptor(f)], "]")
+    yield "Sources/Cases/CaseProtocol/Generated/Descriptors.swift", source("all files", [], [block("extension ProtocolFile {", files)])
+    # Google's file changes with the version of grpcio-tools, so it is written only if it is missing.
+    if not (ROOT / (name := "Sources/Cases/CaseProtocol/Generated/GoogleDescriptors.swift")).exists():
+        files = block("static let google = [", [line for f in FILES if f.package == "google.protobuf" for line in descriptor(f)], "]")
+        yield name, source("descriptor.proto", [], [block("extension ProtocolFile {", files)])
+
+    rows = "".join(f"| `{f.package}.{s.name}` | " + ", ".join(m.name + " (stream of responses)" * m.server_streaming for m in s.method) + " |\n"
+                   for f in sorted(offered, key=lambda f: f.name) if f.package == "casecluster.v1" for s in f.service)
+    yield "Protocol/Specs/wire.md", re.sub(r"(^\| `casecluster\..*\n)+", rows, (ROOT / "Protocol/Specs/wire.md").read_text(), flags=re.M)
+
+
+def write(files):
+    for name, text in files:
+        target = ROOT / name
+        if not target.exists() or target.read_text() != text:
+            if "--check" in sys.argv:
+                sys.exit(f"{name} is out of date: run Protocol/generate")
+            target.parent.mkdir(exist_ok=True)
+            target.write_text(text)
+
+
+SHARED = shared_types()
+for described in FILES:
+    if described.package not in ("google.protobuf", "casecluster"):  # These two only declare options.
+        load(described)
+for name, home in SHARED.items():
+    TYPES[name].home = home
+for field in (f for t in TYPES.values() if isinstance(t, CallMessage) for f in t.fields):
+    if field.described.type == PB.TYPE_ENUM and field.shape == "plain":
+        field.shape = "optional"
+if __name__ == "__main__":
+    write(sources())

@@ -1,0 +1,27 @@
+/// The version of the formats and rules that a cluster's replicas use. `Protocol/Specs/versions.md`
+/// explains how to add one.
+///
+/// An admin raises the version once all nodes support the next one. Until then, a new program uses
+/// exactly the old formats and rules.
+public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConvertible,
+    ExpressibleByIntegerLiteral, ProtoWrapper
+{
+    /// The version number, starting at 1.
+    public let rawValue: UInt32
+
+    /// Wraps a number.
+    public init(rawValue: UInt32) { self.rawValue = rawValue }
+    /// Wraps a number.
+    public init(integerLiteral number: UInt32) { rawValue = number }
+
+    /// The oldest version. Every later program can open data of this version.
+    public static var first: ClusterVersion { 1 }
+    /// The newest version that this program knows.
+    public static var newest: ClusterVersion { 5 }
+
+    /// Orders by number.
+    public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
+
+    /// The number, in decimal.
+    public var description: String { String(rawValue) }
+}

@@ -1,0 +1,145 @@
+import Primitives
+
+extension LastMessage {
+    /// The maximum size of the preview text, enough for one line in a list.
+    package static let textBytesMax = 160
+
+    /// Shortens a text to one line.
+    package init(_ text: String, from: PrincipalID, isCustomers: Bool, at: Timestamp) {
+        self.text = Self.line(text)
+        self.from = from
+        self.isCustomers = isCustomers
+        self.at = at
+    }
+
+    /// The maximum number of words in a greeting line, such as "Dear Mr van Dyk,".
+    private static let greetingWordsMax = 4
+
+    /// Returns the first line that is not just a greeting, for use as a title when there is no
+    /// subject. Empty if `text` is blank.
+    package static func firstLine(_ text: String) -> String {
+        var greeting = ""
+        // Split on bytes, because Swift treats CRLF as a single character.
+        for part in text.utf8.split(whereSeparator: { $0 == 10 || $0 == 13 }) {
+            let found = line(String(decoding: part, as: UTF8.self))
+            let words = found.utf8.count { $0 == 0x20 } + 1
+            let isGreeting = words <= greetingWordsMax && found.utf8.last == UInt8(ascii: ",")
+            if !found.isEmpty, !isGreeting { return found }
+            if greeting.isEmpty { greeting = found }
+        }
+        return greeting
+    }
+
+    /// Collapses white space and truncates at a scalar boundary. Uses no Unicode tables, so all
+    /// replicas get the same result.
+    static func line(_ text: String) -> String {
+        var text = text
+        return text.withUTF8 { bytes in
+            String(unsafeUninitializedCapacity: textBytesMax) { line in
+                var (place, count, isGap) = (0, 0, false)
+                while place < bytes.count {
+                    let first = bytes[place]
+                    if (0x21..<0x7F).contains(first), !isGap, count < textBytesMax {
+                        line[count] = first
+                        (place, count) = (place + 1, count + 1)
+                        continue
+                    }
+                    let scalar = bytes[place..<place + max(1, (~first).leadingZeroBitCount)]
+                    place = scalar.endIndex
+                    switch scalar.reduce(UInt32(0), { $0 << 8 | UInt32($1) }) {
+                    // Controls, space, and the UTF-8 of U+0085, U+00A0, U+2028 and U+2029.
+                    case 0...0x20, 0x7F, 0xC285, 0xC2A0, 0xE280A8, 0xE280A9: isGap = count > 0
+                    default:
+                        let start = count + (isGap ? 1 : 0)
+                        guard start + scalar.count <= textBytesMax else { return count }
+                        if isGap { line[count] = 0x20 }
+                        (count, isGap) = (line[start...].initialize(fromContentsOf: scalar), false)
+                    }
+                }
+                return count
+            }
+        }
+    }
+}
+
+extension CaseRecord {
+    /// Creates a record at version 0, before the creation is applied.
+    package init(id: CaseID, requester: Requester, queue: QueueID, team: TeamID, at: Timestamp) {
+        self.init(
+            id: id,
+            status: .new,
+            requester: requester,
+            channel: .api,
+            createdAt: at,
+            updatedAt: at,
+            queue: queue,
+            team: team,
+            priority: .normal,
+            queuedAt: at
+        )
+    }
+
+    /// The case's status. For a deleted case that can still be restored, this is the status before
+    /// the deletion, which the record's other fields still reflect.
+    var standing: CaseStatus { deletion?.from ?? status }
+
+    /// True if the customer has received a reply, in writing or by phone.
+    package var isAnswered: Bool { firstResponseAt != nil || hasSpoken }
+
+    /// True if the case can be solved without a message: the customer has received a reply and has
+    /// not just rejected a solution.
+    package var needsNoMessage: Bool { isAnswered && !isRejected }
+
+    /// True if a person should check whether the case is finished. That applies when the customer
+    /// replied to a solution (perhaps just with thanks), got a reply from an AI agent, or did not
+    /// answer a question. Used only below cluster version 5.
+    package var mayBeOver: Bool {
+        let isAnsweredByMachine = ownerRole == .aiAgent && firstResponseAt != nil
+        let isFollowUp = firstResponseAt == nil && links.contains { $0.kind == .followUpOf }
+        return switch status {
+        case .new: answeredSolution != nil || isUnanswered || isFollowUp
+        case .open: answeredSolution != nil || isUnanswered || isAnsweredByMachine
+        case .pending: isAnsweredByMachine
+        default: false
+        }
+    }
+
+    /// True if the case's contents are erased, leaving only the audit trail of actors, actions and
+    /// times.
+    package var isErased: Bool { status == .deleted && deletion == nil }
+
+    /// Orders waiting cases of the same priority. The higher value is served first.
+    package var turn: UInt8 {
+        Self.turn(status, returnedFrom: returnedFrom, needsHelp: needsHelpSince != nil)
+    }
+
+    /// Computes a case's rank in its queue (`turn`), for callers that have no `CaseRecord`.
+    package static func turn(
+        _ status: CaseStatus,
+        returnedFrom: Role?,
+        needsHelp: Bool
+    ) -> UInt8 {
+        needsHelp ? needsHelpTurn : returnedFrom != nil ? 3 : status == .escalated ? 2 : 1
+    }
+
+    /// The `turn` of a case that needs a supervisor's help. It is the highest value, so the case is
+    /// served before other cases of the same priority.
+    package static let needsHelpTurn: UInt8 = 4
+
+    /// True if people outside the case's team may read it.
+    package var isShared: Bool { !alsoFor.isEmpty || moved != nil }
+
+    /// Whether an offer of the case rings, so that the agent must accept it before a deadline. Only
+    /// a chat whose visitor is waiting does. Below version 5, every untouched call or chat did.
+    func rings(under version: ClusterVersion) -> Bool {
+        guard firstWorker == nil else { return false }
+        guard version >= 5 else { return channel == .call || channel == .chat }
+        return channel == .chat && !hasChatEnded && !channelInfo.saysEnded
+    }
+
+    /// True while the case is offered to an agent who must accept it before a deadline.
+    package var isRinging: Bool { status == .assigned && dueAt != nil }
+
+    /// The time at which a deleted case is erased permanently.
+    package var eraseAt: Timestamp? { deletion.map { $0.at + CaseLimits.binTime } }
+}

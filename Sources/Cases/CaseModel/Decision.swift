@@ -1,0 +1,41 @@
+import Primitives
+
+/// The shard state that is needed to accept or refuse a command, besides the case itself. It is
+/// read in the same transaction as the case.
+package struct ShardFacts: Hashable, Sendable {
+    /// True if the case's owner was removed from the directory. The shard keeps its own list of
+    /// removed principals.
+    package var ownerIsGone: Bool
+    /// True if the prospective owner (`CaseCommand.candidate`) was removed from the directory. The
+    /// command may have been validated before that removal.
+    package var candidateIsGone: Bool
+    /// The shard's copy of each queue's service levels and team.
+    package var service: [QueueID: QueueService]
+    /// The cluster version whose rules apply.
+    package var version: ClusterVersion
+
+    package init(
+        ownerIsGone: Bool = false,
+        candidateIsGone: Bool = false,
+        service: [QueueID: QueueService] = [:],
+        version: ClusterVersion = .newest
+    ) {
+        self.ownerIsGone = ownerIsGone
+        self.candidateIsGone = candidateIsGone
+        self.service = service
+        self.version = version
+    }
+}
+
+extension CaseRefusal: Error {}
+
+extension CaseRefusal {
+    /// Whether the refusal is stored, so that every retry of the command gets the same result.
+    /// False for transient refusals.
+    package var isRemembered: Bool {
+        switch self {
+        case .queueClosed, .staleEpoch, .needsVersion: false
+        default: true
+        }
+    }
+}

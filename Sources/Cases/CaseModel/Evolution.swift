@@ -1,0 +1,484 @@
+import Primitives
+
+extension CaseRecord {
+    /// Returns the initial record (version 0), to which the case's `created` event is then applied.
+    package static func beginning(_ new: NewCase, id: CaseID, at: Timestamp) -> CaseRecord {
+        CaseRecord(
+            id: id,
+            requester: new.requester,
+            queue: new.queue.id,
+            team: new.queue.team,
+            at: at
+        )
+    }
+
+    /// Returns the case after applying the events of one accepted command. It has no side effects
+    /// and cannot fail: `decide` has already validated the command, so only invariants are
+    /// asserted. `CaseMachine.step` sets `auditHead` afterwards, because the hash needs the
+    /// command's salt.
+    package func applying(
+        _ events: [CaseEvent],
+        by actor: Actor,
+        action: ActionName,
+        at: Timestamp,
+        service: [QueueID: QueueService] = [:],
+        under rules: ClusterVersion = .newest
+    ) -> CaseRecord {
+        assert(!events.isEmpty, "an accepted command changes something")
+        var next = self
+        for event in events {
+            next.apply(event, by: actor, action: action, at: at)
+            if rules >= 5 { next.applySinceVersion5(event, by: actor, at: at) }
+        }
+        if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
+        if actor.id == next.owner { next.backSince = nil }
+        next.version += 1
+        if next.status != status || !action.isMark { next.changeVersion = next.version }
+        if next.silence != nil, !next.isForged, action != .forward,
+            let sent = events.compactMap(\.outgoingMail).last?.mail
+        {
+            next.silence?.mailDomain = String(sent.externalKey.drop { $0 != "@" }.dropFirst())
+        }
+        next.setCloseTime()
+        next.setSilenceTimes(service[next.queue])
+        if action == .transferToQueue { next.moved = QueueMove(of: self, by: actor.id, at: at) }
+        next.setClocks(service[next.queue], at: at)
+        next.dropHelpCalls(under: rules)
+        next.updatedAt = at
+        next.entryCount += UInt64(events.count)
+        next.assertInvariants()
+        return next
+    }
+
+    private mutating func apply(
+        _ event: CaseEvent,
+        by actor: Actor,
+        action: ActionName,
+        at: Timestamp
+    ) {
+        switch event {
+        case .created(let new):
+            begin(new)
+            isForged = new.firstMessage.interaction?.isForged == true
+            hasSpoken = new.channel == .call || new.asOwner && actor.role.isPerson
+            senders = new.senders
+            setCopies(new.firstMessage.interaction?.copies ?? [], byStaff: false)
+            // An agent who creates a case as its owner is already talking to the customer, so the
+            // customer is not waiting.
+            waitsSince = new.asOwner ? nil : new.firstMessage.arrival(before: at) ?? at
+            workedOnSince = new.firstMessage.arrival(before: at)
+            // The first message counts as the customer's, even if staff typed it on their behalf.
+            // Its author is then left empty.
+            let from = actor.role.isStaff ? PrincipalID("") : new.requester.principal
+            note(new.firstMessage, from: from, isCustomers: true, at)
+        case .statusChanged(let from, let to, _, _):
+            if action == .rejectSolution {
+                isRejected = true
+                if from == .resolved { helpCalls = [] }
+                waitsSince = waitsSince ?? at
+            }
+            enter(to, from: from, by: action, at: at)
+            backSince = actor.role == .system && to == .open ? at : nil
+        case .ownerChanged(_, let to, let role):
+            // Record the previous owner's role, so that a case returned by an AI agent goes to a
+            // person.
+            if action == .release || action == .rejectSolution { returnedFrom = ownerRole }
+            owner = to
+            ownerRole = role
+            ownedSince = to == nil ? nil : at
+            ownershipVersion += 1
+            if to != nil { declinedBy = nil }
+        case .queueChanged(let from, let to):
+            queue = to.id
+            team = to.team
+            // If only the team changes, the case keeps its position in the queue.
+            if to.id != from {
+                queuedAt = at
+                returnedFrom = nil
+                alsoFor = []
+            }
+        case .commentAdded(let message, let byThirdParty):
+            isUnanswered = isUnanswered && actor.role == .system
+            if !byThirdParty { take(message, by: actor.role, action, at: at) }
+            // Mail from the customer or a human agent updates the Cc list. Automatic mail goes only
+            // to the customer and leaves the list unchanged.
+            if let mail = message.interaction, mail.channel == .email, !byThirdParty,
+                [.requester, .agent, .supervisor].contains(actor.role)
+            {
+                setCopies(mail.copies, byStaff: actor.role.isStaff)
+            }
+            let isFromOutside = actor.role == .requester || actor.isCorrespondent
+            if actor.role == .requester || byThirdParty { moved?.endWait() }
+            if isFromOutside {
+                hasAskedTwice = hasAskedTwice || answers == 0 && status.isLive
+                isRejected = false
+                isForged = message.interaction?.isForged == true
+                // If the customer adds a message when accepting the solution, staff should read it
+                // but need not reply.
+                if action == .acceptSolution {
+                    isUnread = true
+                } else {
+                    waitsSince = waitsSince ?? message.arrival(before: at) ?? at
+                }
+            }
+            // The help desk's automatic messages do not update `lastMessage`.
+            guard actor.role != .system, actor.role != .intake || byThirdParty else { return }
+            note(
+                message,
+                from: byThirdParty ? PrincipalID(message.from) : actor.id,
+                isCustomers: isFromOutside,
+                at
+            )
+        case .escalated(let handed):
+            escalation = handed
+        case .parked(let reason, let until):
+            parkedReason = reason
+            dueAt = until
+            if until == nil { silence = Silence(since: at) }
+        case .waiting(let reason, let solvedFor):
+            pendingReason = reason
+            silence = Silence(since: at, solvedFor: solvedFor)
+        case .assignedFrom(let status, let until):
+            assignedFrom = status
+            dueAt = until
+        case .declined(let agent):
+            declinedBy = agent
+        case .resolved(let instant, let closeAt):
+            resolvedAt = instant
+            solutionAfter = entryCount
+            reopenWindow = TimeSpan(milliseconds: closeAt.rawValue - instant.rawValue)
+        case .reopened:
+            reopenCount += 1
+            answeredSolution = nil
+        case .fieldChanged(let name, _, let value):
+            if actor.role == .requester { moved?.endWait() }
+            set(name, to: value)
+        case .tagChanged(let tag, let added):
+            tags =
+                added ? (tags + [tag]).sortedByBytes() : tags.filter { !$0.hasSameBytes(as: tag) }
+        case .linked(let link):
+            links.append(link)
+        case .surveySubmitted(let word):
+            survey = word
+        case .senderMarked(let sender):
+            mark(sender)
+        case .reviewed(let latest):
+            review = latest
+        case .erased:
+            erase()
+        case .serviceLevel(let goal, _): mark(goal)
+        case .calledForHelp(let reason): helpCalls.append(HelpCall(reason: reason, since: at))
+        case .helped: endHelpCalls()
+        case .deliveryEnded(let report):
+            if report.isAnswer, !report.failure.isEmpty {
+                waitsSince = waitsSince ?? at
+                moved?.endWait()
+            }
+            guard report.isAwaited, undelivered > 0 else { return }
+            undelivered -= 1
+            if report.failure.isEmpty, report.entry > solutionAfter { lastWordAt = at }
+        case .drafted:
+            // The draft is this command's only event, so it becomes the next entry in the case's
+            // history.
+            draftEntry = entryCount + 1
+        case .interactionAttached(let contact, _):
+            hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
+        case .noteAdded:
+            break
+        }
+    }
+
+    /// Applies the effects that cluster version 5 added to an event.
+    private mutating func applySinceVersion5(_ event: CaseEvent, by actor: Actor, at: Timestamp) {
+        switch event {
+        case .created(let new) where actor.role.isStaff:
+            publicAfter = 1
+            isTitleInternal = title.hasSameBytes(as: LastMessage.firstLine(new.firstMessage.text))
+            // The customer waits for a first response, unless the agent is talking to them.
+            let isTalking = new.channel == .call || new.channel == .chat
+            if actor.role.isPerson, !isTalking { waitsSince = at }
+        case .fieldChanged(FieldName.requester, _, _):
+            // The former customer's words, and the people whom they copied, are not the new one's.
+            publicAfter = entryCount
+            isTitleInternal = true
+            copies = []
+            if lastMessage?.isCustomers == true { lastMessage = nil }
+        case .fieldChanged(FieldName.title, _, _): isTitleInternal = false
+        case .resolved: closesNotBefore = nil
+        case .commentAdded, .noteAdded, .interactionAttached:
+            guard channel == .chat, let chat = event.interaction, chat.channel == .chat else {
+                return
+            }
+            hasChatEnded = chat.info.saysEnded
+            if hasChatEnded, status == .assigned { dueAt = nil }
+        default: break
+        }
+    }
+
+    /// Starts the wait for the customer when an AI agent has answered an open case, and ends it
+    /// when the customer writes.
+    private mutating func awaitReplyToAIAgent(at: Timestamp) {
+        guard status == .open else { return }
+        if ownerRole == .aiAgent, waitsSince == nil {
+            silence = silence ?? Silence(since: at)
+        } else {
+            (silence, dueAt) = (nil, nil)
+        }
+    }
+
+    /// Applies a public message from staff, or one that a timer sends on their behalf.
+    private mutating func take(
+        _ message: CaseMessage,
+        by role: Role,
+        _ action: ActionName,
+        at: Timestamp
+    ) {
+        if role.isStaff {
+            draftEntry = 0
+            if firstResponseAt == nil { firstResponseAt = at }
+            if role.isPerson {
+                answers += 1
+                endHelpCalls(.urgent)
+            }
+            waitsSince = nil
+        } else if action == .remind {
+            silence?.isReminded = true
+        }
+        guard role.isStaff || action == .noAnswer else { return }
+        if message.interaction?.sentTo.isEmpty ?? true {
+            lastWordAt = at
+        } else {
+            undelivered += 1
+        }
+    }
+
+    private mutating func note(
+        _ message: CaseMessage,
+        from: PrincipalID,
+        isCustomers: Bool,
+        _ at: Timestamp
+    ) {
+        var (text, from) = (message.text, from)
+        guard !text.isEmpty else { return }
+        switch message.interaction?.channel {
+        case .chat:
+            guard let line = ChatTranscript.lines(of: text).last else { break }
+            text = line.text
+            if line.speaker != .visitor { from = PrincipalID(line.name) }
+        // A call's text is a record of the conversation, so it has no single author.
+        case .call: from = PrincipalID("")
+        case .email, .api, nil: break
+        }
+        lastMessage = LastMessage(text, from: from, isCustomers: isCustomers, at: at)
+    }
+
+    /// Sets when a resolved case closes automatically. The customer's time to reopen the case
+    /// starts when the last message reaches them, so the case has no close time while a mail is
+    /// undelivered.
+    private mutating func setCloseTime() {
+        guard standing == .resolved, let resolvedAt, let reopenWindow else { return }
+        let end = max(resolvedAt, lastWordAt ?? resolvedAt) + reopenWindow
+        dueAt = undelivered > 0 ? nil : max(end, closesNotBefore ?? end)
+    }
+
+    private mutating func begin(_ new: NewCase) {
+        title = new.title
+        requester = new.requester
+        channel = new.channel
+        channelInfo = new.channelInfo
+        queue = new.queue.id
+        team = new.queue.team
+        priority = new.priority
+        tags = new.tags
+        fields = new.fields
+        links = new.links
+        alsoFor = new.alsoFor
+    }
+
+    /// Changes the status and clears the old status's fields. Later events of the same command set
+    /// the new status's fields.
+    private mutating func enter(
+        _ to: CaseStatus,
+        from: CaseStatus,
+        by action: ActionName,
+        at: Timestamp
+    ) {
+        if action == .delete {
+            // Keep all other fields, so that the case can be restored.
+            deletion = Deletion(from: from, at: at)
+            status = to
+            return
+        }
+        var from = from
+        if let before = deletion?.from {
+            deletion = nil
+            status = before
+            guard to != before else { return }
+            from = before
+        }
+        if action == .withdraw { isWithdrawn = true }
+        status = to
+        if to == .open, let owner, ownerRole != .aiAgent {
+            if firstWorker == nil { firstWorker = owner }
+            if firstWorker != owner { wasHandedOn = true }
+        }
+        if action == .transferToQueue || action == .transferToAgent { wasHandedOn = true }
+        parkedReason = nil
+        pendingReason = nil
+        dueAt = nil
+        silence = nil
+        isUnanswered = action == .noAnswer && to.isLive
+        if to != .assigned { assignedFrom = nil }
+        if to != .new { alsoFor = [] }
+        if to != .new && to != .assigned { returnedFrom = nil }
+        let move = moved
+        // Forget the last move to another queue once work on the case starts or the move is undone.
+        // While the case is only waiting or offered to an agent, the move can still be undone.
+        if to != .new && to != .assigned || action == .takeBack { moved = nil }
+        // Keep the escalation while the case is only offered to an agent, who may decline. Clear it
+        // when work starts.
+        if to != .escalated && to != .assigned { escalation = nil }
+        // A case that loses its owner rejoins the queue, ordered by when the customer began waiting
+        // for a reply. A case that an agent merely declined keeps its old position.
+        if !to.hasOwner && to.isLive && from.hasOwner && action != .decline {
+            queuedAt = waitsSince ?? at
+        }
+        // Clear the resolution only if the case is active again. Ended cases keep `resolvedAt` for
+        // the statistics.
+        if to.isLive {
+            if action == .comment, let resolvedAt, let reopenWindow {
+                answeredSolution = AnsweredSolution(
+                    at: resolvedAt,
+                    reopenWindow: reopenWindow,
+                    after: solutionAfter
+                )
+            }
+            closesNotBefore = nil
+            resolvedAt = nil
+            reopenWindow = nil
+            solutionAfter = 0
+        } else {
+            if action == .thanks, let answered = answeredSolution {
+                resolvedAt = answered.at
+                reopenWindow = answered.reopenWindow
+                solutionAfter = answered.after
+                closesNotBefore = at + CaseLimits.thankYouTime
+            }
+            answeredSolution = nil
+            draftEntry = 0
+        }
+        if action == .takeBack, let move { undo(move) }
+        if to == .closed { closedAt = at }
+        if to == .archived { archivedAt = at }
+    }
+
+    private mutating func set(_ name: String, to value: String) {
+        switch name {
+        case FieldName.title: title = value
+        case FieldName.requester:
+            requester.principal = PrincipalID(value)
+            forgetSenders()
+        case FieldName.requesterName: requester.name = value
+        case FieldName.requesterAddress:
+            requester.address = value
+            channelInfo.removeAll { $0.name == Self.answersTo }
+        case FieldName.requesterPhone: requester.phone = value
+        case FieldName.unread: isUnread = false
+        case FieldName.priority: priority = Priority(label: value) ?? priority
+        default:
+            let custom = String(name.dropFirst(FieldName.customPrefix.count))
+            fields.removeAll { $0.name.hasSameBytes(as: custom) }
+            if !value.isEmpty { fields.append(NamedValue(custom, value)) }
+            fields.sort { $0.name.precedesByBytes($1.name) }
+        }
+    }
+
+    /// Clears everything that could reveal the customer or the subject. Queue, team, times and
+    /// counts remain for the statistics.
+    private mutating func erase() {
+        title = ""
+        requester = Requester(principal: PrincipalID(""))
+        channelInfo = []
+        tags = []
+        fields = []
+        links = []
+        escalation = nil
+        returnedFrom = nil
+        backSince = nil
+        declinedBy = nil
+        firstWorker = nil
+        parkedReason = nil
+        pendingReason = nil
+        survey = nil
+        review = nil
+        senders = []
+        lastMessage = nil
+        alsoFor = []
+        draftEntry = 0
+        copies = []
+        isUnread = false
+        deletion = nil
+        answeredSolution = nil
+        helpCalls = []
+        moved = nil
+        assignedFrom = nil
+        dueAt = nil
+        silence = nil
+        isUnanswered = false
+        waitsSince = nil
+        workedOnSince = nil
+        answerClock = nil
+        solutionClock = nil
+    }
+
+    private func assertInvariants() {
+        guard !isErased else { return assert(title.isEmpty && dueAt == nil, "nothing is left") }
+        let status = standing
+        assert(status.hasOwner ? owner != nil : true, "\(status) has an owner")
+        assert(status == .new || status == .escalated ? owner == nil : true, "\(status) has none")
+        assert((owner == nil) == (ownerRole == nil), "an owner has a role")
+        assert((status == .assigned) == (assignedFrom != nil), "an offer knows where it came from")
+        assert(status == .escalated ? escalation != nil : true, "by whom, why and to whom")
+        assert((status == .pending) == (pendingReason != nil), "pending says for what")
+        assert((status == .parked) == (parkedReason != nil), "parked says why")
+        assert(status == .resolved ? (dueAt == nil) == (undelivered > 0) : true, "a resolve closes")
+        assert(draftEntry == 0 || status.isLive, "after the end nobody answers")
+        assert(alsoFor.isEmpty || status == .new, "others may take what nobody has begun")
+        assert(
+            dueAt == nil || silence != nil
+                || [.resolved, .parked, .pending, .assigned].contains(status),
+            "nothing else is due"
+        )
+    }
+}
+
+extension ActionName {
+    /// True if the action only annotates the case. Such an action does not cause a version conflict
+    /// for other users' concurrent commands.
+    var isMark: Bool {
+        switch self {
+        case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
+            .helped, .followQueue, .review:
+            true
+        default: false
+        }
+    }
+}
+
+extension Interaction {
+    /// True for calls and chats, in which both sides speak.
+    var isConversation: Bool { channel == .call || channel == .chat }
+}
+
+extension Role {
+    /// True for the human roles that handle cases.
+    package var isPerson: Bool { self == .agent || self == .supervisor }
+
+    /// True for the roles that represent the help desk to the requester, including AI agents.
+    package var isStaff: Bool {
+        switch self {
+        case .agent, .supervisor, .aiAgent: true
+        case .requester, .reviewer, .admin, .system, .intake: false
+        }
+    }
+}

@@ -1,0 +1,1828 @@
+// Written by Protocol/generate from casecluster/node/case.proto. Do not edit.
+
+import Primitives
+
+/// The lifecycle status of a case.
+public enum CaseStatus: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case waits in a queue for an owner.
+    case new = 1
+    /// The case was escalated and has no owner until a human takes it.
+    case escalated = 2
+    /// The case has an owner who has not started work yet.
+    case assigned = 3
+    /// The owner is working on the case.
+    case open = 4
+    /// On hold for internal input.
+    case parked = 5
+    /// Waits for the customer or an external party.
+    case pending = 6
+    /// A solution was sent. The customer can respond until `due_at`, when the case closes.
+    case resolved = 7
+    /// Finished.
+    case closed = 8
+    /// The case was moved to the archive during the night after it was closed.
+    case archived = 9
+    /// The case is in the recycle bin, visible only to supervisors. Its content is erased at the time
+    /// `due_at`, but its audit hash chain is kept.
+    case deleted = 10
+
+    public var label: String {
+        switch self {
+        case .new: "new"
+        case .escalated: "escalated"
+        case .assigned: "assigned"
+        case .open: "open"
+        case .parked: "parked"
+        case .pending: "pending"
+        case .resolved: "resolved"
+        case .closed: "closed"
+        case .archived: "archived"
+        case .deleted: "deleted"
+        }
+    }
+}
+
+/// The role in which a principal acts.
+public enum Role: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The customer.
+    case requester = 1
+    /// A human who handles cases.
+    case agent = 2
+    /// Sees and manages every case.
+    case supervisor = 3
+    /// A reviewer can read all cases of their teams, but cannot change them.
+    case reviewer = 4
+    /// A program that handles incoming cases. It never makes the final decision.
+    case aiAgent = 5
+    /// An admin manages the cluster and its directory, but has no access to cases.
+    case admin = 6
+    /// The role in which the cluster itself acts, for example when a timer fires. No token ever has
+    /// this role.
+    case system = 7
+    /// A program that submits incoming mails, chats or calls.
+    case intake = 8
+
+    public var label: String {
+        switch self {
+        case .requester: "requester"
+        case .agent: "agent"
+        case .supervisor: "supervisor"
+        case .reviewer: "reviewer"
+        case .aiAgent: "ai-agent"
+        case .admin: "admin"
+        case .system: "system"
+        case .intake: "intake"
+        }
+    }
+}
+
+/// The urgency of a case.
+public enum Priority: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// Served after normal cases.
+    case low = 1
+    /// The default.
+    case normal = 2
+    /// Served before normal cases.
+    case high = 3
+    /// Served before all other cases.
+    case urgent = 4
+
+    public var label: String {
+        switch self {
+        case .low: "low"
+        case .normal: "normal"
+        case .high: "high"
+        case .urgent: "urgent"
+        }
+    }
+}
+
+/// The channel through which a customer's message arrived.
+public enum Channel: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// E-mail.
+    case email = 1
+    /// Web chat.
+    case chat = 2
+    /// Telephone.
+    case call = 3
+    /// A program or web form that uses this protocol.
+    case api = 4
+
+    public var label: String {
+        switch self {
+        case .email: "email"
+        case .chat: "chat"
+        case .call: "call"
+        case .api: "api"
+        }
+    }
+}
+
+/// The relation between two linked cases.
+public enum LinkKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// This case is a follow-up to the linked case, which had already ended.
+    case followUpOf = 1
+    /// The two cases are related.
+    case relatedTo = 2
+    /// The other case continues this one.
+    case followedUpBy = 3
+
+    public var label: String {
+        switch self {
+        case .followUpOf: "follow-up-of"
+        case .relatedTo: "related-to"
+        case .followedUpBy: "followed-up-by"
+        }
+    }
+}
+
+/// Describes how a case treats mail from an address other than the requester's. None of these values
+/// gives the sender access to the case.
+public enum SenderKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// An unclassified sender. Their mails change the case's status only if they reply to one of our
+    /// mails.
+    case other = 1
+    /// The sender is the customer, writing from another address. Mail from this address changes the
+    /// case's status. A follow-up case created by such a mail belongs to the customer.
+    case customer = 2
+    /// A person involved in the case. Their mails change the case's status, and they are copied on
+    /// replies.
+    case participant = 3
+    /// An automated sender. Its mails are stored as notes and never change the status.
+    case machine = 4
+
+    public var label: String {
+        switch self {
+        case .other: "other"
+        case .customer: "customer"
+        case .participant: "participant"
+        case .machine: "machine"
+        }
+    }
+}
+
+/// The reason why supervisors are alerted about a case.
+public enum HelpReason: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The deadline for a reply has passed.
+    case answerLate = 1
+    /// The deadline for a solution has passed.
+    case solutionLate = 2
+    /// The case is urgent.
+    case urgent = 3
+
+    public var label: String {
+        switch self {
+        case .answerLate: "answer-late"
+        case .solutionLate: "solution-late"
+        case .urgent: "urgent"
+        }
+    }
+}
+
+/// A name and a value.
+public struct NamedValue: Hashable, Sendable, ProtoMessage {
+    /// The name, at most 320 bytes.
+    public var name: String
+    /// The value, at most 4,096 bytes.
+    public var value: String
+
+    public init(
+        _ name: String = "",
+        _ value: String = ""
+    ) {
+        self.name = name
+        self.value = value
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.value)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.value = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.value.hasSameBytes(as: right.value) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "value"] }
+}
+
+/// The case's customer.
+public struct Requester: Hashable, Sendable, ProtoMessage {
+    /// The customer's identity: a name from the directory, or a URI that starts with `mailto:`, `tel:`
+    /// or `visitor:`.
+    public var principal: PrincipalID
+    /// The name that the customer gave. May be empty.
+    public var name: String
+    /// The mail address for replies. May be empty.
+    public var address: String
+    /// The phone number in E.164 format. May be empty.
+    public var phone: String
+
+    public init(
+        principal: PrincipalID = PrincipalID(""),
+        name: String = "",
+        address: String = "",
+        phone: String = ""
+    ) {
+        self.principal = principal
+        self.name = name
+        self.address = address
+        self.phone = phone
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.phone)
+        writer.plain(3, self.address)
+        writer.plain(2, self.name)
+        writer.plain(1, self.principal)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.principal = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.address = try reader.plain(3)
+        self.phone = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.principal == right.principal else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.phone.hasSameBytes(as: right.phone) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principal", 2: "name", 3: "address", 4: "phone"] }
+}
+
+/// The author, reason and target of an escalation. Shown to staff only.
+public struct Escalation: Hashable, Sendable, ProtoMessage {
+    /// The principal who escalated the case.
+    public var by: PrincipalID
+    /// The reason for the escalation.
+    public var reason: String
+    /// The target of the escalation.
+    public var target: EscalationTarget
+
+    public init(
+        by: PrincipalID,
+        reason: String = "",
+        target: EscalationTarget
+    ) {
+        self.by = by
+        self.reason = reason
+        self.target = target
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.target)
+        writer.plain(2, self.reason)
+        writer.plain(1, self.by)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.by = try reader.plain(1)
+        self.reason = try reader.plain(2)
+        self.target = try reader.plain(3)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.by == right.by else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        guard left.target == right.target else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "by", 2: "reason", 3: "target"] }
+}
+
+/// The target of an escalation.
+public enum EscalationTarget: Hashable, Sendable, ProtoMessage {
+    /// Escalates to any human in the team that serves this queue.
+    case queue(QueueID)
+    /// Escalates to any human in this team.
+    case team(TeamID)
+    /// Escalates to a supervisor. The value must be true.
+    case supervisor
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .queue: 1
+        case .team: 2
+        case .supervisor: 3
+        }
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .queue(let value1):
+            writer.put(1, value1)
+        case .team(let value2):
+            writer.put(2, value2)
+        case .supervisor:
+            writer.put(3, true)
+        }
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .queue(try reader.take())
+        case 2:
+            self = .team(try reader.take())
+        case 3:
+            guard try reader.take() else { throw reader.fault(3, "must be true") }
+            self = .supervisor
+        default: throw reader.unexpected
+        }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "team", 3: "supervisor"] }
+}
+
+/// The requester's feedback after the case has ended.
+public struct Survey: Hashable, Sendable, ProtoMessage {
+    /// The rating, from 1 to 5.
+    public var rating: UInt8
+    /// An optional comment.
+    public var text: String
+
+    public init(
+        rating: UInt8,
+        text: String = ""
+    ) {
+        self.rating = rating
+        self.text = text
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.text)
+        writer.plain(1, self.rating)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.rating = try reader.plain(1)
+        self.text = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.rating == right.rating else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rating", 2: "text"] }
+}
+
+/// A sender's mail address, with the role that staff gave that sender on a case.
+public struct Sender: Hashable, Sendable, ProtoMessage {
+    /// The address, without a display name.
+    public var address: String
+    /// The sender's role in the case.
+    public var kind: SenderKind
+
+    public init(
+        address: String = "",
+        kind: SenderKind
+    ) {
+        self.address = address
+        self.kind = kind
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.kind)
+        writer.plain(1, self.address)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.address = try reader.plain(1)
+        self.kind = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.kind == right.kind else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "kind"] }
+}
+
+/// A reviewer's assessment of a conversation. Customers never see it, and it does not affect the
+/// workflow.
+public struct Review: Hashable, Sendable, ProtoMessage {
+    /// 1 (poor) to 5 (excellent).
+    public var mark: UInt32
+    /// At most 4,096 bytes; may be empty.
+    public var remarks: String
+
+    public init(
+        mark: UInt32 = 0,
+        remarks: String = ""
+    ) {
+        self.mark = mark
+        self.remarks = remarks
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.remarks)
+        writer.plain(1, self.mark)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.mark = try reader.plain(1)
+        self.remarks = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.mark == right.mark else { return false }
+        guard left.remarks.hasSameBytes(as: right.remarks) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mark", 2: "remarks"] }
+}
+
+/// The two things that a customer waits for.
+package enum ServiceGoal: UInt8, ProtoEnumeration {
+    package typealias RawValue = UInt8
+
+    /// The next staff reply.
+    case answer = 1
+    /// A solution to the customer's problem.
+    case solution = 2
+
+    package var label: String {
+        switch self {
+        case .answer: "answer"
+        case .solution: "solution"
+        }
+    }
+}
+
+/// A kind of service-level target that a queue can promise its customers.
+package enum ServicePromise: UInt8, ProtoEnumeration {
+    package typealias RawValue = UInt8
+
+    /// The first staff reply.
+    case firstAnswer = 1
+    /// Each later reply, measured from the customer's message.
+    case nextAnswer = 2
+    /// A solution. The time in which a case is parked or pending does not count.
+    case solution = 3
+
+    package var label: String {
+        switch self {
+        case .firstAnswer: "first-answer"
+        case .nextAnswer: "next-answer"
+        case .solution: "solution"
+        }
+    }
+}
+
+/// A case as the state machine stores it. Messages and notes are stored separately, as history
+/// entries.
+///
+/// Invariants:
+/// - The case has an owner if `status.hasOwner`, and none while it is new or escalated. An ended
+///   case keeps its last owner for the statistics.
+/// - `dueAt` is set only while one of the following three timers runs.
+/// - A case that is resolved or waits for the customer has a timer once all its mail is delivered.
+///   The timer closes the case or ends the wait. An AI agent's answered case waits, even if open.
+/// - A parked case has a timer that resumes the case or ends the wait.
+/// - A case that is ringing at its owner has a timer that declines the offer.
+/// - `version` counts accepted commands.
+/// - Moving the case to the bin preserves its state.
+package struct CaseRecord: Hashable, Sendable, ProtoMessage {
+    /// The case ID, which also identifies the shard.
+    package var id: CaseID
+    /// Starts at 1 and increases by one with every accepted command.
+    package var version: UInt64
+    /// The version after the last significant change. A command that expects an older version is
+    /// refused. Bookkeeping, such as recording a mail delivery, is not significant.
+    package var changeVersion: UInt64
+    package var status: CaseStatus
+    package var title: String
+    package var requester: Requester
+    /// The channel of the first contact.
+    package var channel: Channel
+    /// Details of the first contact, such as the address, phone number or chat widget.
+    package var channelInfo: [NamedValue]
+    /// The creation time.
+    package var createdAt: Timestamp
+    /// The time of the last change.
+    package var updatedAt: Timestamp
+    /// The current owner, or the last owner if the case has ended. Nil while the case is new or
+    /// escalated.
+    package var owner: PrincipalID?
+    /// The owner's role at the time of assignment. It distinguishes humans from AI agents.
+    package var ownerRole: Role?
+    /// Increases whenever the owner changes or is removed.
+    package var ownershipVersion: UInt64
+    /// The queue that the case belongs to.
+    package var queue: QueueID
+    /// The queue's team, which determines the agents who can see the case.
+    package var team: TeamID
+    package var priority: Priority
+    /// Sorted by Unicode scalars, no duplicates.
+    package var tags: [String]
+    /// Sorted by name, no duplicates.
+    package var fields: [NamedValue]
+    /// Links to other cases, in creation order.
+    package var links: [CaseLink]
+    /// The current escalation. It is kept after an escalated case is assigned, because the case
+    /// becomes escalated again if the agent declines it.
+    package var escalation: Escalation?
+    /// The status before the case was assigned. The case returns to this status if the agent declines
+    /// it. Set only while the case is assigned.
+    package var assignedFrom: CaseStatus?
+    /// The last agent who declined the case. The next offer skips this agent.
+    package var declinedBy: PrincipalID?
+    /// The time at which the case entered its queue, which determines its position there. The time is
+    /// not reset when an agent declines the case.
+    package var queuedAt: Timestamp
+    /// The previous owner's role, if the case returned to its queue because that owner was absent.
+    /// Such a case is served first. If the owner was an AI agent, only humans get the case. Cleared
+    /// when an agent starts work on the case.
+    package var returnedFrom: Role?
+    /// The time at which the case automatically returned to its owner, for example after parking. Nil
+    /// once the owner has acted on it.
+    package var backSince: Timestamp?
+    /// The reason for parking the case.
+    package var parkedReason: String?
+    /// Set while the case is pending.
+    package var pendingReason: PendingReason?
+    /// The time at which the current solution was proposed.
+    package var resolvedAt: Timestamp?
+    /// How long the resolved case waits for the customer, counted from the last message delivered to
+    /// them.
+    package var reopenWindow: TimeSpan?
+    /// The time at which a public staff message last reached the customer.
+    package var lastWordAt: Timestamp?
+    /// The number of staff replies whose mail has not been delivered yet.
+    package var undelivered: UInt32
+    /// The number of the last history entry before the current solution, or 0 if there is no solution.
+    /// Whenever a message with a higher entry number is delivered by mail, the customer's time to
+    /// reply starts again.
+    package var solutionAfter: UInt64
+    /// The solution that the customer has replied to. Nil once staff have answered that reply.
+    package var answeredSolution: AnsweredSolution?
+    /// True if the customer's last message rejected the solution.
+    package var isRejected: Bool
+    /// The earliest time at which a resolved case may close, if the customer replied to the solution
+    /// only to say thanks. Set only below cluster version 5.
+    package var closesNotBefore: Timestamp?
+    /// The last public message. Staff only.
+    package var lastMessage: LastMessage?
+    /// The state of a wait that has no fixed end. Set only while the case is pending, parked without
+    /// an end time, or open after an AI agent's answer.
+    package var silence: Silence?
+    /// True if the mail server flagged the last mail from the customer's address as forged. No
+    /// automatic mail is then sent to that address.
+    package var isForged: Bool
+    /// True if the case became active again because the wait for a reply timed out. The next message
+    /// clears the flag.
+    package var isUnanswered: Bool
+    /// The time at which the coordinator must next act on the case.
+    package var dueAt: Timestamp?
+    /// The time at which the case was closed.
+    package var closedAt: Timestamp?
+    /// The time at which the case was archived.
+    package var archivedAt: Timestamp?
+    /// The number of times that the case was reopened after being resolved.
+    package var reopenCount: UInt32
+    /// True if the customer wrote again before receiving a reply.
+    package var hasAskedTwice: Bool
+    /// The number of messages that human staff have sent to the customer.
+    package var answers: UInt32
+    /// Staff have spoken with the customer, in a call or chat.
+    package var hasSpoken: Bool
+    /// The first human owner who worked on the case.
+    package var firstWorker: PrincipalID?
+    /// True if the case was transferred, or another human owner worked on it after the first one.
+    package var wasHandedOn: Bool
+    /// When staff first wrote to the requester.
+    package var firstResponseAt: Timestamp?
+    /// The number of history entries.
+    package var entryCount: UInt64
+    /// The hash of the last entry in the audit chain.
+    package var auditHead: SHA256Digest
+    /// The requester's feedback after the case ended.
+    package var survey: Survey?
+    /// Other teams' queues that the customer's first message was also sent to. While the case is new,
+    /// the agents of those teams may read it and move it to their own queue.
+    package var alsoFor: [QueueFacts]
+    /// The time at which the current owner got the case.
+    package var ownedSince: Timestamp?
+    /// The time at which the customer began waiting for a staff reply. Nil while it is the customer's
+    /// turn.
+    package var waitsSince: Timestamp?
+    /// The start of the current period of work. Nil while the case is parked, pending or resolved.
+    package var workedOnSince: Timestamp?
+    /// The total length of earlier periods of work. Only the opening hours of the case's queues count.
+    package var workTime: TimeSpan
+    /// The service-level clock for the next reply.
+    package var answerClock: ServiceClock?
+    /// The service-level clock for the solution.
+    package var solutionClock: ServiceClock?
+    /// The number of the entry that holds an AI agent's draft reply, or 0. The next draft replaces it,
+    /// and a reply clears it.
+    package var draftEntry: UInt64
+    /// Set while the case is in the bin. A deleted case without this field has been erased.
+    package var deletion: Deletion?
+    /// True if the requester withdrew the case, which hides it from their page.
+    package var isWithdrawn: Bool
+    /// The CC addresses for replies: the other recipients of the customer's last mail, with any later
+    /// changes by staff.
+    package var copies: [String]
+    /// True if the customer added a comment when closing the case with "It works", and staff have not
+    /// read it yet.
+    package var isUnread: Bool
+    /// The alerts to supervisors that this case needs help. Each alert is kept for as long as its
+    /// cause exists.
+    package var helpCalls: [HelpCall]
+    /// The state needed to undo a move to another queue. Kept until an agent starts work on the case
+    /// there.
+    package var moved: QueueMove?
+    /// The mail senders that staff have classified, for example as the customer or as a machine. There
+    /// is one entry per address.
+    package var senders: [Sender]
+    /// The latest review.
+    package var review: Review?
+    /// The number of the last entry from before the present customer's time: the internal note with
+    /// which staff created the case, or the last entry before the customer was changed. The customer
+    /// reads only later entries.
+    package var publicAfter: UInt64
+    /// True if the title was taken from an entry that the customer may not read.
+    package var isTitleInternal: Bool
+    /// True if the case's latest chat has ended, so that no visitor waits in it.
+    package var hasChatEnded: Bool
+
+    package init(
+        id: CaseID,
+        version: UInt64 = 0,
+        changeVersion: UInt64 = 0,
+        status: CaseStatus,
+        title: String = "",
+        requester: Requester,
+        channel: Channel,
+        channelInfo: [NamedValue] = [],
+        createdAt: Timestamp,
+        updatedAt: Timestamp,
+        owner: PrincipalID? = nil,
+        ownerRole: Role? = nil,
+        ownershipVersion: UInt64 = 0,
+        queue: QueueID,
+        team: TeamID,
+        priority: Priority,
+        tags: [String] = [],
+        fields: [NamedValue] = [],
+        links: [CaseLink] = [],
+        escalation: Escalation? = nil,
+        assignedFrom: CaseStatus? = nil,
+        declinedBy: PrincipalID? = nil,
+        queuedAt: Timestamp,
+        returnedFrom: Role? = nil,
+        backSince: Timestamp? = nil,
+        parkedReason: String? = nil,
+        pendingReason: PendingReason? = nil,
+        resolvedAt: Timestamp? = nil,
+        reopenWindow: TimeSpan? = nil,
+        lastWordAt: Timestamp? = nil,
+        undelivered: UInt32 = 0,
+        solutionAfter: UInt64 = 0,
+        answeredSolution: AnsweredSolution? = nil,
+        isRejected: Bool = false,
+        closesNotBefore: Timestamp? = nil,
+        lastMessage: LastMessage? = nil,
+        silence: Silence? = nil,
+        isForged: Bool = false,
+        isUnanswered: Bool = false,
+        dueAt: Timestamp? = nil,
+        closedAt: Timestamp? = nil,
+        archivedAt: Timestamp? = nil,
+        reopenCount: UInt32 = 0,
+        hasAskedTwice: Bool = false,
+        answers: UInt32 = 0,
+        hasSpoken: Bool = false,
+        firstWorker: PrincipalID? = nil,
+        wasHandedOn: Bool = false,
+        firstResponseAt: Timestamp? = nil,
+        entryCount: UInt64 = 0,
+        auditHead: SHA256Digest = .zero,
+        survey: Survey? = nil,
+        alsoFor: [QueueFacts] = [],
+        ownedSince: Timestamp? = nil,
+        waitsSince: Timestamp? = nil,
+        workedOnSince: Timestamp? = nil,
+        workTime: TimeSpan = .seconds(0),
+        answerClock: ServiceClock? = nil,
+        solutionClock: ServiceClock? = nil,
+        draftEntry: UInt64 = 0,
+        deletion: Deletion? = nil,
+        isWithdrawn: Bool = false,
+        copies: [String] = [],
+        isUnread: Bool = false,
+        helpCalls: [HelpCall] = [],
+        moved: QueueMove? = nil,
+        senders: [Sender] = [],
+        review: Review? = nil,
+        publicAfter: UInt64 = 0,
+        isTitleInternal: Bool = false,
+        hasChatEnded: Bool = false
+    ) {
+        self.id = id
+        self.version = version
+        self.changeVersion = changeVersion
+        self.status = status
+        self.title = title
+        self.requester = requester
+        self.channel = channel
+        self.channelInfo = channelInfo
+        self.createdAt = createdAt
+        self.updatedAt = updatedAt
+        self.owner = owner
+        self.ownerRole = ownerRole
+        self.ownershipVersion = ownershipVersion
+        self.queue = queue
+        self.team = team
+        self.priority = priority
+        self.tags = tags
+        self.fields = fields
+        self.links = links
+        self.escalation = escalation
+        self.assignedFrom = assignedFrom
+        self.declinedBy = declinedBy
+        self.queuedAt = queuedAt
+        self.returnedFrom = returnedFrom
+        self.backSince = backSince
+        self.parkedReason = parkedReason
+        self.pendingReason = pendingReason
+        self.resolvedAt = resolvedAt
+        self.reopenWindow = reopenWindow
+        self.lastWordAt = lastWordAt
+        self.undelivered = undelivered
+        self.solutionAfter = solutionAfter
+        self.answeredSolution = answeredSolution
+        self.isRejected = isRejected
+        self.closesNotBefore = closesNotBefore
+        self.lastMessage = lastMessage
+        self.silence = silence
+        self.isForged = isForged
+        self.isUnanswered = isUnanswered
+        self.dueAt = dueAt
+        self.closedAt = closedAt
+        self.archivedAt = archivedAt
+        self.reopenCount = reopenCount
+        self.hasAskedTwice = hasAskedTwice
+        self.answers = answers
+        self.hasSpoken = hasSpoken
+        self.firstWorker = firstWorker
+        self.wasHandedOn = wasHandedOn
+        self.firstResponseAt = firstResponseAt
+        self.entryCount = entryCount
+        self.auditHead = auditHead
+        self.survey = survey
+        self.alsoFor = alsoFor
+        self.ownedSince = ownedSince
+        self.waitsSince = waitsSince
+        self.workedOnSince = workedOnSince
+        self.workTime = workTime
+        self.answerClock = answerClock
+        self.solutionClock = solutionClock
+        self.draftEntry = draftEntry
+        self.deletion = deletion
+        self.isWithdrawn = isWithdrawn
+        self.copies = copies
+        self.isUnread = isUnread
+        self.helpCalls = helpCalls
+        self.moved = moved
+        self.senders = senders
+        self.review = review
+        self.publicAfter = publicAfter
+        self.isTitleInternal = isTitleInternal
+        self.hasChatEnded = hasChatEnded
+    }
+
+    /// A copy of the fields that the customer may read.
+    package var customerFields: Self {
+        Self(
+            id: id,
+            version: version,
+            status: status,
+            title: title,
+            requester: requester,
+            channel: channel,
+            channelInfo: channelInfo,
+            createdAt: createdAt,
+            updatedAt: updatedAt,
+            owner: owner,
+            queue: queue,
+            team: team,
+            priority: priority,
+            links: links,
+            queuedAt: queuedAt,
+            resolvedAt: resolvedAt,
+            dueAt: dueAt,
+            closedAt: closedAt,
+            archivedAt: archivedAt,
+            reopenCount: reopenCount,
+            firstResponseAt: firstResponseAt,
+            entryCount: entryCount,
+            survey: survey
+        )
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(71, self.hasChatEnded)
+        writer.plain(70, self.isTitleInternal)
+        writer.plain(69, self.publicAfter)
+        writer.optional(68, self.review)
+        writer.repeated(67, self.senders)
+        writer.optional(66, self.moved)
+        writer.repeated(65, self.helpCalls)
+        writer.plain(64, self.isUnread)
+        writer.repeated(63, self.copies)
+        writer.plain(62, self.isWithdrawn)
+        writer.optional(61, self.deletion)
+        writer.plain(60, self.draftEntry)
+        writer.optional(59, self.solutionClock)
+        writer.optional(58, self.answerClock)
+        writer.plain(57, self.workTime)
+        writer.optional(56, self.workedOnSince)
+        writer.optional(55, self.waitsSince)
+        writer.optional(54, self.ownedSince)
+        writer.repeated(53, self.alsoFor)
+        writer.optional(52, self.survey)
+        writer.plain(51, self.auditHead)
+        writer.plain(50, self.entryCount)
+        writer.optional(49, self.firstResponseAt)
+        writer.plain(48, self.wasHandedOn)
+        writer.optional(47, self.firstWorker)
+        writer.plain(46, self.hasSpoken)
+        writer.plain(45, self.answers)
+        writer.plain(44, self.hasAskedTwice)
+        writer.plain(43, self.reopenCount)
+        writer.optional(42, self.archivedAt)
+        writer.optional(41, self.closedAt)
+        writer.optional(40, self.dueAt)
+        writer.plain(39, self.isUnanswered)
+        writer.plain(38, self.isForged)
+        writer.optional(37, self.silence)
+        writer.optional(36, self.lastMessage)
+        writer.optional(35, self.closesNotBefore)
+        writer.plain(34, self.isRejected)
+        writer.optional(33, self.answeredSolution)
+        writer.plain(32, self.solutionAfter)
+        writer.plain(31, self.undelivered)
+        writer.optional(30, self.lastWordAt)
+        writer.optional(29, self.reopenWindow)
+        writer.optional(28, self.resolvedAt)
+        writer.optional(27, self.pendingReason)
+        writer.optional(26, self.parkedReason)
+        writer.optional(25, self.backSince)
+        writer.optional(24, self.returnedFrom)
+        writer.plain(23, self.queuedAt)
+        writer.optional(22, self.declinedBy)
+        writer.optional(21, self.assignedFrom)
+        writer.optional(20, self.escalation)
+        writer.repeated(19, self.links)
+        writer.repeated(18, self.fields)
+        writer.repeated(17, self.tags)
+        writer.plain(16, self.priority)
+        writer.plain(15, self.team)
+        writer.plain(14, self.queue)
+        writer.plain(13, self.ownershipVersion)
+        writer.optional(12, self.ownerRole)
+        writer.optional(11, self.owner)
+        writer.plain(10, self.updatedAt)
+        writer.plain(9, self.createdAt)
+        writer.repeated(8, self.channelInfo)
+        writer.plain(7, self.channel)
+        writer.plain(6, self.requester)
+        writer.plain(5, self.title)
+        writer.plain(4, self.status)
+        writer.plain(3, self.changeVersion)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.changeVersion = try reader.plain(3)
+        self.status = try reader.plain(4)
+        self.title = try reader.plain(5)
+        self.requester = try reader.plain(6)
+        self.channel = try reader.plain(7)
+        self.channelInfo = try reader.repeated(8)
+        self.createdAt = try reader.plain(9)
+        self.updatedAt = try reader.plain(10)
+        self.owner = try reader.optional(11)
+        self.ownerRole = try reader.optional(12)
+        self.ownershipVersion = try reader.plain(13)
+        self.queue = try reader.plain(14)
+        self.team = try reader.plain(15)
+        self.priority = try reader.plain(16)
+        self.tags = try reader.repeated(17)
+        self.fields = try reader.repeated(18)
+        self.links = try reader.repeated(19)
+        self.escalation = try reader.optional(20)
+        self.assignedFrom = try reader.optional(21)
+        self.declinedBy = try reader.optional(22)
+        self.queuedAt = try reader.plain(23)
+        self.returnedFrom = try reader.optional(24)
+        self.backSince = try reader.optional(25)
+        self.parkedReason = try reader.optional(26)
+        self.pendingReason = try reader.optional(27)
+        self.resolvedAt = try reader.optional(28)
+        self.reopenWindow = try reader.optional(29)
+        self.lastWordAt = try reader.optional(30)
+        self.undelivered = try reader.plain(31)
+        self.solutionAfter = try reader.plain(32)
+        self.answeredSolution = try reader.optional(33)
+        self.isRejected = try reader.plain(34)
+        self.closesNotBefore = try reader.optional(35)
+        self.lastMessage = try reader.optional(36)
+        self.silence = try reader.optional(37)
+        self.isForged = try reader.plain(38)
+        self.isUnanswered = try reader.plain(39)
+        self.dueAt = try reader.optional(40)
+        self.closedAt = try reader.optional(41)
+        self.archivedAt = try reader.optional(42)
+        self.reopenCount = try reader.plain(43)
+        self.hasAskedTwice = try reader.plain(44)
+        self.answers = try reader.plain(45)
+        self.hasSpoken = try reader.plain(46)
+        self.firstWorker = try reader.optional(47)
+        self.wasHandedOn = try reader.plain(48)
+        self.firstResponseAt = try reader.optional(49)
+        self.entryCount = try reader.plain(50)
+        self.auditHead = try reader.plain(51)
+        self.survey = try reader.optional(52)
+        self.alsoFor = try reader.repeated(53)
+        self.ownedSince = try reader.optional(54)
+        self.waitsSince = try reader.optional(55)
+        self.workedOnSince = try reader.optional(56)
+        self.workTime = try reader.plain(57)
+        self.answerClock = try reader.optional(58)
+        self.solutionClock = try reader.optional(59)
+        self.draftEntry = try reader.plain(60)
+        self.deletion = try reader.optional(61)
+        self.isWithdrawn = try reader.plain(62)
+        self.copies = try reader.repeated(63)
+        self.isUnread = try reader.plain(64)
+        self.helpCalls = try reader.repeated(65)
+        self.moved = try reader.optional(66)
+        self.senders = try reader.repeated(67)
+        self.review = try reader.optional(68)
+        self.publicAfter = try reader.plain(69)
+        self.isTitleInternal = try reader.plain(70)
+        self.hasChatEnded = try reader.plain(71)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.version == right.version else { return false }
+        guard left.changeVersion == right.changeVersion else { return false }
+        guard left.status == right.status else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.requester == right.requester else { return false }
+        guard left.channel == right.channel else { return false }
+        guard left.channelInfo == right.channelInfo else { return false }
+        guard left.createdAt == right.createdAt else { return false }
+        guard left.updatedAt == right.updatedAt else { return false }
+        guard left.owner == right.owner else { return false }
+        guard left.ownerRole == right.ownerRole else { return false }
+        guard left.ownershipVersion == right.ownershipVersion else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.team == right.team else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.tags.hasSameBytes(as: right.tags) else { return false }
+        guard left.fields == right.fields else { return false }
+        guard left.links == right.links else { return false }
+        guard left.escalation == right.escalation else { return false }
+        guard left.assignedFrom == right.assignedFrom else { return false }
+        guard left.declinedBy == right.declinedBy else { return false }
+        guard left.queuedAt == right.queuedAt else { return false }
+        guard left.returnedFrom == right.returnedFrom else { return false }
+        guard left.backSince == right.backSince else { return false }
+        guard left.parkedReason.hasSameBytes(as: right.parkedReason) else { return false }
+        guard left.pendingReason == right.pendingReason else { return false }
+        guard left.resolvedAt == right.resolvedAt else { return false }
+        guard left.reopenWindow == right.reopenWindow else { return false }
+        guard left.lastWordAt == right.lastWordAt else { return false }
+        guard left.undelivered == right.undelivered else { return false }
+        guard left.solutionAfter == right.solutionAfter else { return false }
+        guard left.answeredSolution == right.answeredSolution else { return false }
+        guard left.isRejected == right.isRejected else { return false }
+        guard left.closesNotBefore == right.closesNotBefore else { return false }
+        guard left.lastMessage == right.lastMessage else { return false }
+        guard left.silence == right.silence else { return false }
+        guard left.isForged == right.isForged else { return false }
+        guard left.isUnanswered == right.isUnanswered else { return false }
+        guard left.dueAt == right.dueAt else { return false }
+        guard left.closedAt == right.closedAt else { return false }
+        guard left.archivedAt == right.archivedAt else { return false }
+        guard left.reopenCount == right.reopenCount else { return false }
+        guard left.hasAskedTwice == right.hasAskedTwice else { return false }
+        guard left.answers == right.answers else { return false }
+        guard left.hasSpoken == right.hasSpoken else { return false }
+        guard left.firstWorker == right.firstWorker else { return false }
+        guard left.wasHandedOn == right.wasHandedOn else { return false }
+        guard left.firstResponseAt == right.firstResponseAt else { return false }
+        guard left.entryCount == right.entryCount else { return false }
+        guard left.auditHead == right.auditHead else { return false }
+        guard left.survey == right.survey else { return false }
+        guard left.alsoFor == right.alsoFor else { return false }
+        guard left.ownedSince == right.ownedSince else { return false }
+        guard left.waitsSince == right.waitsSince else { return false }
+        guard left.workedOnSince == right.workedOnSince else { return false }
+        guard left.workTime == right.workTime else { return false }
+        guard left.answerClock == right.answerClock else { return false }
+        guard left.solutionClock == right.solutionClock else { return false }
+        guard left.draftEntry == right.draftEntry else { return false }
+        guard left.deletion == right.deletion else { return false }
+        guard left.isWithdrawn == right.isWithdrawn else { return false }
+        guard left.copies.hasSameBytes(as: right.copies) else { return false }
+        guard left.isUnread == right.isUnread else { return false }
+        guard left.helpCalls == right.helpCalls else { return false }
+        guard left.moved == right.moved else { return false }
+        guard left.senders == right.senders else { return false }
+        guard left.review == right.review else { return false }
+        guard left.publicAfter == right.publicAfter else { return false }
+        guard left.isTitleInternal == right.isTitleInternal else { return false }
+        guard left.hasChatEnded == right.hasChatEnded else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.links { needed = max(needed, item.versionNeeded) }
+        if !self.senders.isEmpty { needed = max(needed, 2) }
+        if self.review != nil { needed = max(needed, 2) }
+        if !self.publicAfter.isProtoDefault { needed = max(needed, 5) }
+        if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
+        if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// A link to another case.
+package struct CaseLink: Hashable, Sendable, ProtoMessage {
+    package var kind: LinkKind
+    package var other: CaseID
+    /// The number of the entry that was split off to create the other case, or 0.
+    package var entry: UInt64
+
+    package init(
+        kind: LinkKind,
+        other: CaseID,
+        entry: UInt64 = 0
+    ) {
+        self.kind = kind
+        self.other = other
+        self.entry = entry
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.entry)
+        writer.plain(2, self.other)
+        writer.plain(1, self.kind)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.kind = try reader.plain(1)
+        self.other = try reader.plain(2)
+        self.entry = try reader.plain(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.entry.isProtoDefault { needed = max(needed, 2) }
+        return needed
+    }
+}
+
+/// A queue and its team, as read from the directory when the command was validated.
+package struct QueueFacts: Hashable, Sendable, ProtoMessage {
+    package var id: QueueID
+    package var team: TeamID
+
+    package init(
+        id: QueueID,
+        team: TeamID
+    ) {
+        self.id = id
+        self.team = team
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.team)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.team = try reader.plain(2)
+    }
+}
+
+/// The party that a pending case waits for.
+package enum PendingReason: Hashable, Sendable, ProtoMessage {
+    /// The case waits for the requester's reply.
+    case requester
+    /// The case waits for an external party. The value holds the party (as an address, if known) and
+    /// the reason for waiting.
+    case external(party: String, reason: String)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .requester: 1
+        case .external: 2
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .requester:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .external(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .requester
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .external(party: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.external(let left1, let left2), .external(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        default: return true
+        }
+    }
+}
+
+/// Records the move of a case to the bin.
+package struct Deletion: Hashable, Sendable, ProtoMessage {
+    /// The status that the case gets back when it is restored.
+    package var from: CaseStatus
+    package var at: Timestamp
+
+    package init(
+        from: CaseStatus,
+        at: Timestamp
+    ) {
+        self.from = from
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.at)
+        writer.plain(1, self.from)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.from = try reader.plain(1)
+        self.at = try reader.plain(2)
+    }
+}
+
+/// The last public message of a case. Lists display it to show whose turn it is.
+package struct LastMessage: Hashable, Sendable, ProtoMessage {
+    /// The start of the message, as one line.
+    package var text: String
+    /// The author's principal ID. For a third party's mail, this is the plain mail address. For staff
+    /// in a chat, it is their chat name. Empty if staff entered the message on the customer's behalf.
+    package var from: PrincipalID
+    /// True if the message counts as coming from the customer rather than from staff.
+    package var isCustomers: Bool
+    package var at: Timestamp
+
+    package init(
+        text: String = "",
+        from: PrincipalID,
+        isCustomers: Bool = false,
+        at: Timestamp
+    ) {
+        self.text = text
+        self.from = from
+        self.isCustomers = isCustomers
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.at)
+        writer.plain(3, self.isCustomers)
+        writer.plain(2, self.from)
+        writer.plain(1, self.text)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.from = try reader.plain(2)
+        self.isCustomers = try reader.plain(3)
+        self.at = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.from == right.from else { return false }
+        guard left.isCustomers == right.isCustomers else { return false }
+        guard left.at == right.at else { return false }
+        return true
+    }
+}
+
+/// A solution that the customer has replied to. It is kept until staff respond, so that the solution
+/// can be restored if the reply was only a thank-you.
+package struct AnsweredSolution: Hashable, Sendable, ProtoMessage {
+    /// The time at which the solution was proposed.
+    package var at: Timestamp
+    /// How long the resolved case waits for the customer.
+    package var reopenWindow: TimeSpan
+    /// The number of the last entry before the solution.
+    package var after: UInt64
+
+    package init(
+        at: Timestamp,
+        reopenWindow: TimeSpan,
+        after: UInt64 = 0
+    ) {
+        self.at = at
+        self.reopenWindow = reopenWindow
+        self.after = after
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.after)
+        writer.plain(2, self.reopenWindow)
+        writer.plain(1, self.at)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.at = try reader.plain(1)
+        self.reopenWindow = try reader.plain(2)
+        self.after = try reader.plain(3)
+    }
+}
+
+/// An open-ended wait: the case waits for a reply, or is parked without an end time.
+package struct Silence: Hashable, Sendable, ProtoMessage {
+    /// The start of the wait.
+    package var since: Timestamp
+    /// If set, the case is resolved when the wait times out, and the value is how long the customer
+    /// can then reopen it. If nil, the case becomes active again instead. Withdrawn in cluster version
+    /// 5.
+    package var solvedFor: TimeSpan?
+    /// The customer has been reminded.
+    package var isReminded: Bool
+    /// The time at which the reminder is due.
+    package var remindAt: Timestamp?
+    /// The Message-ID domain of the last message to the customer. Empty if that message was not sent
+    /// by mail.
+    package var mailDomain: String
+
+    package init(
+        since: Timestamp,
+        solvedFor: TimeSpan? = nil,
+        isReminded: Bool = false,
+        remindAt: Timestamp? = nil,
+        mailDomain: String = ""
+    ) {
+        self.since = since
+        self.solvedFor = solvedFor
+        self.isReminded = isReminded
+        self.remindAt = remindAt
+        self.mailDomain = mailDomain
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.mailDomain)
+        writer.optional(4, self.remindAt)
+        writer.plain(3, self.isReminded)
+        writer.optional(2, self.solvedFor)
+        writer.plain(1, self.since)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.since = try reader.plain(1)
+        self.solvedFor = try reader.optional(2)
+        self.isReminded = try reader.plain(3)
+        self.remindAt = try reader.optional(4)
+        self.mailDomain = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.since == right.since else { return false }
+        guard left.solvedFor == right.solvedFor else { return false }
+        guard left.isReminded == right.isReminded else { return false }
+        guard left.remindAt == right.remindAt else { return false }
+        guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
+        return true
+    }
+}
+
+/// An alert that a rule raises when a case needs a supervisor's help. Supervisors are notified, and
+/// the case is served before others of the same priority. The owner keeps the case.
+package struct HelpCall: Hashable, Sendable, ProtoMessage {
+    package var reason: HelpReason
+    package var since: Timestamp
+    /// True if the alert is no longer active, because a supervisor dismissed it or the urgent case was
+    /// answered. An inactive alert is kept while its cause exists, to prevent a second alert for the
+    /// same cause.
+    package var isOver: Bool
+
+    package init(
+        reason: HelpReason,
+        since: Timestamp,
+        isOver: Bool = false
+    ) {
+        self.reason = reason
+        self.since = since
+        self.isOver = isOver
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.isOver)
+        writer.plain(2, self.since)
+        writer.plain(1, self.reason)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.reason = try reader.plain(1)
+        self.since = try reader.plain(2)
+        self.isOver = try reader.plain(3)
+    }
+}
+
+/// The state of a case before it was moved to another queue. The agent who moved the case can still
+/// see it and undo the move for `CaseLimits.takeBackTime`, unless work on it has started in the new
+/// queue.
+package struct QueueMove: Hashable, Sendable, ProtoMessage {
+    package var by: PrincipalID
+    package var at: Timestamp
+    package var status: CaseStatus
+    package var owner: PrincipalID?
+    package var ownerRole: Role?
+    package var queue: QueueFacts
+    /// The time that determined the case's position in the old queue.
+    package var queuedAt: Timestamp
+    package var returnedFrom: Role?
+    package var alsoFor: [QueueFacts]
+    package var escalation: Escalation?
+    package var assignedFrom: CaseStatus?
+    package var parkedReason: String?
+    package var pendingReason: PendingReason?
+    package var silence: Silence?
+    package var dueAt: Timestamp?
+    /// True if the case had already been transferred before this move.
+    package var wasHandedOn: Bool
+
+    package init(
+        by: PrincipalID,
+        at: Timestamp,
+        status: CaseStatus,
+        owner: PrincipalID? = nil,
+        ownerRole: Role? = nil,
+        queue: QueueFacts,
+        queuedAt: Timestamp,
+        returnedFrom: Role? = nil,
+        alsoFor: [QueueFacts] = [],
+        escalation: Escalation? = nil,
+        assignedFrom: CaseStatus? = nil,
+        parkedReason: String? = nil,
+        pendingReason: PendingReason? = nil,
+        silence: Silence? = nil,
+        dueAt: Timestamp? = nil,
+        wasHandedOn: Bool = false
+    ) {
+        self.by = by
+        self.at = at
+        self.status = status
+        self.owner = owner
+        self.ownerRole = ownerRole
+        self.queue = queue
+        self.queuedAt = queuedAt
+        self.returnedFrom = returnedFrom
+        self.alsoFor = alsoFor
+        self.escalation = escalation
+        self.assignedFrom = assignedFrom
+        self.parkedReason = parkedReason
+        self.pendingReason = pendingReason
+        self.silence = silence
+        self.dueAt = dueAt
+        self.wasHandedOn = wasHandedOn
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(16, self.wasHandedOn)
+        writer.optional(15, self.dueAt)
+        writer.optional(14, self.silence)
+        writer.optional(13, self.pendingReason)
+        writer.optional(12, self.parkedReason)
+        writer.optional(11, self.assignedFrom)
+        writer.optional(10, self.escalation)
+        writer.repeated(9, self.alsoFor)
+        writer.optional(8, self.returnedFrom)
+        writer.plain(7, self.queuedAt)
+        writer.plain(6, self.queue)
+        writer.optional(5, self.ownerRole)
+        writer.optional(4, self.owner)
+        writer.plain(3, self.status)
+        writer.plain(2, self.at)
+        writer.plain(1, self.by)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.by = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.status = try reader.plain(3)
+        self.owner = try reader.optional(4)
+        self.ownerRole = try reader.optional(5)
+        self.queue = try reader.plain(6)
+        self.queuedAt = try reader.plain(7)
+        self.returnedFrom = try reader.optional(8)
+        self.alsoFor = try reader.repeated(9)
+        self.escalation = try reader.optional(10)
+        self.assignedFrom = try reader.optional(11)
+        self.parkedReason = try reader.optional(12)
+        self.pendingReason = try reader.optional(13)
+        self.silence = try reader.optional(14)
+        self.dueAt = try reader.optional(15)
+        self.wasHandedOn = try reader.plain(16)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.by == right.by else { return false }
+        guard left.at == right.at else { return false }
+        guard left.status == right.status else { return false }
+        guard left.owner == right.owner else { return false }
+        guard left.ownerRole == right.ownerRole else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.queuedAt == right.queuedAt else { return false }
+        guard left.returnedFrom == right.returnedFrom else { return false }
+        guard left.alsoFor == right.alsoFor else { return false }
+        guard left.escalation == right.escalation else { return false }
+        guard left.assignedFrom == right.assignedFrom else { return false }
+        guard left.parkedReason.hasSameBytes(as: right.parkedReason) else { return false }
+        guard left.pendingReason == right.pendingReason else { return false }
+        guard left.silence == right.silence else { return false }
+        guard left.dueAt == right.dueAt else { return false }
+        guard left.wasHandedOn == right.wasHandedOn else { return false }
+        return true
+    }
+}
+
+/// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.
+package struct ServiceClock: Hashable, Sendable, ProtoMessage {
+    /// The latest warning recorded on the case for this deadline.
+    package enum Stage: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        /// No warning has been recorded yet.
+        case running = 1
+        /// 80% of the allowed time has elapsed.
+        case near = 2
+        /// The deadline has passed.
+        case late = 3
+
+        package var label: String {
+            switch self {
+            case .running: "running"
+            case .near: "near"
+            case .late: "late"
+            }
+        }
+    }
+
+    /// The time at which 80% of the allowed time has elapsed.
+    package var nearAt: Timestamp
+    /// The deadline, or `.distantFuture` while the clock is paused.
+    package var dueAt: Timestamp
+    package var stage: ServiceClock.Stage
+
+    package init(
+        nearAt: Timestamp,
+        dueAt: Timestamp,
+        stage: ServiceClock.Stage
+    ) {
+        self.nearAt = nearAt
+        self.dueAt = dueAt
+        self.stage = stage
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.stage)
+        writer.plain(2, self.dueAt)
+        writer.plain(1, self.nearAt)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nearAt = try reader.plain(1)
+        self.dueAt = try reader.plain(2)
+        self.stage = try reader.plain(3)
+    }
+}
+
+/// A service-level target and its time limit.
+package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
+    package var promise: ServicePromise
+    /// The priority that this level applies to. Nil applies to all priorities without a level of their
+    /// own.
+    package var priority: Priority?
+    /// The time limit. Only the queue's opening hours count.
+    package var within: TimeSpan
+
+    package init(
+        _ promise: ServicePromise,
+        _ priority: Priority? = nil,
+        within: TimeSpan
+    ) {
+        self.promise = promise
+        self.priority = priority
+        self.within = within
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.within)
+        writer.optional(2, self.priority)
+        writer.plain(1, self.promise)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.promise = try reader.plain(1)
+        self.priority = try reader.optional(2)
+        self.within = try reader.plain(3)
+    }
+}
+
+/// A queue's service levels and opening hours.
+package struct QueueService: Hashable, Sendable, ProtoMessage {
+    /// At most one level for each combination of promise and priority.
+    package var levels: [ServiceLevel]
+    /// Only these hours count towards a service-level deadline.
+    package var hours: OpeningHours
+    /// If true, supervisors are alerted when a case misses a deadline.
+    package var callsForHelp: Bool
+    /// The rule for customers who do not reply.
+    package var silence: SilenceRule
+    /// The queue's team. It is set only in the copy of these rules that a shard stores. When the team
+    /// changes, the queue's cases move to the new team.
+    package var team: TeamID?
+
+    package init(
+        levels: [ServiceLevel] = [],
+        hours: OpeningHours = OpeningHours(),
+        callsForHelp: Bool = false,
+        silence: SilenceRule = SilenceRule(),
+        team: TeamID? = nil
+    ) {
+        self.levels = levels
+        self.hours = hours
+        self.callsForHelp = callsForHelp
+        self.silence = silence
+        self.team = team
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.team)
+        writer.plain(4, self.silence)
+        writer.plain(3, self.callsForHelp)
+        writer.plain(2, self.hours)
+        writer.repeated(1, self.levels)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.levels = try reader.repeated(1)
+        self.hours = try reader.plain(2)
+        self.callsForHelp = try reader.plain(3)
+        self.silence = try reader.plain(4)
+        self.team = try reader.optional(5)
+    }
+}
+
+/// A queue's rule for customers who do not reply to a question.
+package struct SilenceRule: Hashable, Sendable, ProtoMessage {
+    /// The delay between asking the customer a question and sending the only reminder. Nil disables
+    /// the reminder. The delay counts working time: for example, 26 hours means one working day plus
+    /// two opening hours.
+    package var remindsAfter: TimeSpan?
+    /// The text of the reminder. Empty selects the default text.
+    package var reminder: String
+    /// How long to wait for a reply before the case returns to its owner or is resolved. Only working
+    /// time counts, as for `reminds_after`.
+    package var endsAfter: TimeSpan
+    /// If true, the case is resolved when the wait ends. Withdrawn in cluster version 5.
+    package var solves: Bool
+    /// The notice sent to the customer when the case is resolved for lack of a reply. Empty selects
+    /// the default text.
+    package var farewell: String
+
+    package init(
+        remindsAfter: TimeSpan? = .days(3),
+        reminder: String = "",
+        endsAfter: TimeSpan = .days(7),
+        solves: Bool = false,
+        farewell: String = ""
+    ) {
+        self.remindsAfter = remindsAfter
+        self.reminder = reminder
+        self.endsAfter = endsAfter
+        self.solves = solves
+        self.farewell = farewell
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.farewell)
+        writer.plain(4, self.solves)
+        writer.plain(3, self.endsAfter)
+        writer.plain(2, self.reminder)
+        writer.optional(1, self.remindsAfter)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.remindsAfter = try reader.optional(1)
+        self.reminder = try reader.plain(2)
+        self.endsAfter = try reader.plain(3)
+        self.solves = try reader.plain(4)
+        self.farewell = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.remindsAfter == right.remindsAfter else { return false }
+        guard left.reminder.hasSameBytes(as: right.reminder) else { return false }
+        guard left.endsAfter == right.endsAfter else { return false }
+        guard left.solves == right.solves else { return false }
+        guard left.farewell.hasSameBytes(as: right.farewell) else { return false }
+        return true
+    }
+}
+
+/// Working hours. They include the time zone's UTC offsets, so that all replicas of a shard compute
+/// the same times regardless of their local time zone data.
+package struct OpeningHours: Hashable, Sendable, ProtoMessage {
+    /// An interval within a day, in minutes since local midnight.
+    package struct Opening: Hashable, Sendable, ProtoMessage {
+        /// The start minute, inclusive.
+        package var from: UInt16
+        /// The end minute, exclusive. At most 1,440.
+        package var to: UInt16
+
+        package init(
+            from: UInt16,
+            to: UInt16
+        ) {
+            self.from = from
+            self.to = to
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.to)
+            writer.plain(1, self.from)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.from = try reader.plain(1)
+            self.to = try reader.plain(2)
+        }
+    }
+
+    /// One day of the week.
+    package struct Day: Hashable, Sendable, ProtoMessage {
+        /// The day's opening intervals, in ascending order.
+        package var openings: [OpeningHours.Opening]
+
+        package init(
+            _ openings: [OpeningHours.Opening] = []
+        ) {
+            self.openings = openings
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(1, self.openings)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.openings = try reader.repeated(1)
+        }
+    }
+
+    /// A UTC offset and the time at which it takes effect.
+    package struct Offset: Hashable, Sendable, ProtoMessage {
+        /// The time at which the offset takes effect.
+        package var from: Timestamp
+        /// How far local time is ahead of UTC.
+        package var ahead: TimeSpan
+
+        package init(
+            from: Timestamp,
+            ahead: TimeSpan
+        ) {
+            self.from = from
+            self.ahead = ahead
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.ahead)
+            writer.plain(1, self.from)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.from = try reader.plain(1)
+            self.ahead = try reader.plain(2)
+        }
+    }
+
+    /// The hours as the user entered them, for example `mon-fri 08:00-17:00`.
+    package var text: String
+    /// The name of the time zone.
+    package var zone: String
+    /// The weekdays, starting with Monday, each with ascending intervals. Empty means always open,
+    /// even on holidays.
+    package var week: [OpeningHours.Day]
+    /// Non-working days, as days since 1970-01-01, in ascending order.
+    package var holidays: [Int64]
+    /// The UTC offsets in chronological order. The first offset also applies to all earlier times.
+    package var offsets: [OpeningHours.Offset]
+
+    package init(
+        text: String = "",
+        zone: String = "",
+        week: [OpeningHours.Day] = [],
+        holidays: [Int64] = [],
+        offsets: [OpeningHours.Offset] = []
+    ) {
+        self.text = text
+        self.zone = zone
+        self.week = week
+        self.holidays = holidays
+        self.offsets = offsets
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(5, self.offsets)
+        writer.repeated(4, self.holidays)
+        writer.repeated(3, self.week)
+        writer.plain(2, self.zone)
+        writer.plain(1, self.text)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.zone = try reader.plain(2)
+        self.week = try reader.repeated(3)
+        self.holidays = try reader.repeated(4)
+        self.offsets = try reader.repeated(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.zone.hasSameBytes(as: right.zone) else { return false }
+        guard left.week == right.week else { return false }
+        guard left.holidays == right.holidays else { return false }
+        guard left.offsets == right.offsets else { return false }
+        return true
+    }
+}

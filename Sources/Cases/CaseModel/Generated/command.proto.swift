@@ -1,0 +1,2238 @@
+// Written by Protocol/generate from casecluster/node/command.proto. Do not edit.
+
+import Primitives
+
+/// A file that came with a message.
+public struct Attachment: Hashable, Sendable, ProtoMessage {
+    /// The file name given by the sender.
+    public var fileName: String
+    /// A media type.
+    public var mediaType: String
+    /// Size in bytes.
+    public var byteCount: UInt64
+    /// SHA-256 of the bytes, 32 bytes.
+    public var sha256: SHA256Digest
+
+    public init(
+        fileName: String = "",
+        mediaType: String = "",
+        byteCount: UInt64 = 0,
+        sha256: SHA256Digest
+    ) {
+        self.fileName = fileName
+        self.mediaType = mediaType
+        self.byteCount = byteCount
+        self.sha256 = sha256
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.sha256)
+        writer.plain(3, self.byteCount)
+        writer.plain(2, self.mediaType)
+        writer.plain(1, self.fileName)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.fileName = try reader.plain(1)
+        self.mediaType = try reader.plain(2)
+        self.byteCount = try reader.plain(3)
+        self.sha256 = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.fileName.hasSameBytes(as: right.fileName) else { return false }
+        guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
+        guard left.byteCount == right.byteCount else { return false }
+        guard left.sha256 == right.sha256 else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256"] }
+}
+
+/// The action names used by the transition table, the audit chain and the protocol.
+package enum ActionName: UInt8, ProtoEnumeration {
+    package typealias RawValue = UInt8
+
+    case create = 1
+    case createAsOwner = 2
+    case comment = 3
+    case automaticReply = 4
+    case note = 5
+    case assign = 6
+    case accept = 7
+    case decline = 8
+    case assignToMe = 9
+    case escalate = 10
+    case callForHelp = 11
+    case park = 12
+    case requestInfo = 13
+    case waitForExternal = 14
+    case resume = 15
+    case proposeSolution = 16
+    case acceptSolution = 17
+    case rejectSolution = 18
+    case reopen = 19
+    case close = 20
+    case transferToQueue = 21
+    case transferToAgent = 22
+    case reassign = 23
+    case release = 24
+    case delete = 25
+    case update = 26
+    case addTag = 27
+    case removeTag = 28
+    case link = 29
+    case attachInteraction = 30
+    case submitSurvey = 31
+    case closeByTimer = 32
+    case archive = 33
+    case delivered = 34
+    case deliveryFailed = 35
+    case serviceLevel = 36
+    case restore = 37
+    case erase = 38
+    case withdraw = 39
+    case draft = 40
+    case thanks = 41
+    case answerWithoutTaking = 42
+    case remind = 43
+    case noAnswer = 44
+    case markRead = 45
+    case helped = 46
+    case takeBack = 47
+    case followQueue = 48
+    case markSender = 49
+    case split = 50
+    case review = 51
+    case forward = 52
+
+    package var label: String {
+        switch self {
+        case .create: "create"
+        case .createAsOwner: "create-as-owner"
+        case .comment: "comment"
+        case .automaticReply: "automatic-reply"
+        case .note: "note"
+        case .assign: "assign"
+        case .accept: "accept"
+        case .decline: "decline"
+        case .assignToMe: "assign-to-me"
+        case .escalate: "escalate"
+        case .callForHelp: "call-for-help"
+        case .park: "park"
+        case .requestInfo: "request-info"
+        case .waitForExternal: "wait-for-external"
+        case .resume: "resume"
+        case .proposeSolution: "propose-solution"
+        case .acceptSolution: "accept-solution"
+        case .rejectSolution: "reject-solution"
+        case .reopen: "reopen"
+        case .close: "close"
+        case .transferToQueue: "transfer-to-queue"
+        case .transferToAgent: "transfer-to-agent"
+        case .reassign: "reassign"
+        case .release: "release"
+        case .delete: "delete"
+        case .update: "update"
+        case .addTag: "add-tag"
+        case .removeTag: "remove-tag"
+        case .link: "link"
+        case .attachInteraction: "attach-interaction"
+        case .submitSurvey: "submit-survey"
+        case .closeByTimer: "close-by-timer"
+        case .archive: "archive"
+        case .delivered: "delivered"
+        case .deliveryFailed: "delivery-failed"
+        case .serviceLevel: "service-level"
+        case .restore: "restore"
+        case .erase: "erase"
+        case .withdraw: "withdraw"
+        case .draft: "draft"
+        case .thanks: "thanks"
+        case .answerWithoutTaking: "answer-without-taking"
+        case .remind: "remind"
+        case .noAnswer: "no-answer"
+        case .markRead: "mark-read"
+        case .helped: "helped"
+        case .takeBack: "take-back"
+        case .followQueue: "follow-queue"
+        case .markSender: "mark-sender"
+        case .split: "split"
+        case .review: "review"
+        case .forward: "forward"
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        switch self {
+        case .markSender: 2
+        case .split: 2
+        case .review: 2
+        case .forward: 3
+        default: .first
+        }
+    }
+}
+
+/// A command on one case, as it is proposed and replicated.
+package struct CaseCommand: Hashable, Sendable, ProtoMessage {
+    package var actor: Actor
+    /// The target case. Nil if the command creates a case.
+    package var target: CaseID?
+    package var action: CaseAction
+    /// The case version that the caller last read. The command is refused if that version is stale.
+    package var expectedVersion: UInt64?
+    /// 16 random bytes that salt the content hashes.
+    package var salt: [UInt8]
+    /// The configured time during which a customer can reopen a resolved case. Used when the command
+    /// resolves the case.
+    package var reopenWindow: TimeSpan
+    /// The new retention periods for idempotency keys and the feed. Nil leaves them unchanged.
+    package var retention: Retention?
+    /// The queues in which a case automatically becomes pending when its owner writes to the customer.
+    /// Sorted.
+    package var queuesWhereCommentPends: [QueueID]
+    /// The target queue of an escalation, if it differs from the case's queue.
+    package var escalationQueue: QueueFacts?
+    /// The data needed to send public messages by mail. Nil if the cluster sends no mail.
+    package var mail: MailFacts?
+    /// Set if the command gives the case an owner.
+    package var assignment: AssignmentFacts?
+    /// Changes to the CC list, for a public message that is sent by mail.
+    package var copies: CopyChoice
+    /// The cluster version at the time the command was validated. A shard at a lower version upgrades
+    /// to it first.
+    package var clusterVersion: ClusterVersion
+    /// Set when an incoming mail, chat or call creates the case. The shard then atomically creates the
+    /// case and stores its ID under the message's deduplication key. If that key already exists, the
+    /// result is the same as for `ShardCommand.claim`.
+    package var claim: ContactClaim?
+    /// Files that were uploaded to this shard. They are attached to the last message or note that the
+    /// command adds.
+    package var files: [Attachment]
+
+    package init(
+        actor: Actor,
+        target: CaseID? = nil,
+        action: CaseAction,
+        expectedVersion: UInt64? = nil,
+        salt: [UInt8] = [],
+        reopenWindow: TimeSpan = .days(7),
+        retention: Retention? = nil,
+        queuesWhereCommentPends: [QueueID] = [],
+        escalationQueue: QueueFacts? = nil,
+        mail: MailFacts? = nil,
+        assignment: AssignmentFacts? = nil,
+        copies: CopyChoice = CopyChoice(),
+        clusterVersion: ClusterVersion = .first,
+        claim: ContactClaim? = nil,
+        files: [Attachment] = []
+    ) {
+        self.actor = actor
+        self.target = target
+        self.action = action
+        self.expectedVersion = expectedVersion
+        self.salt = salt
+        self.reopenWindow = reopenWindow
+        self.retention = retention
+        self.queuesWhereCommentPends = queuesWhereCommentPends
+        self.escalationQueue = escalationQueue
+        self.mail = mail
+        self.assignment = assignment
+        self.copies = copies
+        self.clusterVersion = clusterVersion
+        self.claim = claim
+        self.files = files
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(15, self.files)
+        writer.optional(14, self.claim)
+        writer.plain(13, self.clusterVersion)
+        writer.plain(12, self.copies)
+        writer.optional(11, self.assignment)
+        writer.optional(10, self.mail)
+        writer.optional(9, self.escalationQueue)
+        writer.repeated(8, self.queuesWhereCommentPends)
+        writer.optional(7, self.retention)
+        writer.plain(6, self.reopenWindow)
+        writer.plain(5, self.salt)
+        writer.optional(4, self.expectedVersion)
+        writer.plain(3, self.action)
+        writer.optional(2, self.target)
+        writer.plain(1, self.actor)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.actor = try reader.plain(1)
+        self.target = try reader.optional(2)
+        self.action = try reader.plain(3)
+        self.expectedVersion = try reader.optional(4)
+        self.salt = try reader.plain(5)
+        self.reopenWindow = try reader.plain(6)
+        self.retention = try reader.optional(7)
+        self.queuesWhereCommentPends = try reader.repeated(8)
+        self.escalationQueue = try reader.optional(9)
+        self.mail = try reader.optional(10)
+        self.assignment = try reader.optional(11)
+        self.copies = try reader.plain(12)
+        self.clusterVersion = try reader.plain(13)
+        self.claim = try reader.optional(14)
+        self.files = try reader.repeated(15)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.action.versionNeeded)
+        needed = max(needed, self.copies.versionNeeded)
+        if self.claim != nil { needed = max(needed, 3) }
+        if !self.files.isEmpty { needed = max(needed, 3) }
+        return needed
+    }
+}
+
+/// The deduplication key and content hash of an incoming mail, chat or call. The principal in the
+/// command's `IdempotencyScope` identifies the channel.
+package struct ContactClaim: Hashable, Sendable, ProtoMessage {
+    package var key: String
+    package var contentHash: SHA256Digest
+
+    package init(
+        key: String = "",
+        contentHash: SHA256Digest
+    ) {
+        self.key = key
+        self.contentHash = contentHash
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.contentHash)
+        writer.plain(1, self.key)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.key = try reader.plain(1)
+        self.contentHash = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        guard left.contentHash == right.contentHash else { return false }
+        return true
+    }
+}
+
+/// An action that a caller requests on a case.
+package enum CaseAction: Hashable, Sendable, ProtoMessage {
+    /// Creates a case.
+    indirect case create(NewCase)
+    /// A public comment by the requester, by staff, or by a third party through intake.
+    indirect case comment(CaseMessage)
+    /// A supervisor's public comment that leaves the case waiting in its queue. Withdrawn in cluster
+    /// version 5.
+    case answerWithoutTaking(String)
+    /// An automatic reply received by intake. It is stored as a note and does not change the status.
+    case automaticReply(CaseMessage)
+    /// An internal note.
+    case note(String)
+    /// A reply drafted by an AI agent. A human decides whether to send it.
+    case draft(String)
+    /// Assigns the case to an agent.
+    case assign(AgentFacts, reason: String = "")
+    /// The owner starts work on the case.
+    case accept
+    /// The owner declines an offered case.
+    case decline(reason: String)
+    /// The actor takes the case from its queue, from an AI agent or from an absent owner.
+    case assignToMe
+    /// Escalates the case. An AI agent's summary is stored as a note.
+    case escalate(reason: String, target: EscalationTarget, summary: String)
+    /// The system alerts supervisors, because the case is urgent or has missed a service-level
+    /// deadline.
+    case callForHelp(HelpReason)
+    /// A supervisor marks the case's alert (its "call for help") as handled.
+    case helped
+    /// Puts the case on hold for internal input, optionally until a given time.
+    case park(reason: String, until: Timestamp?)
+    /// Asks the requester a question. `keepsOpen` matters only below cluster version 5, where a
+    /// queue could resolve a case whose requester does not reply.
+    case requestInfo(question: String, keepsOpen: Bool = false)
+    /// Waits for an external party.
+    case waitForExternal(party: String, reason: String)
+    /// Resumes work on the case.
+    case resume
+    /// Proposes a solution, with a note for staff and a message for the requester.
+    case proposeSolution(note: String, message: String)
+    /// The requester accepts the solution, with an optional comment.
+    case acceptSolution(words: String = "")
+    /// The requester rejects the solution.
+    case rejectSolution(reason: String)
+    /// Marks the customer's latest reply as only a thank-you, so that it does not count as reopening
+    /// a resolved or ended case.
+    case thanks
+    /// Records that staff have read the comment that the customer wrote when accepting the solution.
+    case markRead
+    /// Reopens a resolved case.
+    case reopen(reason: String)
+    /// Closes the case. The close notes are for staff; a requester provides none.
+    case close(notes: String)
+    /// Moves the case to another queue.
+    case transferToQueue(QueueFacts, reason: String)
+    /// Undoes the actor's recent move of the case to another queue.
+    case takeBack
+    /// Moves the case to another team after its queue was reassigned to that team.
+    case followQueue(TeamID)
+    /// Transfers the case to another agent.
+    case transferToAgent(AgentFacts, reason: String)
+    /// A supervisor reassigns the case to any agent.
+    case reassign(AgentFacts, reason: String)
+    /// Releases the case because its owner was removed from the directory.
+    case release(note: String)
+    /// Moves the case to the bin.
+    case delete(reason: String)
+    /// Restores the case from the bin to its previous state.
+    case restore
+    /// Permanently erases the content of the case.
+    case erase(reason: String)
+    /// The requester ends the case and hides it from their page.
+    case withdraw
+    /// Changes fields.
+    case update(FieldUpdate)
+    case addTag(String)
+    /// Removes a tag.
+    case removeTag(String)
+    /// Adds a link to another case.
+    case link(CaseLink)
+    /// Attaches a contact that needs no reply, such as a recorded call or a chat.
+    case attachInteraction(Interaction, text: String)
+    /// Records the requester's feedback after the case has ended.
+    case submitSurvey(Survey)
+    /// The coordinator closes a resolved case that got no reply. `asOf` is the time at which the
+    /// coordinator checked for due timers.
+    case closeByTimer(asOf: Timestamp)
+    /// The coordinator reminds a customer who hasn't answered.
+    case remind
+    /// The wait for a reply has timed out. The case becomes active again or is resolved.
+    case noAnswer
+    /// The coordinator archives a case that was closed before the nightly run's cutoff time.
+    case archive(boundary: Timestamp)
+    /// The relay accepted a mail to the customer.
+    case delivered(DeliveryReport)
+    /// The relay did not accept a mail, or the mail bounced.
+    case deliveryFailed(DeliveryReport)
+    /// Marks a service-level deadline as near or missed.
+    case serviceLevel(ServiceGoal)
+    /// Classifies a mail sender on this case, for example as the customer, a participant or a
+    /// machine.
+    case markSender(Sender)
+    /// Splits one message off into a new, linked case.
+    case split(entry: UInt64, defaultQueue: QueueFacts)
+    /// Records a reviewer's rating and remarks.
+    case review(Review)
+    /// Mails a message of the case to a third party.
+    case forward(to: String, text: String, entry: UInt64)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .create: 1
+        case .comment: 3
+        case .answerWithoutTaking: 42
+        case .automaticReply: 4
+        case .note: 5
+        case .draft: 40
+        case .assign: 6
+        case .accept: 7
+        case .decline: 8
+        case .assignToMe: 9
+        case .escalate: 10
+        case .callForHelp: 11
+        case .helped: 46
+        case .park: 12
+        case .requestInfo: 13
+        case .waitForExternal: 14
+        case .resume: 15
+        case .proposeSolution: 16
+        case .acceptSolution: 17
+        case .rejectSolution: 18
+        case .thanks: 41
+        case .markRead: 45
+        case .reopen: 19
+        case .close: 20
+        case .transferToQueue: 21
+        case .takeBack: 47
+        case .followQueue: 48
+        case .transferToAgent: 22
+        case .reassign: 23
+        case .release: 24
+        case .delete: 25
+        case .restore: 37
+        case .erase: 38
+        case .withdraw: 39
+        case .update: 26
+        case .addTag: 27
+        case .removeTag: 28
+        case .link: 29
+        case .attachInteraction: 30
+        case .submitSurvey: 31
+        case .closeByTimer: 32
+        case .remind: 43
+        case .noAnswer: 44
+        case .archive: 33
+        case .delivered: 34
+        case .deliveryFailed: 35
+        case .serviceLevel: 36
+        case .markSender: 49
+        case .split: 50
+        case .review: 51
+        case .forward: 52
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .create(let value1):
+            writer.put(1, value1)
+        case .comment(let value3):
+            writer.put(3, value3)
+        case .answerWithoutTaking(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(42, since: end)
+        case .automaticReply(let value4):
+            writer.put(4, value4)
+        case .note(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .draft(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(40, since: end)
+        case .assign(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .accept:
+            let end = writer.count
+            writer.nest(7, since: end)
+        case .decline(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .assignToMe:
+            let end = writer.count
+            writer.nest(9, since: end)
+        case .escalate(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .callForHelp(let value11):
+            writer.put(11, value11)
+        case .helped:
+            let end = writer.count
+            writer.nest(46, since: end)
+        case .park(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .requestInfo(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(13, since: end)
+        case .waitForExternal(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(14, since: end)
+        case .resume:
+            let end = writer.count
+            writer.nest(15, since: end)
+        case .proposeSolution(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .acceptSolution(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(17, since: end)
+        case .rejectSolution(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(18, since: end)
+        case .thanks:
+            let end = writer.count
+            writer.nest(41, since: end)
+        case .markRead:
+            let end = writer.count
+            writer.nest(45, since: end)
+        case .reopen(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(19, since: end)
+        case .close(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(20, since: end)
+        case .transferToQueue(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(21, since: end)
+        case .takeBack:
+            let end = writer.count
+            writer.nest(47, since: end)
+        case .followQueue(let value48):
+            writer.put(48, value48)
+        case .transferToAgent(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
+        case .reassign(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(23, since: end)
+        case .release(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(24, since: end)
+        case .delete(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(25, since: end)
+        case .restore:
+            let end = writer.count
+            writer.nest(37, since: end)
+        case .erase(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(38, since: end)
+        case .withdraw:
+            let end = writer.count
+            writer.nest(39, since: end)
+        case .update(let value26):
+            writer.put(26, value26)
+        case .addTag(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(27, since: end)
+        case .removeTag(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(28, since: end)
+        case .link(let value29):
+            writer.put(29, value29)
+        case .attachInteraction(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(30, since: end)
+        case .submitSurvey(let value31):
+            writer.put(31, value31)
+        case .closeByTimer(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(32, since: end)
+        case .remind:
+            let end = writer.count
+            writer.nest(43, since: end)
+        case .noAnswer:
+            let end = writer.count
+            writer.nest(44, since: end)
+        case .archive(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(33, since: end)
+        case .delivered(let value34):
+            writer.put(34, value34)
+        case .deliveryFailed(let value35):
+            writer.put(35, value35)
+        case .serviceLevel(let value36):
+            writer.put(36, value36)
+        case .markSender(let value49):
+            writer.put(49, value49)
+        case .split(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(50, since: end)
+        case .review(let value51):
+            writer.put(51, value51)
+        case .forward(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(52, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .create(try reader.take())
+        case 3:
+            self = .comment(try reader.take())
+        case 42:
+            let outer = try reader.enter()
+            self = .answerWithoutTaking(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            self = .automaticReply(try reader.take())
+        case 5:
+            let outer = try reader.enter()
+            self = .note(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 40:
+            let outer = try reader.enter()
+            self = .draft(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .assign(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .accept
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .decline(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .assignToMe
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .escalate(reason: try reader.plain(1), target: try reader.plain(2), summary: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            self = .callForHelp(try reader.take())
+        case 46:
+            let outer = try reader.enter()
+            self = .helped
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .park(reason: try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .requestInfo(question: try reader.plain(1), keepsOpen: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .waitForExternal(party: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .resume
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .proposeSolution(note: try reader.plain(1), message: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .acceptSolution(words: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 18:
+            let outer = try reader.enter()
+            self = .rejectSolution(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 41:
+            let outer = try reader.enter()
+            self = .thanks
+            try reader.leave(outer)
+            try reader.advance()
+        case 45:
+            let outer = try reader.enter()
+            self = .markRead
+            try reader.leave(outer)
+            try reader.advance()
+        case 19:
+            let outer = try reader.enter()
+            self = .reopen(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 20:
+            let outer = try reader.enter()
+            self = .close(notes: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 21:
+            let outer = try reader.enter()
+            self = .transferToQueue(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 47:
+            let outer = try reader.enter()
+            self = .takeBack
+            try reader.leave(outer)
+            try reader.advance()
+        case 48:
+            self = .followQueue(try reader.take())
+        case 22:
+            let outer = try reader.enter()
+            self = .transferToAgent(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 23:
+            let outer = try reader.enter()
+            self = .reassign(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 24:
+            let outer = try reader.enter()
+            self = .release(note: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 25:
+            let outer = try reader.enter()
+            self = .delete(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 37:
+            let outer = try reader.enter()
+            self = .restore
+            try reader.leave(outer)
+            try reader.advance()
+        case 38:
+            let outer = try reader.enter()
+            self = .erase(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 39:
+            let outer = try reader.enter()
+            self = .withdraw
+            try reader.leave(outer)
+            try reader.advance()
+        case 26:
+            self = .update(try reader.take())
+        case 27:
+            let outer = try reader.enter()
+            self = .addTag(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 28:
+            let outer = try reader.enter()
+            self = .removeTag(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 29:
+            self = .link(try reader.take())
+        case 30:
+            let outer = try reader.enter()
+            self = .attachInteraction(try reader.plain(1), text: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 31:
+            self = .submitSurvey(try reader.take())
+        case 32:
+            let outer = try reader.enter()
+            self = .closeByTimer(asOf: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 43:
+            let outer = try reader.enter()
+            self = .remind
+            try reader.leave(outer)
+            try reader.advance()
+        case 44:
+            let outer = try reader.enter()
+            self = .noAnswer
+            try reader.leave(outer)
+            try reader.advance()
+        case 33:
+            let outer = try reader.enter()
+            self = .archive(boundary: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 34:
+            self = .delivered(try reader.take())
+        case 35:
+            self = .deliveryFailed(try reader.take())
+        case 36:
+            self = .serviceLevel(try reader.take())
+        case 49:
+            self = .markSender(try reader.take())
+        case 50:
+            let outer = try reader.enter()
+            self = .split(entry: try reader.plain(1), defaultQueue: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 51:
+            self = .review(try reader.take())
+        case 52:
+            let outer = try reader.enter()
+            self = .forward(to: try reader.plain(1), text: try reader.plain(2), entry: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.create(let left1), .create(let right1)): return left1 == right1
+        case (.comment(let left3), .comment(let right3)): return left3 == right3
+        case (.answerWithoutTaking(let left1), .answerWithoutTaking(let right1)): return left1.hasSameBytes(as: right1)
+        case (.automaticReply(let left4), .automaticReply(let right4)): return left4 == right4
+        case (.note(let left1), .note(let right1)): return left1.hasSameBytes(as: right1)
+        case (.draft(let left1), .draft(let right1)): return left1.hasSameBytes(as: right1)
+        case (.assign(let left1, let left2), .assign(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.decline(let left1), .decline(let right1)): return left1.hasSameBytes(as: right1)
+        case (.escalate(let left1, let left2, let left3), .escalate(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3.hasSameBytes(as: right3)
+        case (.callForHelp(let left11), .callForHelp(let right11)): return left11 == right11
+        case (.park(let left1, let left2), .park(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.requestInfo(let left1, let left2), .requestInfo(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.waitForExternal(let left1, let left2), .waitForExternal(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.proposeSolution(let left1, let left2), .proposeSolution(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.acceptSolution(let left1), .acceptSolution(let right1)): return left1.hasSameBytes(as: right1)
+        case (.rejectSolution(let left1), .rejectSolution(let right1)): return left1.hasSameBytes(as: right1)
+        case (.reopen(let left1), .reopen(let right1)): return left1.hasSameBytes(as: right1)
+        case (.close(let left1), .close(let right1)): return left1.hasSameBytes(as: right1)
+        case (.transferToQueue(let left1, let left2), .transferToQueue(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.followQueue(let left48), .followQueue(let right48)): return left48 == right48
+        case (.transferToAgent(let left1, let left2), .transferToAgent(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.reassign(let left1, let left2), .reassign(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.release(let left1), .release(let right1)): return left1.hasSameBytes(as: right1)
+        case (.delete(let left1), .delete(let right1)): return left1.hasSameBytes(as: right1)
+        case (.erase(let left1), .erase(let right1)): return left1.hasSameBytes(as: right1)
+        case (.update(let left26), .update(let right26)): return left26 == right26
+        case (.addTag(let left1), .addTag(let right1)): return left1.hasSameBytes(as: right1)
+        case (.removeTag(let left1), .removeTag(let right1)): return left1.hasSameBytes(as: right1)
+        case (.link(let left29), .link(let right29)): return left29 == right29
+        case (.attachInteraction(let left1, let left2), .attachInteraction(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.submitSurvey(let left31), .submitSurvey(let right31)): return left31 == right31
+        case (.closeByTimer(let left1), .closeByTimer(let right1)): return left1 == right1
+        case (.archive(let left1), .archive(let right1)): return left1 == right1
+        case (.delivered(let left34), .delivered(let right34)): return left34 == right34
+        case (.deliveryFailed(let left35), .deliveryFailed(let right35)): return left35 == right35
+        case (.serviceLevel(let left36), .serviceLevel(let right36)): return left36 == right36
+        case (.markSender(let left49), .markSender(let right49)): return left49 == right49
+        case (.split(let left1, let left2), .split(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.review(let left51), .review(let right51)): return left51 == right51
+        case (.forward(let left1, let left2, let left3), .forward(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3 == right3
+        default: return true
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .create(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .comment(let value3):
+            needed = max(needed, value3.versionNeeded)
+        case .answerWithoutTaking(_):
+            break
+        case .automaticReply(let value4):
+            needed = max(needed, value4.versionNeeded)
+        case .note(_):
+            break
+        case .draft(_):
+            break
+        case .assign(_, _):
+            break
+        case .accept:
+            break
+        case .decline(_):
+            break
+        case .assignToMe:
+            break
+        case .escalate(_, _, _):
+            break
+        case .callForHelp(_):
+            break
+        case .helped:
+            break
+        case .park(_, _):
+            break
+        case .requestInfo(_, _):
+            break
+        case .waitForExternal(_, _):
+            break
+        case .resume:
+            break
+        case .proposeSolution(_, _):
+            break
+        case .acceptSolution(_):
+            break
+        case .rejectSolution(_):
+            break
+        case .thanks:
+            break
+        case .markRead:
+            break
+        case .reopen(_):
+            break
+        case .close(_):
+            break
+        case .transferToQueue(_, _):
+            break
+        case .takeBack:
+            break
+        case .followQueue(_):
+            break
+        case .transferToAgent(_, _):
+            break
+        case .reassign(_, _):
+            break
+        case .release(_):
+            break
+        case .delete(_):
+            break
+        case .restore:
+            break
+        case .erase(_):
+            break
+        case .withdraw:
+            break
+        case .update(_):
+            break
+        case .addTag(_):
+            break
+        case .removeTag(_):
+            break
+        case .link(let value29):
+            needed = max(needed, value29.versionNeeded)
+        case .attachInteraction(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .submitSurvey(_):
+            break
+        case .closeByTimer(_):
+            break
+        case .remind:
+            break
+        case .noAnswer:
+            break
+        case .archive(_):
+            break
+        case .delivered(_):
+            break
+        case .deliveryFailed(_):
+            break
+        case .serviceLevel(_):
+            break
+        case .markSender(_):
+            needed = 2
+        case .split(_, _):
+            needed = 2
+        case .review(_):
+            needed = 2
+        case .forward(_, _, _):
+            needed = 3
+        }
+        return needed
+    }
+}
+
+/// The caller, with the rights that a node checked against one version of the directory.
+package struct Actor: Hashable, Sendable, ProtoMessage {
+    package var id: PrincipalID
+    package var role: Role
+    /// A human's teams, or the teams of an AI agent's queues. Sorted.
+    package var teams: [TeamID]
+    /// An AI agent's queues, sorted. Empty for other roles.
+    package var queues: [QueueID]
+    /// The queues in which an AI agent may reply to customers without human review. Sorted.
+    package var sendsIn: [QueueID]
+    /// A requester's verified mail addresses and phone numbers from the directory, as sorted URIs.
+    package var aliases: [PrincipalID]
+    /// If set, the actor may access only this case. Used when the actor follows the link in a mail
+    /// that we sent about the case, or replies to that mail.
+    package var onlyCase: CaseID?
+    /// The directory version that the rights were checked against.
+    package var directoryVersion: UInt64
+    /// The source of the command, for the audit trail: a network address, or the channel and key of an
+    /// incoming contact.
+    package var origin: String
+
+    package init(
+        id: PrincipalID,
+        role: Role,
+        teams: [TeamID] = [],
+        queues: [QueueID] = [],
+        sendsIn: [QueueID] = [],
+        aliases: [PrincipalID] = [],
+        onlyCase: CaseID? = nil,
+        directoryVersion: UInt64 = 0,
+        origin: String = ""
+    ) {
+        self.id = id
+        self.role = role
+        self.teams = teams
+        self.queues = queues
+        self.sendsIn = sendsIn
+        self.aliases = aliases
+        self.onlyCase = onlyCase
+        self.directoryVersion = directoryVersion
+        self.origin = origin
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.origin)
+        writer.plain(8, self.directoryVersion)
+        writer.optional(7, self.onlyCase)
+        writer.repeated(6, self.aliases)
+        writer.repeated(5, self.sendsIn)
+        writer.repeated(4, self.queues)
+        writer.repeated(3, self.teams)
+        writer.plain(2, self.role)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.role = try reader.plain(2)
+        self.teams = try reader.repeated(3)
+        self.queues = try reader.repeated(4)
+        self.sendsIn = try reader.repeated(5)
+        self.aliases = try reader.repeated(6)
+        self.onlyCase = try reader.optional(7)
+        self.directoryVersion = try reader.plain(8)
+        self.origin = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.role == right.role else { return false }
+        guard left.teams == right.teams else { return false }
+        guard left.queues == right.queues else { return false }
+        guard left.sendsIn == right.sendsIn else { return false }
+        guard left.aliases == right.aliases else { return false }
+        guard left.onlyCase == right.onlyCase else { return false }
+        guard left.directoryVersion == right.directoryVersion else { return false }
+        guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        return true
+    }
+}
+
+package struct NewCase: Hashable, Sendable, ProtoMessage {
+    /// If empty, the default title is used.
+    package var title: String
+    package var requester: Requester
+    package var channel: Channel
+    /// Channel details, such as the address, phone number or chat widget.
+    package var channelInfo: [NamedValue]
+    package var firstMessage: CaseMessage
+    /// The queue of the new case.
+    package var queue: QueueFacts
+    package var priority: Priority
+    /// At most `CaseLimits.tagsMax`.
+    package var tags: [String]
+    /// At most `CaseLimits.fieldsMax`.
+    package var fields: [NamedValue]
+    /// Links to cases that the new case follows up or is related to.
+    package var links: [CaseLink]
+    /// If true, the creator owns the case and starts work immediately, as an agent on a call or an AI
+    /// agent does.
+    package var asOwner: Bool
+    /// Other teams' queues that the customer's message was also sent to. See `CaseRecord.alsoFor`.
+    package var alsoFor: [QueueFacts]
+    /// The acknowledgement to mail to the customer immediately. If empty, none is sent.
+    package var acknowledgement: String
+    /// The sender classifications (such as customer or machine) that a follow-up case inherits from
+    /// the previous case.
+    package var senders: [Sender]
+    /// If true, staff send the first message to the customer. Otherwise it is an internal note.
+    package var sendsMessage: Bool
+
+    package init(
+        title: String = "",
+        requester: Requester,
+        channel: Channel,
+        channelInfo: [NamedValue] = [],
+        firstMessage: CaseMessage,
+        queue: QueueFacts,
+        priority: Priority = .normal,
+        tags: [String] = [],
+        fields: [NamedValue] = [],
+        links: [CaseLink] = [],
+        asOwner: Bool = false,
+        alsoFor: [QueueFacts] = [],
+        acknowledgement: String = "",
+        senders: [Sender] = [],
+        sendsMessage: Bool = false
+    ) {
+        self.title = title
+        self.requester = requester
+        self.channel = channel
+        self.channelInfo = channelInfo
+        self.firstMessage = firstMessage
+        self.queue = queue
+        self.priority = priority
+        self.tags = tags
+        self.fields = fields
+        self.links = links
+        self.asOwner = asOwner
+        self.alsoFor = alsoFor
+        self.acknowledgement = acknowledgement
+        self.senders = senders
+        self.sendsMessage = sendsMessage
+    }
+
+    /// A copy of the fields that the customer may read.
+    package var customerFields: Self {
+        Self(
+            title: title,
+            requester: requester,
+            channel: channel,
+            channelInfo: channelInfo,
+            firstMessage: firstMessage,
+            queue: queue,
+            priority: priority,
+            links: links,
+            asOwner: asOwner
+        )
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(15, self.sendsMessage)
+        writer.repeated(14, self.senders)
+        writer.plain(13, self.acknowledgement)
+        writer.repeated(12, self.alsoFor)
+        writer.plain(11, self.asOwner)
+        writer.repeated(10, self.links)
+        writer.repeated(9, self.fields)
+        writer.repeated(8, self.tags)
+        writer.plain(7, self.priority)
+        writer.plain(6, self.queue)
+        writer.plain(5, self.firstMessage)
+        writer.repeated(4, self.channelInfo)
+        writer.plain(3, self.channel)
+        writer.plain(2, self.requester)
+        writer.plain(1, self.title)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.title = try reader.plain(1)
+        self.requester = try reader.plain(2)
+        self.channel = try reader.plain(3)
+        self.channelInfo = try reader.repeated(4)
+        self.firstMessage = try reader.plain(5)
+        self.queue = try reader.plain(6)
+        self.priority = try reader.plain(7)
+        self.tags = try reader.repeated(8)
+        self.fields = try reader.repeated(9)
+        self.links = try reader.repeated(10)
+        self.asOwner = try reader.plain(11)
+        self.alsoFor = try reader.repeated(12)
+        self.acknowledgement = try reader.plain(13)
+        self.senders = try reader.repeated(14)
+        self.sendsMessage = try reader.plain(15)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.requester == right.requester else { return false }
+        guard left.channel == right.channel else { return false }
+        guard left.channelInfo == right.channelInfo else { return false }
+        guard left.firstMessage == right.firstMessage else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.tags.hasSameBytes(as: right.tags) else { return false }
+        guard left.fields == right.fields else { return false }
+        guard left.links == right.links else { return false }
+        guard left.asOwner == right.asOwner else { return false }
+        guard left.alsoFor == right.alsoFor else { return false }
+        guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
+        guard left.senders == right.senders else { return false }
+        guard left.sendsMessage == right.sendsMessage else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.firstMessage.versionNeeded)
+        for item in self.links { needed = max(needed, item.versionNeeded) }
+        if !self.senders.isEmpty { needed = max(needed, 2) }
+        if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Changes to a case's fields. Nil leaves a field unchanged.
+package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
+    /// Staff or the requester may change the title.
+    package var title: String?
+    /// Staff or the requester may change the name.
+    package var requesterName: String?
+    /// Staff or the requester may change the address.
+    package var requesterAddress: String?
+    /// Staff or the requester may change the phone number.
+    package var requesterPhone: String?
+    /// Only staff may change the priority.
+    package var priority: Priority?
+    /// The custom fields to set. An empty value removes the field. Staff only.
+    package var fields: [NamedValue]
+
+    package init(
+        title: String? = nil,
+        requesterName: String? = nil,
+        requesterAddress: String? = nil,
+        requesterPhone: String? = nil,
+        priority: Priority? = nil,
+        fields: [NamedValue] = []
+    ) {
+        self.title = title
+        self.requesterName = requesterName
+        self.requesterAddress = requesterAddress
+        self.requesterPhone = requesterPhone
+        self.priority = priority
+        self.fields = fields
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(6, self.fields)
+        writer.optional(5, self.priority)
+        writer.optional(4, self.requesterPhone)
+        writer.optional(3, self.requesterAddress)
+        writer.optional(2, self.requesterName)
+        writer.optional(1, self.title)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.title = try reader.optional(1)
+        self.requesterName = try reader.optional(2)
+        self.requesterAddress = try reader.optional(3)
+        self.requesterPhone = try reader.optional(4)
+        self.priority = try reader.optional(5)
+        self.fields = try reader.repeated(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.requesterName.hasSameBytes(as: right.requesterName) else { return false }
+        guard left.requesterAddress.hasSameBytes(as: right.requesterAddress) else { return false }
+        guard left.requesterPhone.hasSameBytes(as: right.requesterPhone) else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.fields == right.fields else { return false }
+        return true
+    }
+}
+
+/// A message on a case. It is public unless it is stored as a note.
+package struct CaseMessage: Hashable, Sendable, ProtoMessage {
+    /// The text, at most `CaseLimits.textBytesMax` bytes.
+    package var text: String
+    /// The mail, chat or call that carried the message, if any.
+    package var interaction: Interaction?
+    /// The author's address, if the actor is not the author.
+    package var from: String
+
+    package init(
+        text: String = "",
+        interaction: Interaction? = nil,
+        from: String = ""
+    ) {
+        self.text = text
+        self.interaction = interaction
+        self.from = from
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.from)
+        writer.optional(2, self.interaction)
+        writer.plain(1, self.text)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.interaction = try reader.optional(2)
+        self.from = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.interaction == right.interaction else { return false }
+        guard left.from.hasSameBytes(as: right.from) else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if let item = self.interaction { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+}
+
+/// One communication event: an e-mail, a chat, a call.
+package struct Interaction: Hashable, Sendable, ProtoMessage {
+    package var channel: Channel
+    /// The Message-ID, chat ID or call ID. It is unique within the channel, and may be empty for the
+    /// `api` channel.
+    package var externalKey: String
+    /// The time at which the mail was sent or the chat or call began, according to its own data. Zero
+    /// if unknown.
+    package var sentAt: Timestamp
+    /// Participants, direction, duration, recording and the like.
+    package var info: [NamedValue]
+    package var attachments: [Attachment]
+    /// The raw message, at most `CaseLimits.rawBytesMax` bytes; may be empty.
+    package var raw: [UInt8]
+    /// The recipient of an outgoing message. Empty for incoming messages.
+    package var sentTo: String
+    /// An incoming mail's HTML body, sanitized by `CleanHTML`. Empty if the plain text is sufficient.
+    package var html: String
+    /// An incoming mail's text with its quoted history; empty if the message has all of it. Unset for
+    /// a mail that was stored before version 5, whose raw bytes must be parsed instead.
+    package var fullText: String?
+    /// The time at which our mail server received the email. Zero if unknown.
+    package var arrivedAt: Timestamp
+
+    package init(
+        channel: Channel,
+        externalKey: String = "",
+        sentAt: Timestamp = .zero,
+        info: [NamedValue] = [],
+        attachments: [Attachment] = [],
+        raw: [UInt8] = [],
+        sentTo: String = "",
+        html: String = "",
+        fullText: String? = nil,
+        arrivedAt: Timestamp = .zero
+    ) {
+        self.channel = channel
+        self.externalKey = externalKey
+        self.sentAt = sentAt
+        self.info = info
+        self.attachments = attachments
+        self.raw = raw
+        self.sentTo = sentTo
+        self.html = html
+        self.fullText = fullText
+        self.arrivedAt = arrivedAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.arrivedAt)
+        writer.optional(9, self.fullText)
+        writer.plain(8, self.html)
+        writer.plain(7, self.sentTo)
+        writer.plain(6, self.raw)
+        writer.repeated(5, self.attachments)
+        writer.repeated(4, self.info)
+        writer.plain(3, self.sentAt)
+        writer.plain(2, self.externalKey)
+        writer.plain(1, self.channel)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.channel = try reader.plain(1)
+        self.externalKey = try reader.plain(2)
+        self.sentAt = try reader.plain(3)
+        self.info = try reader.repeated(4)
+        self.attachments = try reader.repeated(5)
+        self.raw = try reader.plain(6)
+        self.sentTo = try reader.plain(7)
+        self.html = try reader.plain(8)
+        self.fullText = try reader.optional(9)
+        self.arrivedAt = try reader.plain(10)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.channel == right.channel else { return false }
+        guard left.externalKey.hasSameBytes(as: right.externalKey) else { return false }
+        guard left.sentAt == right.sentAt else { return false }
+        guard left.info == right.info else { return false }
+        guard left.attachments == right.attachments else { return false }
+        guard left.raw == right.raw else { return false }
+        guard left.sentTo.hasSameBytes(as: right.sentTo) else { return false }
+        guard left.html.hasSameBytes(as: right.html) else { return false }
+        guard left.fullText.hasSameBytes(as: right.fullText) else { return false }
+        guard left.arrivedAt == right.arrivedAt else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.html.isProtoDefault { needed = max(needed, 3) }
+        if self.fullText != nil { needed = max(needed, 5) }
+        if !self.arrivedAt.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Changes by staff to the CC list of a reply.
+package struct CopyChoice: Hashable, Sendable, ProtoMessage {
+    /// The addresses to add to the CC list.
+    package var added: [String]
+    /// The addresses to remove from the CC list that the customer used.
+    package var removed: [String]
+    /// If true, the reply is copied to `added` alone, whatever the case's CC list holds by now.
+    package var isExact: Bool
+
+    package init(
+        added: [String] = [],
+        removed: [String] = [],
+        isExact: Bool = false
+    ) {
+        self.added = added
+        self.removed = removed
+        self.isExact = isExact
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.isExact)
+        writer.repeated(2, self.removed)
+        writer.repeated(1, self.added)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.added = try reader.repeated(1)
+        self.removed = try reader.repeated(2)
+        self.isExact = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.added.hasSameBytes(as: right.added) else { return false }
+        guard left.removed.hasSameBytes(as: right.removed) else { return false }
+        guard left.isExact == right.isExact else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.isExact.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// An agent's directory data at the time the command was validated.
+package struct AgentFacts: Hashable, Sendable, ProtoMessage {
+    /// The agent.
+    package var id: PrincipalID
+    /// Agent, supervisor or AI agent.
+    package var role: Role
+    /// The agent's teams, sorted.
+    package var teams: [TeamID]
+    /// True if the agent is present and accepts new cases.
+    package var isAvailable: Bool
+
+    package init(
+        id: PrincipalID,
+        role: Role,
+        teams: [TeamID] = [],
+        isAvailable: Bool = true
+    ) {
+        self.id = id
+        self.role = role
+        self.teams = teams
+        self.isAvailable = isAvailable
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.isAvailable)
+        writer.repeated(3, self.teams)
+        writer.plain(2, self.role)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.role = try reader.plain(2)
+        self.teams = try reader.repeated(3)
+        self.isAvailable = try reader.plain(4)
+    }
+}
+
+/// The coordinator's view of a case's owner at the time a colleague asked to take the case over.
+package struct OwnerFacts: Hashable, Sendable, ProtoMessage {
+    /// The owner.
+    package var id: PrincipalID
+    /// True if the owner is present or has recently typed on this case. The owner then keeps the case.
+    package var isThere: Bool
+
+    package init(
+        id: PrincipalID,
+        isThere: Bool = false
+    ) {
+        self.id = id
+        self.isThere = isThere
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.isThere)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.isThere = try reader.plain(2)
+    }
+}
+
+/// Data from the coordinator and the directory for a command that gives a case an owner.
+package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
+    /// Whether the new owner has capacity for another case. Nil if capacity does not matter.
+    package var room: Room?
+    /// The owner from whom the case is taken over.
+    package var owner: OwnerFacts?
+    /// How long the new owner has to accept a call or chat. Nil means no limit.
+    package var offerTime: TimeSpan?
+
+    package init(
+        room: Room? = nil,
+        owner: OwnerFacts? = nil,
+        offerTime: TimeSpan? = nil
+    ) {
+        self.room = room
+        self.owner = owner
+        self.offerTime = offerTime
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.offerTime)
+        writer.optional(2, self.owner)
+        writer.optional(1, self.room)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.room = try reader.optional(1)
+        self.owner = try reader.optional(2)
+        self.offerTime = try reader.optional(3)
+    }
+}
+
+/// Whether the prospective owner has capacity for another case.
+package enum Room: Hashable, Sendable, ProtoMessage {
+    /// Capacity for one more case is reserved with the agent until the command is applied or
+    /// refused.
+    case reserved(Reservation)
+    /// The agent already has their maximum number of cases.
+    case full(maximum: UInt32)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .reserved: 1
+        case .full: 2
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .reserved(let value1):
+            writer.put(1, value1)
+        case .full(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .reserved(try reader.take())
+        case 2:
+            let outer = try reader.enter()
+            self = .full(maximum: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// Reserves an agent's capacity for one more case. The coordinator issues each reservation once, and
+/// frees the capacity if the reservation is not used.
+package struct Reservation: Hashable, Sendable, ProtoMessage {
+    /// The epoch of the coordinator that issued the reservation.
+    package var epoch: Epoch
+    /// A sequence number. Each coordinator starts at 1.
+    package var number: UInt64
+
+    package init(
+        epoch: Epoch,
+        number: UInt64 = 0
+    ) {
+        self.epoch = epoch
+        self.number = number
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.number)
+        writer.plain(1, self.epoch)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.epoch = try reader.plain(1)
+        self.number = try reader.plain(2)
+    }
+}
+
+/// Identifies one coordinator's period of leadership. Commands from an older epoch are refused. A
+/// restore from a backup increases `incarnation`.
+package struct Epoch: Hashable, Sendable, ProtoMessage {
+    /// Increases with every restore from a backup.
+    package var incarnation: UInt64
+    /// The system group's term.
+    package var term: Term
+
+    package init(
+        incarnation: UInt64 = 0,
+        term: Term
+    ) {
+        self.incarnation = incarnation
+        self.term = term
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.term)
+        writer.plain(1, self.incarnation)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.incarnation = try reader.plain(1)
+        self.term = try reader.plain(2)
+    }
+}
+
+/// The inputs for generating the Message-IDs of outgoing mail.
+package struct MailFacts: Hashable, Sendable, ProtoMessage {
+    /// The centre's mail domain, which Message-IDs end with.
+    package var domain: String
+    /// A counter that increases with every restore from a backup. It keeps Message-IDs unique, because
+    /// entry numbers may be reused after a restore.
+    package var incarnation: UInt64
+
+    package init(
+        domain: String = "",
+        incarnation: UInt64 = 0
+    ) {
+        self.domain = domain
+        self.incarnation = incarnation
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.incarnation)
+        writer.plain(1, self.domain)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.domain = try reader.plain(1)
+        self.incarnation = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.domain.hasSameBytes(as: right.domain) else { return false }
+        guard left.incarnation == right.incarnation else { return false }
+        return true
+    }
+}
+
+/// The delivery outcome of a mail to a customer.
+package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
+    /// The number of the history entry that was mailed.
+    package var entry: UInt64
+    /// The recipient's address.
+    package var recipient: String
+    /// The reason why delivery failed. Empty if the relay reported success.
+    package var failure: String
+    /// True if the case is waiting for this report, which applies only to the first report on a staff
+    /// reply. False for an automatic acknowledgement, and for a bounce that arrives after the relay
+    /// accepted the mail.
+    package var isAwaited: Bool
+    /// True if the mail was a staff reply rather than an automatic message.
+    package var isAnswer: Bool
+
+    package init(
+        entry: UInt64 = 0,
+        recipient: String = "",
+        failure: String = "",
+        isAwaited: Bool = false,
+        isAnswer: Bool = false
+    ) {
+        self.entry = entry
+        self.recipient = recipient
+        self.failure = failure
+        self.isAwaited = isAwaited
+        self.isAnswer = isAnswer
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.isAnswer)
+        writer.plain(4, self.isAwaited)
+        writer.plain(3, self.failure)
+        writer.plain(2, self.recipient)
+        writer.plain(1, self.entry)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.recipient = try reader.plain(2)
+        self.failure = try reader.plain(3)
+        self.isAwaited = try reader.plain(4)
+        self.isAnswer = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.entry == right.entry else { return false }
+        guard left.recipient.hasSameBytes(as: right.recipient) else { return false }
+        guard left.failure.hasSameBytes(as: right.failure) else { return false }
+        guard left.isAwaited == right.isAwaited else { return false }
+        guard left.isAnswer == right.isAnswer else { return false }
+        return true
+    }
+}
+
+/// How long a shard keeps data that clients may request again. Set by `key-retention` and
+/// `feed-retention`.
+package struct Retention: Hashable, Sendable, ProtoMessage {
+    /// The retention period of results stored under idempotency keys.
+    package var keys: TimeSpan
+    /// The retention period of feed items.
+    package var feed: TimeSpan
+
+    package init(
+        keys: TimeSpan,
+        feed: TimeSpan
+    ) {
+        self.keys = keys
+        self.feed = feed
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.feed)
+        writer.plain(1, self.keys)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.keys = try reader.plain(1)
+        self.feed = try reader.plain(2)
+    }
+}
+
+/// The result of an accepted command.
+package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    /// The case's version after the command.
+    package var version: UInt64
+    /// The case's status after the command.
+    package var status: CaseStatus
+    /// The case's owner after the command.
+    package var owner: PrincipalID?
+    /// The time of the command, by the shard's clock.
+    package var at: Timestamp
+
+    package init(
+        id: CaseID,
+        version: UInt64 = 0,
+        status: CaseStatus,
+        owner: PrincipalID? = nil,
+        at: Timestamp
+    ) {
+        self.id = id
+        self.version = version
+        self.status = status
+        self.owner = owner
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.at)
+        writer.optional(4, self.owner)
+        writer.plain(3, self.status)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.status = try reader.plain(3)
+        self.owner = try reader.optional(4)
+        self.at = try reader.plain(5)
+    }
+}
+
+/// The reason why a rule refused a command. The refusal is identical on every replica and is stored
+/// under the idempotency key, so do not retry.
+package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
+    /// The case does not exist, or the actor may not see it.
+    case notFound
+    /// The case's status does not allow the action.
+    case wrongStatus(action: ActionName, status: CaseStatus)
+    /// The actor's role does not allow the action.
+    case wrongRole(action: ActionName, role: Role)
+    /// The caller used a mail link, which only allows reading, replying to and rating its case. The
+    /// caller must sign in or contact the help desk.
+    case notByLink(action: ActionName)
+    /// Only the case's owner may perform the action.
+    case notOwner(action: ActionName)
+    /// The case belongs to another requester.
+    case notRequester
+    /// The case belongs to another team or queue.
+    case wrongTeam(team: TeamID)
+    /// A required field is missing.
+    case missing(field: String)
+    /// A field has an invalid value.
+    case invalid(field: String, reason: String)
+    /// A field exceeds `limit`, in bytes or items.
+    case tooLong(field: String, limit: UInt32)
+    /// The case has changed since the caller read it. Decide again based on version `current`.
+    case staleVersion(current: UInt64)
+    /// The target agent has been removed, is away, is in another team or has the wrong role.
+    case unsuitableAgent(id: PrincipalID, reason: String)
+    /// The case was escalated to a supervisor.
+    case needsSupervisor
+    /// The agent would exceed their maximum number of cases.
+    case overLimit(agent: PrincipalID, maximum: UInt32)
+    /// The action is not due yet.
+    case notDue(dueAt: Timestamp)
+    /// The action is allowed only once and has already been performed.
+    case alreadyDone(action: ActionName)
+    /// The idempotency key was already used for a different request.
+    case keyReused
+    /// The command comes from a coordinator of an older epoch.
+    case staleEpoch
+    /// The named owner is present, so the case cannot be taken over. Ask the owner or a supervisor.
+    case ownerAtWork(PrincipalID)
+    /// The queue is being removed. This refusal is not stored under the idempotency key, because it
+    /// is temporary: the queue will soon be either reopened or gone.
+    case queueClosed(QueueID)
+    /// In this queue an AI agent may only write drafts, which humans send.
+    case draftsOnly(QueueID)
+    /// The customer cannot be reached: they have no known mail address and cannot read the case on
+    /// the web.
+    case noWay(action: ActionName)
+    /// The command needs this cluster version. This refusal is not stored, so a retry works after an
+    /// upgrade.
+    case needsVersion(ClusterVersion)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .notFound: 1
+        case .wrongStatus: 2
+        case .wrongRole: 3
+        case .notByLink: 4
+        case .notOwner: 5
+        case .notRequester: 6
+        case .wrongTeam: 7
+        case .missing: 8
+        case .invalid: 9
+        case .tooLong: 10
+        case .staleVersion: 11
+        case .unsuitableAgent: 12
+        case .needsSupervisor: 13
+        case .overLimit: 14
+        case .notDue: 15
+        case .alreadyDone: 16
+        case .keyReused: 17
+        case .staleEpoch: 18
+        case .ownerAtWork: 19
+        case .queueClosed: 20
+        case .draftsOnly: 21
+        case .noWay: 22
+        case .needsVersion: 23
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .notFound:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .wrongStatus(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .wrongRole(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(3, since: end)
+        case .notByLink(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .notOwner(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .notRequester:
+            let end = writer.count
+            writer.nest(6, since: end)
+        case .wrongTeam(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .missing(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .invalid(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .tooLong(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .staleVersion(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(11, since: end)
+        case .unsuitableAgent(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .needsSupervisor:
+            let end = writer.count
+            writer.nest(13, since: end)
+        case .overLimit(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(14, since: end)
+        case .notDue(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .alreadyDone(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .keyReused:
+            let end = writer.count
+            writer.nest(17, since: end)
+        case .staleEpoch:
+            let end = writer.count
+            writer.nest(18, since: end)
+        case .ownerAtWork(let value19):
+            writer.put(19, value19)
+        case .queueClosed(let value20):
+            writer.put(20, value20)
+        case .draftsOnly(let value21):
+            writer.put(21, value21)
+        case .noWay(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
+        case .needsVersion(let value23):
+            writer.put(23, value23)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .notFound
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .wrongStatus(action: try reader.plain(1), status: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .wrongRole(action: try reader.plain(1), role: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .notByLink(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .notOwner(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .notRequester
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .wrongTeam(team: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .missing(field: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .invalid(field: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .tooLong(field: try reader.plain(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .staleVersion(current: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .unsuitableAgent(id: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .needsSupervisor
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .overLimit(agent: try reader.plain(1), maximum: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .notDue(dueAt: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .alreadyDone(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .keyReused
+            try reader.leave(outer)
+            try reader.advance()
+        case 18:
+            let outer = try reader.enter()
+            self = .staleEpoch
+            try reader.leave(outer)
+            try reader.advance()
+        case 19:
+            self = .ownerAtWork(try reader.take())
+        case 20:
+            self = .queueClosed(try reader.take())
+        case 21:
+            self = .draftsOnly(try reader.take())
+        case 22:
+            let outer = try reader.enter()
+            self = .noWay(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 23:
+            self = .needsVersion(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.wrongStatus(let left1, let left2), .wrongStatus(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.wrongRole(let left1, let left2), .wrongRole(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.notByLink(let left1), .notByLink(let right1)): return left1 == right1
+        case (.notOwner(let left1), .notOwner(let right1)): return left1 == right1
+        case (.wrongTeam(let left1), .wrongTeam(let right1)): return left1 == right1
+        case (.missing(let left1), .missing(let right1)): return left1.hasSameBytes(as: right1)
+        case (.invalid(let left1, let left2), .invalid(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.tooLong(let left1, let left2), .tooLong(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.staleVersion(let left1), .staleVersion(let right1)): return left1 == right1
+        case (.unsuitableAgent(let left1, let left2), .unsuitableAgent(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.overLimit(let left1, let left2), .overLimit(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.notDue(let left1), .notDue(let right1)): return left1 == right1
+        case (.alreadyDone(let left1), .alreadyDone(let right1)): return left1 == right1
+        case (.ownerAtWork(let left19), .ownerAtWork(let right19)): return left19 == right19
+        case (.queueClosed(let left20), .queueClosed(let right20)): return left20 == right20
+        case (.draftsOnly(let left21), .draftsOnly(let right21)): return left21 == right21
+        case (.noWay(let left1), .noWay(let right1)): return left1 == right1
+        case (.needsVersion(let left23), .needsVersion(let right23)): return left23 == right23
+        default: return true
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .notFound:
+            break
+        case .wrongStatus(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .wrongRole(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .notByLink(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .notOwner(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .notRequester:
+            break
+        case .wrongTeam(_):
+            break
+        case .missing(_):
+            break
+        case .invalid(_, _):
+            break
+        case .tooLong(_, _):
+            break
+        case .staleVersion(_):
+            break
+        case .unsuitableAgent(_, _):
+            break
+        case .needsSupervisor:
+            break
+        case .overLimit(_, _):
+            break
+        case .notDue(_):
+            break
+        case .alreadyDone(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .keyReused:
+            break
+        case .staleEpoch:
+            break
+        case .ownerAtWork(_):
+            break
+        case .queueClosed(_):
+            break
+        case .draftsOnly(_):
+            break
+        case .noWay(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .needsVersion(_):
+            break
+        }
+        return needed
+    }
+}

@@ -1,0 +1,950 @@
+// Written by Protocol/generate from casecluster/node/history.proto. Do not edit.
+
+import Primitives
+
+/// One link in a case's audit chain, stored in the row of each change. It holds salted digests
+/// instead of customer names and message texts, so that the chain can still be verified after those
+/// are erased.
+package struct AuditEntry: Hashable, Sendable, ProtoMessage {
+    package var caseID: CaseID
+    /// The case's version after the command; the first entry has 1.
+    package var version: UInt64
+    /// The time of the command, by the shard's clock.
+    package var at: Timestamp
+    /// The name of a staff member, or a salted digest for a customer.
+    package var actor: PrincipalID
+    package var role: Role
+    /// The command came through the link in a mail.
+    package var isByLink: Bool
+    package var action: ActionName
+    /// The number of the first history entry that the command created.
+    package var firstEntry: UInt64
+    /// The number of history entries that the command created.
+    package var entryCount: UInt32
+    /// The number of created entries that the customer may read.
+    package var publicEntryCount: UInt32
+    /// The case's status, owner and other outline fields before the command, with the requester
+    /// omitted. Absent if the command created the case or did not change these fields.
+    package var before: CaseOutline?
+    /// The case's status, owner and other outline fields after the command, with the requester
+    /// omitted.
+    package var after: CaseOutline
+    /// The earliest timer that the command set.
+    package var dueAt: Timestamp?
+    /// SHA-256 of the salt and the command's public content. Absent if there is no public content.
+    package var publicDigest: SHA256Digest?
+    /// SHA-256 of the salt and the command's staff-only content. Absent if there is no staff-only
+    /// content.
+    package var staffDigest: SHA256Digest?
+    /// SHA-256 of the previous audit entry's stored bytes. All zeros in the first entry.
+    package var previous: SHA256Digest
+
+    package init(
+        caseID: CaseID,
+        version: UInt64 = 0,
+        at: Timestamp,
+        actor: PrincipalID,
+        role: Role,
+        isByLink: Bool = false,
+        action: ActionName,
+        firstEntry: UInt64 = 0,
+        entryCount: UInt32 = 0,
+        publicEntryCount: UInt32 = 0,
+        before: CaseOutline? = nil,
+        after: CaseOutline,
+        dueAt: Timestamp? = nil,
+        publicDigest: SHA256Digest? = nil,
+        staffDigest: SHA256Digest? = nil,
+        previous: SHA256Digest
+    ) {
+        self.caseID = caseID
+        self.version = version
+        self.at = at
+        self.actor = actor
+        self.role = role
+        self.isByLink = isByLink
+        self.action = action
+        self.firstEntry = firstEntry
+        self.entryCount = entryCount
+        self.publicEntryCount = publicEntryCount
+        self.before = before
+        self.after = after
+        self.dueAt = dueAt
+        self.publicDigest = publicDigest
+        self.staffDigest = staffDigest
+        self.previous = previous
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(16, self.previous)
+        writer.optional(15, self.staffDigest)
+        writer.optional(14, self.publicDigest)
+        writer.optional(13, self.dueAt)
+        writer.plain(12, self.after)
+        writer.optional(11, self.before)
+        writer.plain(10, self.publicEntryCount)
+        writer.plain(9, self.entryCount)
+        writer.plain(8, self.firstEntry)
+        writer.plain(7, self.action)
+        writer.plain(6, self.isByLink)
+        writer.plain(5, self.role)
+        writer.plain(4, self.actor)
+        writer.plain(3, self.at)
+        writer.plain(2, self.version)
+        writer.plain(1, self.caseID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.at = try reader.plain(3)
+        self.actor = try reader.plain(4)
+        self.role = try reader.plain(5)
+        self.isByLink = try reader.plain(6)
+        self.action = try reader.plain(7)
+        self.firstEntry = try reader.plain(8)
+        self.entryCount = try reader.plain(9)
+        self.publicEntryCount = try reader.plain(10)
+        self.before = try reader.optional(11)
+        self.after = try reader.plain(12)
+        self.dueAt = try reader.optional(13)
+        self.publicDigest = try reader.optional(14)
+        self.staffDigest = try reader.optional(15)
+        self.previous = try reader.plain(16)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.action.versionNeeded)
+        return needed
+    }
+}
+
+/// The customer names that an audit entry omits. After a case is erased, they are kept for ten more
+/// seconds, so that clients who watch the case can still be notified.
+package struct CustomerNames: Hashable, Sendable, ProtoMessage {
+    /// The requester after the command.
+    package var requester: PrincipalID
+    /// The previous requester, if the command changed the requester.
+    package var former: PrincipalID?
+    /// The command's author, if that was a customer.
+    package var actor: PrincipalID?
+
+    package init(
+        requester: PrincipalID,
+        former: PrincipalID? = nil,
+        actor: PrincipalID? = nil
+    ) {
+        self.requester = requester
+        self.former = former
+        self.actor = actor
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.actor)
+        writer.optional(2, self.former)
+        writer.plain(1, self.requester)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.requester = try reader.plain(1)
+        self.former = try reader.optional(2)
+        self.actor = try reader.optional(3)
+    }
+}
+
+/// A command's events, as stored for one audience: the public or staff. The copy for staff holds
+/// only the events that are missing or shortened in the public copy.
+package struct ChangeContents: Hashable, Sendable, ProtoMessage {
+    package struct Item: Hashable, Sendable, ProtoMessage {
+        /// The event's zero-based index among the command's events.
+        package var offset: UInt32
+        /// The event without its raw message.
+        package var event: CaseEvent
+        /// SHA-256 of the raw message, if this audience may read one.
+        package var rawDigest: SHA256Digest?
+
+        package init(
+            offset: UInt32 = 0,
+            event: CaseEvent,
+            rawDigest: SHA256Digest? = nil
+        ) {
+            self.offset = offset
+            self.event = event
+            self.rawDigest = rawDigest
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(3, self.rawDigest)
+            writer.plain(2, self.event)
+            writer.plain(1, self.offset)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.offset = try reader.plain(1)
+            self.event = try reader.plain(2)
+            self.rawDigest = try reader.optional(3)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.event.versionNeeded)
+            return needed
+        }
+    }
+
+    /// Ascending by offset.
+    package var items: [ChangeContents.Item]
+
+    package init(
+        items: [ChangeContents.Item] = []
+    ) {
+        self.items = items
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.items)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.items = try reader.repeated(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.items { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+}
+
+/// The fields of a case that determine its visibility and the lists it appears in. They contain no
+/// user-written text.
+package struct CaseOutline: Hashable, Sendable, ProtoMessage {
+    package var status: CaseStatus
+    package var owner: PrincipalID?
+    /// The owner's role at the time of assignment.
+    package var ownerRole: Role?
+    /// Grows with every change of owner.
+    package var ownershipVersion: UInt64
+    /// The queue that the case belongs to.
+    package var queue: QueueID
+    /// The queue's team.
+    package var team: TeamID
+    /// The case's customer. Empty in an audit entry, and after the case has been erased.
+    package var requester: PrincipalID
+    /// True if the requester withdrew the case, which hides it from their page.
+    package var isWithdrawn: Bool
+    package var priority: Priority
+    /// The time at which the case entered its queue.
+    package var queuedAt: Timestamp
+    /// The previous owner's role, if the case returned to its queue because that owner was absent. See
+    /// `CaseRecord.returnedFrom`.
+    package var returnedFrom: Role?
+    /// True if the case is offered to its owner, who must accept it before the offer expires.
+    package var isRinging: Bool
+    /// The target of the current escalation, if any.
+    package var escalationTarget: EscalationTarget?
+    /// Other queues that see the case while it is new.
+    package var alsoFor: [QueueFacts]
+    /// The agent who moved the case to this queue. Set while that agent can undo the move.
+    package var movedBy: PrincipalID?
+    /// The time since which the case has had an active alert to supervisors.
+    package var needsHelpSince: Timestamp?
+
+    package init(
+        status: CaseStatus,
+        owner: PrincipalID? = nil,
+        ownerRole: Role? = nil,
+        ownershipVersion: UInt64 = 0,
+        queue: QueueID,
+        team: TeamID,
+        requester: PrincipalID = PrincipalID(""),
+        isWithdrawn: Bool = false,
+        priority: Priority,
+        queuedAt: Timestamp,
+        returnedFrom: Role? = nil,
+        isRinging: Bool = false,
+        escalationTarget: EscalationTarget? = nil,
+        alsoFor: [QueueFacts] = [],
+        movedBy: PrincipalID? = nil,
+        needsHelpSince: Timestamp? = nil
+    ) {
+        self.status = status
+        self.owner = owner
+        self.ownerRole = ownerRole
+        self.ownershipVersion = ownershipVersion
+        self.queue = queue
+        self.team = team
+        self.requester = requester
+        self.isWithdrawn = isWithdrawn
+        self.priority = priority
+        self.queuedAt = queuedAt
+        self.returnedFrom = returnedFrom
+        self.isRinging = isRinging
+        self.escalationTarget = escalationTarget
+        self.alsoFor = alsoFor
+        self.movedBy = movedBy
+        self.needsHelpSince = needsHelpSince
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(16, self.needsHelpSince)
+        writer.optional(15, self.movedBy)
+        writer.repeated(14, self.alsoFor)
+        writer.optional(13, self.escalationTarget)
+        writer.plain(12, self.isRinging)
+        writer.optional(11, self.returnedFrom)
+        writer.plain(10, self.queuedAt)
+        writer.plain(9, self.priority)
+        writer.plain(8, self.isWithdrawn)
+        writer.plain(7, self.requester)
+        writer.plain(6, self.team)
+        writer.plain(5, self.queue)
+        writer.plain(4, self.ownershipVersion)
+        writer.optional(3, self.ownerRole)
+        writer.optional(2, self.owner)
+        writer.plain(1, self.status)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.status = try reader.plain(1)
+        self.owner = try reader.optional(2)
+        self.ownerRole = try reader.optional(3)
+        self.ownershipVersion = try reader.plain(4)
+        self.queue = try reader.plain(5)
+        self.team = try reader.plain(6)
+        self.requester = try reader.plain(7)
+        self.isWithdrawn = try reader.plain(8)
+        self.priority = try reader.plain(9)
+        self.queuedAt = try reader.plain(10)
+        self.returnedFrom = try reader.optional(11)
+        self.isRinging = try reader.plain(12)
+        self.escalationTarget = try reader.optional(13)
+        self.alsoFor = try reader.repeated(14)
+        self.movedBy = try reader.optional(15)
+        self.needsHelpSince = try reader.optional(16)
+    }
+}
+
+/// A command's author, origin and salt. This data can identify a customer, so the audit entry
+/// contains only a hash of it. Erasing the case deletes this data.
+package struct SaltedActor: Hashable, Sendable, ProtoMessage {
+    /// The command's salt.
+    package var salt: [UInt8]
+    package var id: PrincipalID
+    /// The source of the command, such as a network address.
+    package var origin: String
+
+    package init(
+        salt: [UInt8] = [],
+        id: PrincipalID,
+        origin: String = ""
+    ) {
+        self.salt = salt
+        self.id = id
+        self.origin = origin
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.origin)
+        writer.plain(2, self.id)
+        writer.plain(1, self.salt)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.salt = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.origin = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.salt == right.salt else { return false }
+        guard left.id == right.id else { return false }
+        guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        return true
+    }
+}
+
+/// One effect of an accepted command; each is one entry of the case's history.
+package enum CaseEvent: Hashable, Sendable, ProtoMessage {
+    /// The case was created. The event carries the first message.
+    indirect case created(NewCase)
+    /// The status changed.
+    case statusChanged(from: CaseStatus, to: CaseStatus, action: ActionName, reason: String)
+    /// The owner changed; the role is the new owner's.
+    case ownerChanged(from: PrincipalID?, to: PrincipalID?, role: Role?)
+    /// The case moved to another queue.
+    case queueChanged(from: QueueID, to: QueueFacts)
+    /// A public comment, or a third party's message.
+    indirect case commentAdded(CaseMessage, byThirdParty: Bool)
+    /// An internal note.
+    case noteAdded(text: String, interaction: Interaction?)
+    /// An AI agent drafted a reply.
+    case drafted(text: String)
+    /// The case was escalated.
+    case escalated(Escalation)
+    /// The case was put on hold.
+    case parked(reason: String, until: Timestamp?)
+    /// The case began waiting for a reply. If `solvedFor` is set, the case is resolved when the wait
+    /// times out, and the customer can reopen it for that long.
+    case waiting(PendingReason, solvedFor: TimeSpan? = nil)
+    /// Records the status that the case had before it was assigned. If the new owner has not
+    /// accepted the case by `until`, the case returns to that status.
+    case assignedFrom(CaseStatus, until: Timestamp?)
+    /// An agent declined an offer.
+    case declined(by: PrincipalID)
+    /// A solution was sent at `at`. The timer may close the case at `dueAt`.
+    case resolved(at: Timestamp, dueAt: Timestamp)
+    /// The resolved case was reopened.
+    case reopened
+    case fieldChanged(name: String, from: String, to: String)
+    /// A tag was added or removed.
+    case tagChanged(tag: String, added: Bool)
+    /// A link was added.
+    case linked(CaseLink)
+    /// A mail, chat or call was attached to the case.
+    case interactionAttached(Interaction, text: String)
+    /// The requester submitted feedback.
+    case surveySubmitted(Survey)
+    /// The content was erased. The actor, time and reason are kept.
+    case erased(reason: String)
+    /// A mail to the customer was delivered or failed.
+    case deliveryEnded(DeliveryReport)
+    /// A service-level deadline is near or was missed.
+    case serviceLevel(ServiceGoal, isLate: Bool)
+    /// Supervisors were alerted that the case needs help.
+    case calledForHelp(HelpReason)
+    /// A supervisor marked the case's alert as handled.
+    case helped
+    /// Staff classified a mail sender, for example as the customer, a participant or a machine.
+    case senderMarked(Sender)
+    /// A reviewer rated the conversation.
+    case reviewed(Review)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .created: 1
+        case .statusChanged: 2
+        case .ownerChanged: 3
+        case .queueChanged: 4
+        case .commentAdded: 5
+        case .noteAdded: 6
+        case .drafted: 7
+        case .escalated: 8
+        case .parked: 9
+        case .waiting: 10
+        case .assignedFrom: 11
+        case .declined: 12
+        case .resolved: 13
+        case .reopened: 14
+        case .fieldChanged: 15
+        case .tagChanged: 16
+        case .linked: 17
+        case .interactionAttached: 18
+        case .surveySubmitted: 19
+        case .erased: 20
+        case .deliveryEnded: 21
+        case .serviceLevel: 22
+        case .calledForHelp: 23
+        case .helped: 24
+        case .senderMarked: 25
+        case .reviewed: 26
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .created(let value1):
+            writer.put(1, value1)
+        case .statusChanged(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .ownerChanged(let value1, let value2, let value3):
+            let end = writer.count
+            writer.optional(3, value3)
+            writer.optional(2, value2)
+            writer.optional(1, value1)
+            writer.nest(3, since: end)
+        case .queueChanged(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .commentAdded(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .noteAdded(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .drafted(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .escalated(let value8):
+            writer.put(8, value8)
+        case .parked(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .waiting(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .assignedFrom(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(11, since: end)
+        case .declined(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .resolved(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(13, since: end)
+        case .reopened:
+            let end = writer.count
+            writer.nest(14, since: end)
+        case .fieldChanged(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .tagChanged(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .linked(let value17):
+            writer.put(17, value17)
+        case .interactionAttached(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(18, since: end)
+        case .surveySubmitted(let value19):
+            writer.put(19, value19)
+        case .erased(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(20, since: end)
+        case .deliveryEnded(let value21):
+            writer.put(21, value21)
+        case .serviceLevel(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
+        case .calledForHelp(let value23):
+            writer.put(23, value23)
+        case .helped:
+            let end = writer.count
+            writer.nest(24, since: end)
+        case .senderMarked(let value25):
+            writer.put(25, value25)
+        case .reviewed(let value26):
+            writer.put(26, value26)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .created(try reader.take())
+        case 2:
+            let outer = try reader.enter()
+            self = .statusChanged(from: try reader.plain(1), to: try reader.plain(2), action: try reader.plain(3), reason: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .ownerChanged(from: try reader.optional(1), to: try reader.optional(2), role: try reader.optional(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .queueChanged(from: try reader.plain(1), to: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .commentAdded(try reader.plain(1), byThirdParty: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .noteAdded(text: try reader.plain(1), interaction: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .drafted(text: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            self = .escalated(try reader.take())
+        case 9:
+            let outer = try reader.enter()
+            self = .parked(reason: try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .waiting(try reader.plain(1), solvedFor: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .assignedFrom(try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .declined(by: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .resolved(at: try reader.plain(1), dueAt: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .reopened
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .fieldChanged(name: try reader.plain(1), from: try reader.plain(2), to: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .tagChanged(tag: try reader.plain(1), added: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            self = .linked(try reader.take())
+        case 18:
+            let outer = try reader.enter()
+            self = .interactionAttached(try reader.plain(1), text: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 19:
+            self = .surveySubmitted(try reader.take())
+        case 20:
+            let outer = try reader.enter()
+            self = .erased(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 21:
+            self = .deliveryEnded(try reader.take())
+        case 22:
+            let outer = try reader.enter()
+            self = .serviceLevel(try reader.plain(1), isLate: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 23:
+            self = .calledForHelp(try reader.take())
+        case 24:
+            let outer = try reader.enter()
+            self = .helped
+            try reader.leave(outer)
+            try reader.advance()
+        case 25:
+            self = .senderMarked(try reader.take())
+        case 26:
+            self = .reviewed(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.created(let left1), .created(let right1)): return left1 == right1
+        case (.statusChanged(let left1, let left2, let left3, let left4), .statusChanged(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4.hasSameBytes(as: right4)
+        case (.ownerChanged(let left1, let left2, let left3), .ownerChanged(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.queueChanged(let left1, let left2), .queueChanged(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.commentAdded(let left1, let left2), .commentAdded(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.noteAdded(let left1, let left2), .noteAdded(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.drafted(let left1), .drafted(let right1)): return left1.hasSameBytes(as: right1)
+        case (.escalated(let left8), .escalated(let right8)): return left8 == right8
+        case (.parked(let left1, let left2), .parked(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.waiting(let left1, let left2), .waiting(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.assignedFrom(let left1, let left2), .assignedFrom(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.declined(let left1), .declined(let right1)): return left1 == right1
+        case (.resolved(let left1, let left2), .resolved(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.fieldChanged(let left1, let left2, let left3), .fieldChanged(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3.hasSameBytes(as: right3)
+        case (.tagChanged(let left1, let left2), .tagChanged(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.linked(let left17), .linked(let right17)): return left17 == right17
+        case (.interactionAttached(let left1, let left2), .interactionAttached(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.surveySubmitted(let left19), .surveySubmitted(let right19)): return left19 == right19
+        case (.erased(let left1), .erased(let right1)): return left1.hasSameBytes(as: right1)
+        case (.deliveryEnded(let left21), .deliveryEnded(let right21)): return left21 == right21
+        case (.serviceLevel(let left1, let left2), .serviceLevel(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.calledForHelp(let left23), .calledForHelp(let right23)): return left23 == right23
+        case (.senderMarked(let left25), .senderMarked(let right25)): return left25 == right25
+        case (.reviewed(let left26), .reviewed(let right26)): return left26 == right26
+        default: return true
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .created(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .statusChanged(_, _, let value3, _):
+            needed = max(needed, value3.versionNeeded)
+        case .ownerChanged(_, _, _):
+            break
+        case .queueChanged(_, _):
+            break
+        case .commentAdded(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .noteAdded(_, let value2):
+            if let item = value2 { needed = max(needed, item.versionNeeded) }
+        case .drafted(_):
+            break
+        case .escalated(_):
+            break
+        case .parked(_, _):
+            break
+        case .waiting(_, _):
+            break
+        case .assignedFrom(_, _):
+            break
+        case .declined(_):
+            break
+        case .resolved(_, _):
+            break
+        case .reopened:
+            break
+        case .fieldChanged(_, _, _):
+            break
+        case .tagChanged(_, _):
+            break
+        case .linked(let value17):
+            needed = max(needed, value17.versionNeeded)
+        case .interactionAttached(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .surveySubmitted(_):
+            break
+        case .erased(_):
+            break
+        case .deliveryEnded(_):
+            break
+        case .serviceLevel(_, _):
+            break
+        case .calledForHelp(_):
+            break
+        case .helped:
+            break
+        case .senderMarked(_):
+            needed = 2
+        case .reviewed(_):
+            needed = 2
+        }
+        return needed
+    }
+}
+
+/// Case statistics. They can be summed across shards and periods in any order.
+package struct CaseFigures: Hashable, Sendable, ProtoMessage {
+    /// The number of cases created, minus those that turned out to be only a thank-you message. It can
+    /// be negative: a case may be counted in one queue, moved, and then subtracted in another queue.
+    package var created: Int64
+    /// The number of times that a case was resolved. A case that is reopened and resolved again counts
+    /// twice. A case that ends with its phone call also counts.
+    package var resolved: UInt64
+    /// The number of cases that ended.
+    package var closed: UInt64
+    /// The number of cases that were reopened after a solution and needed another reply.
+    package var reopened: UInt64
+    /// The number of closed cases that were solved at the first attempt: the case was not transferred,
+    /// the customer did not ask twice, and staff replied at most once.
+    package var solvedAtOnce: UInt64
+    /// The number of replies to resolved or ended cases that were only thank-yous.
+    package var thanks: UInt64
+    /// The number of surveys that customers answered.
+    package var surveys: UInt64
+    /// The sum of all survey ratings.
+    package var ratings: UInt64
+    /// The number of replies and solutions that had a service-level deadline.
+    package var promised: UInt64
+    /// The number of replies and solutions that met their deadline.
+    package var inTime: UInt64
+    /// The time from case creation to the first reply by human staff.
+    package var firstAnswer: DurationSketch
+    /// The time from case creation to each solution.
+    package var solution: DurationSketch
+    /// The change in the number of unresolved cases during the period. In the special row
+    /// `FigureKey.now`, this is the current number instead.
+    package var backlog: Backlog
+
+    package init(
+        created: Int64 = 0,
+        resolved: UInt64 = 0,
+        closed: UInt64 = 0,
+        reopened: UInt64 = 0,
+        solvedAtOnce: UInt64 = 0,
+        thanks: UInt64 = 0,
+        surveys: UInt64 = 0,
+        ratings: UInt64 = 0,
+        promised: UInt64 = 0,
+        inTime: UInt64 = 0,
+        firstAnswer: DurationSketch = DurationSketch(),
+        solution: DurationSketch = DurationSketch(),
+        backlog: Backlog = Backlog()
+    ) {
+        self.created = created
+        self.resolved = resolved
+        self.closed = closed
+        self.reopened = reopened
+        self.solvedAtOnce = solvedAtOnce
+        self.thanks = thanks
+        self.surveys = surveys
+        self.ratings = ratings
+        self.promised = promised
+        self.inTime = inTime
+        self.firstAnswer = firstAnswer
+        self.solution = solution
+        self.backlog = backlog
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(13, self.backlog)
+        writer.plain(12, self.solution)
+        writer.plain(11, self.firstAnswer)
+        writer.plain(10, self.inTime)
+        writer.plain(9, self.promised)
+        writer.plain(8, self.ratings)
+        writer.plain(7, self.surveys)
+        writer.plain(6, self.thanks)
+        writer.plain(5, self.solvedAtOnce)
+        writer.plain(4, self.reopened)
+        writer.plain(3, self.closed)
+        writer.plain(2, self.resolved)
+        writer.plain(1, self.created)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.created = try reader.plain(1)
+        self.resolved = try reader.plain(2)
+        self.closed = try reader.plain(3)
+        self.reopened = try reader.plain(4)
+        self.solvedAtOnce = try reader.plain(5)
+        self.thanks = try reader.plain(6)
+        self.surveys = try reader.plain(7)
+        self.ratings = try reader.plain(8)
+        self.promised = try reader.plain(9)
+        self.inTime = try reader.plain(10)
+        self.firstAnswer = try reader.plain(11)
+        self.solution = try reader.plain(12)
+        self.backlog = try reader.plain(13)
+    }
+}
+
+/// A histogram of durations. Averages are exact, and percentiles are accurate to 3%. Sketches can be
+/// merged in any order.
+package struct DurationSketch: Hashable, Sendable, ProtoMessage {
+    package struct SizeClass: Hashable, Sendable, ProtoMessage {
+        package var number: UInt64
+        package var count: UInt64
+
+        package init(
+            number: UInt64 = 0,
+            count: UInt64 = 0
+        ) {
+            self.number = number
+            self.count = count
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.count)
+            writer.plain(1, self.number)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.number = try reader.plain(1)
+            self.count = try reader.plain(2)
+        }
+    }
+
+    /// The number of durations.
+    package var count: UInt64
+    /// The sum of all durations, in milliseconds.
+    package var sum: UInt64
+    /// The histogram's non-empty buckets, in ascending order.
+    package var classes: [DurationSketch.SizeClass]
+
+    package init(
+        count: UInt64 = 0,
+        sum: UInt64 = 0,
+        classes: [DurationSketch.SizeClass] = []
+    ) {
+        self.count = count
+        self.sum = sum
+        self.classes = classes
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.classes)
+        writer.plain(2, self.sum)
+        writer.plain(1, self.count)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+        self.sum = try reader.plain(2)
+        self.classes = try reader.repeated(3)
+    }
+}
+
+/// The number of unresolved cases, grouped by the party that must act next. For a period, the values
+/// are the change during that period.
+package struct Backlog: Hashable, Sendable, ProtoMessage {
+    /// New and escalated cases, which wait for staff to take them.
+    package var waiting: Int64
+    /// Assigned and open cases, which wait for their owners.
+    package var open: Int64
+    /// Parked and pending cases, which wait for another party.
+    package var pending: Int64
+
+    package init(
+        waiting: Int64 = 0,
+        open: Int64 = 0,
+        pending: Int64 = 0
+    ) {
+        self.waiting = waiting
+        self.open = open
+        self.pending = pending
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pending)
+        writer.plain(2, self.open)
+        writer.plain(1, self.waiting)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.waiting = try reader.plain(1)
+        self.open = try reader.plain(2)
+        self.pending = try reader.plain(3)
+    }
+}

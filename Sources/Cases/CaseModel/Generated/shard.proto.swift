@@ -1,0 +1,878 @@
+// Written by Protocol/generate from casecluster/node/shard.proto. Do not edit.
+
+import Primitives
+
+/// A shard command with the timestamp that the shard's leader assigned.
+package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
+    /// The command's timestamp. If it is earlier than the shard's last timestamp, it is raised to that
+    /// value when applied.
+    package var at: Timestamp
+    package var command: ShardCommand
+
+    package init(
+        at: Timestamp,
+        command: ShardCommand
+    ) {
+        self.at = at
+        self.command = command
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.command)
+        writer.plain(1, self.at)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.at = try reader.plain(1)
+        self.command = try reader.plain(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.command.versionNeeded)
+        return needed
+    }
+}
+
+/// A time before which all email to one of a queue's mailboxes has been imported.
+package struct MailboxRead: Hashable, Sendable, ProtoMessage {
+    package var queue: QueueID
+    package var at: Timestamp
+
+    package init(
+        queue: QueueID,
+        at: Timestamp
+    ) {
+        self.queue = queue
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.at)
+        writer.plain(1, self.queue)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queue = try reader.plain(1)
+        self.at = try reader.plain(2)
+    }
+}
+
+/// A command of a shard's log.
+package enum ShardCommand: Hashable, Sendable, ProtoMessage {
+    /// A command on one case. Its result is stored under its idempotency key.
+    ///
+    /// The Swift enum case is `indirect` to make copies cheap. The command is copied several times
+    /// before encoding, and each copy would otherwise retain about thirty references.
+    indirect case onCase(CaseCommand, IdempotencyScope)
+    /// Registers the key of an incoming mail, chat or call, to detect duplicates. The key determines
+    /// the shard. If the contact was already added to a case, returns that case.
+    case claim(key: String, channel: PrincipalID, contentHash: SHA256Digest)
+    /// Records the case that an incoming mail, chat or call was added to, under its deduplication
+    /// key. Once stored, the case ID never changes.
+    case recordClaim(key: String, channel: PrincipalID, caseID: CaseID)
+    /// Closes or resumes one batch of the cases that are due at `asOf`. Sent by the coordinator.
+    case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32)
+    /// Starts the nightly run with this number, and advances the shard's clock to the run's cutoff
+    /// time (`boundary`). Sent by the coordinator.
+    case beginNight(epoch: Epoch, night: UInt64, boundary: Timestamp)
+    /// Archives one batch of the cases that were closed before the nightly run's cutoff time. Sent
+    /// by the coordinator.
+    case archivePage(epoch: Epoch, night: UInt64, boundary: Timestamp, limit: UInt32)
+    /// Records that a principal was removed from the directory, and releases one batch of their
+    /// cases.
+    case ownerGone(epoch: Epoch, principal: PrincipalID, limit: UInt32)
+    /// Records that a principal is in the directory again.
+    case ownerBack(epoch: Epoch, principal: PrincipalID)
+    /// Offers a waiting case to an agent, using capacity that the coordinator has reserved in its
+    /// current epoch. Returns 1 if the agent now has the case.
+    case offer(epoch: Epoch, CaseID, to: AgentFacts, reservation: UInt64, lasting: TimeSpan?)
+    /// Cancels the coordinator's reservations of agent capacity, up to this sequence number.
+    case endReservations(epoch: Epoch, through: UInt64)
+    /// Stops a queue from accepting cases, in preparation for removing the queue. Returns the number
+    /// of its cases that have not ended.
+    ///
+    /// The queue reopens automatically at `until`, because the node that is removing it may crash. A
+    /// nil `until` reopens it immediately.
+    case closeQueue(QueueID, until: Timestamp?)
+    /// Requests the exclusive right to make the given attempt to send a mail. Returns 1 if the node
+    /// may send it. No other node makes an attempt until `lasting` has elapsed.
+    case beginDelivery(CaseID, entry: UInt64, copy: UInt32, attempt: UInt32, lasting: TimeSpan)
+    /// Records the result of a delivery attempt.
+    case endDelivery(DeliveryResult)
+    /// Schedules failed mails for an immediate retry: those of one case, or one batch across all
+    /// cases. Returns the number of mails.
+    case retryDeliveries(of: CaseID?, limit: UInt32)
+    /// Sets the service rules of all queues. Ignored if the shard already has a newer directory
+    /// version.
+    case setService(version: UInt64, QueueServices)
+    /// Rate-limits automatic mail to an address. Returns 1 unless the address has already received
+    /// `perHour` such mails in this hour.
+    case allowAutomatic(address: String, perHour: UInt32)
+    /// Adds a mail that created no case to the list of refused mails. Returns 1 if its key is new.
+    case refuseMail(key: String, RefusedMail)
+    /// Switches the shard to the format, rules and columns of this cluster version, starting at this
+    /// entry. A lower version is ignored.
+    case raiseVersion(ClusterVersion)
+    /// Stores one chunk of a file. A file that no command attaches within a day is removed.
+    /// Returns 0 if an upload exceeds the budget of its case.
+    case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8], upload: Upload? = nil)
+    /// Like `sweep`, but closes no cases and sends no reminders. A customer's reply may be waiting
+    /// in a mailbox that has not been fetched yet.
+    case sweepBeforeMail(epoch: Epoch, asOf: Timestamp, limit: UInt32)
+    /// Erases one batch of the archived cases whose retention period has ended. Sent by the
+    /// coordinator.
+    case erasePage(epoch: Epoch, closedBefore: Timestamp, limit: UInt32)
+    /// Like `sweep`, but skips case closings, reminders and erasures that were due at or before
+    /// `held_through`. The restore may have lost a change that cancelled them, such as a customer's
+    /// reply.
+    case sweepAfterRestore(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp)
+    /// Like `sweep_after_restore`, but also skips the closings and reminders of a queue whose
+    /// mailboxes have not been read since those fell due, for three days at most.
+    case sweepReadMail(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp, reads: [MailboxRead])
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .onCase: 1
+        case .claim: 2
+        case .recordClaim: 3
+        case .sweep: 4
+        case .beginNight: 5
+        case .archivePage: 6
+        case .ownerGone: 7
+        case .ownerBack: 8
+        case .offer: 9
+        case .endReservations: 10
+        case .closeQueue: 11
+        case .beginDelivery: 12
+        case .endDelivery: 13
+        case .retryDeliveries: 14
+        case .setService: 15
+        case .allowAutomatic: 16
+        case .refuseMail: 17
+        case .raiseVersion: 18
+        case .putChunk: 19
+        case .sweepBeforeMail: 20
+        case .erasePage: 21
+        case .sweepAfterRestore: 22
+        case .sweepReadMail: 23
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .onCase(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(1, since: end)
+        case .claim(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .recordClaim(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(3, since: end)
+        case .sweep(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .beginNight(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .archivePage(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .ownerGone(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .ownerBack(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .offer(let value1, let value2, let value3, let value4, let value5):
+            let end = writer.count
+            writer.optional(5, value5)
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .endReservations(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .closeQueue(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(11, since: end)
+        case .beginDelivery(let value1, let value2, let value3, let value4, let value5):
+            let end = writer.count
+            writer.plain(5, value5)
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .endDelivery(let value13):
+            writer.put(13, value13)
+        case .retryDeliveries(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.optional(1, value1)
+            writer.nest(14, since: end)
+        case .setService(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .allowAutomatic(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .refuseMail(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(17, since: end)
+        case .raiseVersion(let value18):
+            writer.put(18, value18)
+        case .putChunk(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.optional(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(19, since: end)
+        case .sweepBeforeMail(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(20, since: end)
+        case .erasePage(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(21, since: end)
+        case .sweepAfterRestore(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
+        case .sweepReadMail(let value1, let value2, let value3, let value4, let value5):
+            let end = writer.count
+            writer.repeated(5, value5)
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(23, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .onCase(try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .claim(key: try reader.plain(1), channel: try reader.plain(2), contentHash: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .recordClaim(key: try reader.plain(1), channel: try reader.plain(2), caseID: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .sweep(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .beginNight(epoch: try reader.plain(1), night: try reader.plain(2), boundary: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .archivePage(epoch: try reader.plain(1), night: try reader.plain(2), boundary: try reader.plain(3), limit: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .ownerGone(epoch: try reader.plain(1), principal: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .ownerBack(epoch: try reader.plain(1), principal: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .offer(epoch: try reader.plain(1), try reader.plain(2), to: try reader.plain(3), reservation: try reader.plain(4), lasting: try reader.optional(5))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .endReservations(epoch: try reader.plain(1), through: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .closeQueue(try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .beginDelivery(try reader.plain(1), entry: try reader.plain(2), copy: try reader.plain(3), attempt: try reader.plain(4), lasting: try reader.plain(5))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            self = .endDelivery(try reader.take())
+        case 14:
+            let outer = try reader.enter()
+            self = .retryDeliveries(of: try reader.optional(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .setService(version: try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .allowAutomatic(address: try reader.plain(1), perHour: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .refuseMail(key: try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 18:
+            self = .raiseVersion(try reader.take())
+        case 19:
+            let outer = try reader.enter()
+            self = .putChunk(file: try reader.plain(1), number: try reader.plain(2), bytes: try reader.plain(3), upload: try reader.optional(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 20:
+            let outer = try reader.enter()
+            self = .sweepBeforeMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 21:
+            let outer = try reader.enter()
+            self = .erasePage(epoch: try reader.plain(1), closedBefore: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 22:
+            let outer = try reader.enter()
+            self = .sweepAfterRestore(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 23:
+            let outer = try reader.enter()
+            self = .sweepReadMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4), reads: try reader.repeated(5))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.onCase(let left1, let left2), .onCase(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.claim(let left1, let left2, let left3), .claim(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
+        case (.recordClaim(let left1, let left2, let left3), .recordClaim(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
+        case (.sweep(let left1, let left2, let left3), .sweep(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.beginNight(let left1, let left2, let left3), .beginNight(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.archivePage(let left1, let left2, let left3, let left4), .archivePage(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.ownerGone(let left1, let left2, let left3), .ownerGone(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.ownerBack(let left1, let left2), .ownerBack(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.offer(let left1, let left2, let left3, let left4, let left5), .offer(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
+        case (.endReservations(let left1, let left2), .endReservations(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.closeQueue(let left1, let left2), .closeQueue(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.beginDelivery(let left1, let left2, let left3, let left4, let left5), .beginDelivery(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
+        case (.endDelivery(let left13), .endDelivery(let right13)): return left13 == right13
+        case (.retryDeliveries(let left1, let left2), .retryDeliveries(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.setService(let left1, let left2), .setService(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.allowAutomatic(let left1, let left2), .allowAutomatic(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
+        case (.putChunk(let left1, let left2, let left3, let left4), .putChunk(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.sweepBeforeMail(let left1, let left2, let left3), .sweepBeforeMail(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.sweepAfterRestore(let left1, let left2, let left3, let left4), .sweepAfterRestore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.sweepReadMail(let left1, let left2, let left3, let left4, let left5), .sweepReadMail(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
+        default: return true
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .onCase(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .claim(_, _, _):
+            break
+        case .recordClaim(_, _, _):
+            break
+        case .sweep(_, _, _):
+            break
+        case .beginNight(_, _, _):
+            break
+        case .archivePage(_, _, _, _):
+            break
+        case .ownerGone(_, _, _):
+            break
+        case .ownerBack(_, _):
+            break
+        case .offer(_, _, _, _, _):
+            break
+        case .endReservations(_, _):
+            break
+        case .closeQueue(_, _):
+            break
+        case .beginDelivery(_, _, _, _, _):
+            break
+        case .endDelivery(_):
+            break
+        case .retryDeliveries(_, _):
+            break
+        case .setService(_, _):
+            break
+        case .allowAutomatic(_, _):
+            break
+        case .refuseMail(_, _):
+            break
+        case .raiseVersion(_):
+            break
+        case .putChunk(_, _, _, let value4):
+            needed = 3
+            if value4 != nil { needed = max(needed, 5) }
+        case .sweepBeforeMail(_, _, _):
+            needed = 3
+        case .erasePage(_, _, _):
+            needed = 4
+        case .sweepAfterRestore(_, _, _, _):
+            needed = 4
+        case .sweepReadMail(_, _, _, _, _):
+            needed = 5
+        }
+        return needed
+    }
+}
+
+/// The origin of an uploaded file, and the budgets that it must fit. The node supplies the budgets, so
+/// a release can change them without a new cluster version.
+package struct Upload: Hashable, Sendable, ProtoMessage {
+    /// Nil if the case does not exist yet.
+    package var caseID: CaseID?
+    /// A keyed hash that identifies the uploader without naming them.
+    package var holder: [UInt8]
+    package var isCustomers: Bool
+    /// The size that the whole file counts as.
+    package var byteCount: UInt64
+    /// The limit for all unattached uploads in the shard. Customers and staff are counted separately.
+    package var shardBytesMax: UInt64
+    /// The limit for one customer's unattached uploads to one case.
+    package var unattachedBytesMax: UInt64
+    /// The limit for all of customers' uploads to one case, attached or not.
+    package var caseBytesMax: UInt64
+
+    package init(
+        caseID: CaseID? = nil,
+        holder: [UInt8] = [],
+        isCustomers: Bool = false,
+        byteCount: UInt64 = 0,
+        shardBytesMax: UInt64 = 0,
+        unattachedBytesMax: UInt64 = 0,
+        caseBytesMax: UInt64 = 0
+    ) {
+        self.caseID = caseID
+        self.holder = holder
+        self.isCustomers = isCustomers
+        self.byteCount = byteCount
+        self.shardBytesMax = shardBytesMax
+        self.unattachedBytesMax = unattachedBytesMax
+        self.caseBytesMax = caseBytesMax
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.caseBytesMax)
+        writer.plain(6, self.unattachedBytesMax)
+        writer.plain(5, self.shardBytesMax)
+        writer.plain(4, self.byteCount)
+        writer.plain(3, self.isCustomers)
+        writer.plain(2, self.holder)
+        writer.optional(1, self.caseID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.optional(1)
+        self.holder = try reader.plain(2)
+        self.isCustomers = try reader.plain(3)
+        self.byteCount = try reader.plain(4)
+        self.shardBytesMax = try reader.plain(5)
+        self.unattachedBytesMax = try reader.plain(6)
+        self.caseBytesMax = try reader.plain(7)
+    }
+}
+
+/// The full key under which a command's result is stored for retries.
+package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
+    package var principal: PrincipalID
+    /// The full RPC name, for example `/casecluster.v1.Cases/Create`.
+    package var method: String
+    /// At most `CaseLimits.keyBytesMax` bytes.
+    package var key: String
+    /// SHA-256 of the canonical request. Reusing the key with a different hash is refused.
+    package var requestHash: SHA256Digest
+
+    package init(
+        principal: PrincipalID,
+        method: String = "",
+        key: String = "",
+        requestHash: SHA256Digest
+    ) {
+        self.principal = principal
+        self.method = method
+        self.key = key
+        self.requestHash = requestHash
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.requestHash)
+        writer.plain(3, self.key)
+        writer.plain(2, self.method)
+        writer.plain(1, self.principal)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.principal = try reader.plain(1)
+        self.method = try reader.plain(2)
+        self.key = try reader.plain(3)
+        self.requestHash = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.principal == right.principal else { return false }
+        guard left.method.hasSameBytes(as: right.method) else { return false }
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        guard left.requestHash == right.requestHash else { return false }
+        return true
+    }
+}
+
+/// The result of one attempt to send a mail.
+package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
+    package enum Outcome: Hashable, Sendable, ProtoMessage {
+        /// The relay accepted the mail.
+        case arrived
+        /// The relay permanently rejected the mail. Holds the relay's response.
+        case refused(String)
+        /// The relay was unreachable or deferred the mail. Holds the reason and the delay before the
+        /// next attempt.
+        case postponed(String, pause: TimeSpan)
+
+        /// The number of the member that is set.
+        package var fieldNumber: UInt8 {
+            switch self {
+            case .arrived: 1
+            case .refused: 2
+            case .postponed: 3
+            }
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            switch self {
+            case .arrived:
+                let end = writer.count
+                writer.nest(1, since: end)
+            case .refused(let value2):
+                writer.put(2, value2)
+            case .postponed(let value1, let value2):
+                let end = writer.count
+                writer.plain(2, value2)
+                writer.plain(1, value1)
+                writer.nest(3, since: end)
+            }
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            switch reader.field {
+            case 1:
+                let outer = try reader.enter()
+                self = .arrived
+                try reader.leave(outer)
+                try reader.advance()
+            case 2:
+                self = .refused(try reader.take())
+            case 3:
+                let outer = try reader.enter()
+                self = .postponed(try reader.plain(1), pause: try reader.plain(2))
+                try reader.leave(outer)
+                try reader.advance()
+            default: throw reader.unexpected
+            }
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.fieldNumber == right.fieldNumber else { return false }
+            switch (left, right) {
+            case (.refused(let left2), .refused(let right2)): return left2.hasSameBytes(as: right2)
+            case (.postponed(let left1, let left2), .postponed(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+            default: return true
+            }
+        }
+    }
+
+    package var caseID: CaseID
+    /// The number of the history entry that was mailed.
+    package var entry: UInt64
+    /// 0 for the customer's mail, otherwise the position of a CC address. See `SentMail.copy`.
+    package var copy: UInt32
+    /// The attempt number.
+    package var attempt: UInt32
+    /// The recipient's address.
+    package var recipient: String
+    package var outcome: DeliveryResult.Outcome
+    /// 16 random bytes that salt the content hashes.
+    package var salt: [UInt8]
+
+    package init(
+        caseID: CaseID,
+        entry: UInt64 = 0,
+        copy: UInt32 = 0,
+        attempt: UInt32 = 0,
+        recipient: String = "",
+        outcome: DeliveryResult.Outcome,
+        salt: [UInt8] = []
+    ) {
+        self.caseID = caseID
+        self.entry = entry
+        self.copy = copy
+        self.attempt = attempt
+        self.recipient = recipient
+        self.outcome = outcome
+        self.salt = salt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.salt)
+        writer.plain(6, self.outcome)
+        writer.plain(5, self.recipient)
+        writer.plain(4, self.attempt)
+        writer.plain(3, self.copy)
+        writer.plain(2, self.entry)
+        writer.plain(1, self.caseID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.entry = try reader.plain(2)
+        self.copy = try reader.plain(3)
+        self.attempt = try reader.plain(4)
+        self.recipient = try reader.plain(5)
+        self.outcome = try reader.plain(6)
+        self.salt = try reader.plain(7)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.caseID == right.caseID else { return false }
+        guard left.entry == right.entry else { return false }
+        guard left.copy == right.copy else { return false }
+        guard left.attempt == right.attempt else { return false }
+        guard left.recipient.hasSameBytes(as: right.recipient) else { return false }
+        guard left.outcome == right.outcome else { return false }
+        guard left.salt == right.salt else { return false }
+        return true
+    }
+}
+
+/// A mail that created no case, recorded for the mail administrator. The record may name a mail
+/// system, but must never name a person, because it is not deleted when a person's data is erased.
+package struct RefusedMail: Hashable, Sendable, ProtoMessage {
+    /// The sender's address. May be empty.
+    package var from: String
+    /// The reason for refusing the mail.
+    package var reason: String
+
+    package init(
+        from: String = "",
+        reason: String = ""
+    ) {
+        self.from = from
+        self.reason = reason
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.from)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.from = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.from.hasSameBytes(as: right.from) else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        return true
+    }
+}
+
+/// The result of a shard command. It is stored if the command has an idempotency key.
+package enum ShardResult: Hashable, Sendable, ProtoMessage {
+    /// The command was applied.
+    case accepted(CaseReceipt)
+    /// A rule refused the command.
+    case refused(CaseRefusal)
+    /// The incoming message's deduplication key is registered. Holds the ID of the message's case,
+    /// if already known.
+    case claimed(caseID: CaseID?)
+    /// A batch was processed. Holds the number of items, whether more are already due, and the next
+    /// due time.
+    case swept(count: UInt32, more: Bool, nextDueAt: Timestamp?)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .accepted: 1
+        case .refused: 2
+        case .claimed: 3
+        case .swept: 4
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .accepted(let value1):
+            writer.put(1, value1)
+        case .refused(let value2):
+            writer.put(2, value2)
+        case .claimed(let value1):
+            let end = writer.count
+            writer.optional(1, value1)
+            writer.nest(3, since: end)
+        case .swept(let value1, let value2, let value3):
+            let end = writer.count
+            writer.optional(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .accepted(try reader.take())
+        case 2:
+            self = .refused(try reader.take())
+        case 3:
+            let outer = try reader.enter()
+            self = .claimed(caseID: try reader.optional(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .swept(count: try reader.plain(1), more: try reader.plain(2), nextDueAt: try reader.optional(3))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .accepted(_):
+            break
+        case .refused(let value2):
+            needed = max(needed, value2.versionNeeded)
+        case .claimed(_):
+            break
+        case .swept(_, _, _):
+            break
+        }
+        return needed
+    }
+}
+
+/// The rules of all queues.
+package struct QueueServices: Hashable, Sendable, ProtoMessage {
+    package struct Item: Hashable, Sendable, ProtoMessage {
+        package var queue: QueueID
+        package var service: QueueService
+
+        package init(
+            queue: QueueID,
+            service: QueueService
+        ) {
+            self.queue = queue
+            self.service = service
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.service)
+            writer.plain(1, self.queue)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.queue = try reader.plain(1)
+            self.service = try reader.plain(2)
+        }
+    }
+
+    /// Ascending by the bytes of the queue's name.
+    package var items: [QueueServices.Item]
+
+    package init(
+        items: [QueueServices.Item] = []
+    ) {
+        self.items = items
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.items)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.items = try reader.repeated(1)
+    }
+}

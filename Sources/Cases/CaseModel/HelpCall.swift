@@ -1,0 +1,46 @@
+import Primitives
+
+extension HelpReason {
+    /// Creates the reason for alerting supervisors when the deadline for `goal` is missed.
+    package init(late goal: ServiceGoal) {
+        switch goal {
+        case .answer: self = .answerLate
+        case .solution: self = .solutionLate
+        }
+    }
+}
+
+extension CaseRecord {
+    /// The case's alerts to supervisors that have not been handled yet, oldest first.
+    package var openHelpCalls: [HelpCall] { status.isLive ? helpCalls.filter { !$0.isOver } : [] }
+
+    /// The time of the oldest unhandled alert to supervisors, or nil if there is none.
+    package var needsHelpSince: Timestamp? { openHelpCalls.map(\.since).min() }
+
+    /// Ends the supervisor alerts that have the given reason, or all of them if `reason` is nil.
+    mutating func endHelpCalls(_ reason: HelpReason? = nil) {
+        for place in helpCalls.indices where reason == nil || helpCalls[place].reason == reason {
+            helpCalls[place].isOver = true
+        }
+    }
+
+    /// Removes supervisor alerts that no longer apply, because the overdue work is done or the case
+    /// is no longer urgent.
+    mutating func dropHelpCalls(under rules: ClusterVersion) {
+        guard !helpCalls.isEmpty, status != .deleted else { return }
+        // When an urgent case is resolved, mark its supervisor alert as ended instead of removing
+        // it. The ended alert prevents a second alert if the customer reopens the case just to say
+        // thanks. Rejecting the solution still causes a new alert.
+        let remembers = rules >= 2 && status == .resolved && priority == .urgent
+        if remembers { endHelpCalls(.urgent) }
+        helpCalls.removeAll { call in
+            switch call.reason {
+            case .urgent where remembers: false
+            case _ where !status.isLive: true
+            case .answerLate: answerClock?.stage != .late
+            case .solutionLate: solutionClock?.stage != .late
+            case .urgent: priority != .urgent
+            }
+        }
+    }
+}

@@ -1,0 +1,233 @@
+import Primitives
+
+/// The state machine of a case. It is pure and total: the same record, command and time give the
+/// same decision on every replica, and no command can cause a trap.
+///
+/// Checks run in this fixed order, so that refusals are deterministic and reveal no more than they
+/// should:
+/// 1. The command's actor and salt are valid.
+/// 2. The case exists (`notFound`), and the actor may see it (`notFound` for requesters,
+///    `wrongTeam` for staff).
+/// 3. The role may perform the action in some status (`wrongRole`).
+/// 4. A command from staff or the system is based on the current version (`staleVersion`). This
+///    comes before any refusal that a newer version could explain.
+/// 5. The table has a row for the status, action and role (`wrongStatus`).
+/// 6. The actor has the relationship to the case that the row requires (`notOwner`, `draftsOnly`).
+/// 7. Sizes and contents are valid (`tooLong`, `missing`, `invalid`), and the row's guards pass in
+///    order.
+/// 8. A reply can reach the customer (`noWay`), and the new owner is still in the directory
+///    (`unsuitableAgent`).
+package enum CaseMachine {
+    /// Decides which events `command` produces, or why it is refused.
+    ///
+    /// - Parameters:
+    ///   - record: the target case. Nil if it does not exist, or for a create.
+    ///   - command: the actor and the requested action.
+    ///   - at: the command's timestamp, never earlier than the record's last change.
+    ///   - facts: additional state from the shard.
+    ///   - newID: the ID for a newly created case.
+    /// - Returns: at least one event for `CaseRecord.applying`, or the refusal.
+    package static func decide(
+        _ record: CaseRecord?,
+        _ command: CaseCommand,
+        at: Timestamp,
+        facts: ShardFacts = ShardFacts(),
+        newID: CaseID? = nil
+    ) -> Result<[CaseEvent], CaseRefusal> {
+        do throws(CaseRefusal) {
+            try ContentCheck.frame(command)
+            if case .create(let new) = command.action {
+                guard record == nil else { throw .alreadyDone(action: command.action.name) }
+                guard let newID else { throw .missing(field: "id") }
+                let events = try create(new, command, id: newID, at: at)
+                try check(events, facts)
+                return .success(try command.attachingFiles(to: events))
+            }
+            guard let record, command.target == record.id else { throw .notFound }
+            let situation = Situation(
+                record: record,
+                command: command,
+                at: at,
+                facts: facts,
+                newID: newID
+            )
+            let row = try row(for: situation)
+            try ContentCheck.contents(of: command.action, in: record, at: at)
+            for rule in row.guards { try situation.check(rule) }
+            let events = try situation.mailed(try situation.events(of: row))
+            assert(!events.isEmpty, "an accepted command leaves something")
+            try check(events, facts)
+            return .success(try command.attachingFiles(to: events))
+        } catch {
+            return .failure(error)
+        }
+    }
+
+    /// Refuses to assign a case to an agent who was removed from the directory. A removed agent's
+    /// cases return to their queues only once, at the removal, so a case assigned later would be
+    /// stuck.
+    private static func check(_ events: [CaseEvent], _ facts: ShardFacts) throws(CaseRefusal) {
+        guard facts.candidateIsGone else { return }
+        for case .ownerChanged(_, let owner?, _) in events {
+            throw .unsuitableAgent(id: owner, reason: "removed from the directory")
+        }
+    }
+
+    /// The transition table's rows, indexed by the action's raw value.
+    private static let rows: [[Transition]] = {
+        var rows = [[Transition]](repeating: [], count: Int(UInt8.max) + 1)
+        for row in table { rows[Int(row.on.rawValue)].append(row) }
+        return rows
+    }()
+
+    private static func create(
+        _ new: NewCase,
+        _ command: CaseCommand,
+        id: CaseID,
+        at: Timestamp
+    ) throws(CaseRefusal) -> [CaseEvent] {
+        let action = command.action.name
+        let (actor, role) = (command.actor, command.actor.role)
+        guard let row = rows[Int(action.rawValue)].first,
+            !row.by.isDisjoint(with: .possible(for: actor))
+        else { throw unopen(action, to: actor) }
+        let standing = try Standing.of(actor, creating: new)
+        guard !row.by.isDisjoint(with: standing) else {
+            assert(role == .aiAgent, "every other creator stands as its role does")
+            throw .draftsOnly(new.queue.id)
+        }
+        if role == .requester { try ContentCheck.own(new.requester.address, of: actor) }
+        let checked = try ContentCheck.newCase(new)
+        var events = new.sendsMessage ? try sending(checked, command, id, at) : [.created(checked)]
+        if let mail = command.mail, !new.acknowledgement.isEmpty,
+            ContactURI.mail(new.requester.address) != nil
+        {
+            let sent = mail.interaction(to: new.requester.address, of: id, entry: 2, at: at)
+            let text = CaseMessage(text: new.acknowledgement, interaction: sent)
+            events.append(.commentAdded(text, byThirdParty: false))
+        }
+        guard row.effects.contains(.takes), case .status(let status) = row.to else { return events }
+        events.append(.ownerChanged(from: nil, to: command.actor.id, role: role))
+        events.append(.statusChanged(from: .new, to: status, action: action, reason: ""))
+        return events
+    }
+
+    /// Returns the events of a case that staff begin with a message to the customer. The message is
+    /// an entry of its own, so that it is sent and counted as any reply is.
+    private static func sending(
+        _ new: NewCase,
+        _ command: CaseCommand,
+        _ id: CaseID,
+        _ at: Timestamp
+    ) throws(CaseRefusal) -> [CaseEvent] {
+        guard command.actor.role.isPerson else {
+            throw .invalid(field: "send", reason: "is for agents and supervisors")
+        }
+        let record = CaseRecord.beginning(new, id: id, at: at)
+        let hasPage = !record.requester.principal.rawValue.hasPrefix("unverified:")
+        guard record.reachesCustomer, hasPage || record.mailAddress != nil else {
+            throw .noWay(action: .comment)
+        }
+        var (new, message) = (new, new.firstMessage)
+        (new.firstMessage, new.sendsMessage) = (CaseMessage(text: ""), false)
+        if let address = record.mailAddress {
+            message.interaction = command.mail?.interaction(to: address, of: id, entry: 2, at: at)
+        }
+        return [.created(new), .commentAdded(message, byThirdParty: false)]
+    }
+
+    /// Returns the actions that `actor` may currently perform on the case, ordered by raw value.
+    /// Action arguments, such as texts or a target agent, are not checked.
+    package static func actions(
+        openTo actor: Actor,
+        on record: CaseRecord,
+        under version: ClusterVersion = .newest
+    ) -> [ActionName] {
+        guard maySee(actor, record) else { return [] }
+        let isMute = actor.role.isStaff && !record.reachesCustomer
+        let answers: Set<ActionName> = [.comment, .answerWithoutTaking, .requestInfo]
+        return ActionName.allCases.filter { action in
+            if isMute, answers.contains(action) { return false }
+            let standing = Standing.of(actor, in: record, doing: action)
+            return rows[Int(action.rawValue)].contains { row in
+                row.from.contains(record.status) && !row.by.isDisjoint(with: standing)
+                    && row.applies(in: version) && isOpen(row, actor, record)
+            }
+        }
+    }
+
+    /// Whether `actor` may use this transition on the case. Guards that need the command's content
+    /// or the current time are not checked.
+    private static func isOpen(_ row: Transition, _ actor: Actor, _ record: CaseRecord) -> Bool {
+        if row.guards.contains(.ownerIsAbsent), record.owner == actor.id { return false }
+        let rules = row.guards.filter {
+            [
+                .handedUpToActor, .notForSupervisors, .needsHelp, .once, .notErased, .unread,
+            ].contains($0)
+        }
+        guard !rules.isEmpty || row.when != nil else { return true }
+        let command = CaseCommand(actor: actor, target: record.id, action: .assignToMe, salt: [])
+        let situation = Situation(
+            record: record,
+            command: command,
+            at: record.updatedAt,
+            facts: ShardFacts()
+        )
+        do {
+            for rule in rules { try situation.check(rule) }
+            return situation.holds(row.when)
+        } catch {
+            return false
+        }
+    }
+
+    /// Returns the refusal for an action that this actor may never perform.
+    private static func unopen(_ action: ActionName, to actor: Actor) -> CaseRefusal {
+        actor.isByLink
+            ? .notByLink(action: action) : .wrongRole(action: action, role: actor.role)
+    }
+
+    private static func row(for situation: Situation) throws(CaseRefusal) -> Transition {
+        let record = situation.record
+        let actor = situation.command.actor
+        let action = situation.command.action.name
+        guard maySee(actor, record) else { throw blindness(of: actor, to: record, action) }
+        let possible = Standing.possible(for: actor)
+        let rows = rows[Int(action.rawValue)]
+        let version = situation.facts.version
+        func isForRole(_ row: Transition) -> Bool {
+            !row.by.isDisjoint(with: possible) && row.applies(in: version)
+        }
+        func isForStatus(_ row: Transition) -> Bool {
+            isForRole(row) && row.from.contains(record.status)
+        }
+        guard rows.contains(where: isForRole) else {
+            guard rows.isEmpty || rows.contains(where: { $0.applies(in: version) }) else {
+                throw .invalid(field: "action", reason: "was withdrawn")
+            }
+            throw unopen(action, to: actor)
+        }
+        if actor.role.isStaff || actor.role == .system,
+            let expected = situation.command.expectedVersion,
+            !(record.changeVersion...record.version).contains(expected)
+        {
+            throw .staleVersion(current: record.version)
+        }
+        guard rows.contains(where: isForStatus) else {
+            throw .wrongStatus(action: action, status: record.status)
+        }
+        let standing = Standing.of(actor, in: record, saying: situation.command.action)
+        guard
+            let row = rows.first(where: {
+                isForStatus($0) && !$0.by.isDisjoint(with: standing) && situation.holds($0.when)
+            })
+        else {
+            let isForSenders = rows.contains { isForStatus($0) && $0.by.contains(.aiSender) }
+            guard actor.role == .aiAgent, isForSenders, !actor.sendsIn.contains(record.queue) else {
+                throw .notOwner(action: action)
+            }
+            throw .draftsOnly(record.queue)
+        }
+        return row
+    }
+}

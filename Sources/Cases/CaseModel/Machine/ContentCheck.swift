@@ -1,0 +1,221 @@
+import Primitives
+
+/// Validates the size and format of command contents, regardless of the sender.
+enum ContentCheck {
+    /// Validates the actor and the other fields that every command has.
+    static func frame(_ command: CaseCommand) throws(CaseRefusal) {
+        try name(command.actor.id.rawValue, "actor")
+        try size(command.actor.origin, "origin", CaseLimits.keyBytesMax)
+        guard command.salt.count == CaseLimits.saltBytes else {
+            throw .invalid(field: "salt", reason: "not \(CaseLimits.saltBytes) bytes")
+        }
+        guard command.reopenWindow.milliseconds >= 0 else {
+            throw .invalid(field: "reopenWindow", reason: "negative")
+        }
+        let copies = command.copies
+        try count(copies.added.count, "copy_to", CaseLimits.copiesMax)
+        try count(copies.removed.count, "without", CaseLimits.copiesMax)
+        for (field, addresses) in [("copy_to", copies.added), ("without", copies.removed)] {
+            for address in addresses where ContactURI.mail(address) == nil {
+                throw .invalid(field: field, reason: "not a mail address: \(address)")
+            }
+        }
+    }
+
+    /// Checks that an address given by a requester is verified as theirs, because replies are sent
+    /// to it.
+    static func own(_ address: String?, of actor: Actor) throws(CaseRefusal) {
+        guard let address, !address.isEmpty else { return }
+        guard let uri = ContactURI.mail(address), actor.answers(to: PrincipalID(uri)) else {
+            throw .invalid(
+                field: FieldName.requesterAddress,
+                reason:
+                    "is not proved to be yours: ask the centre to add it to what it knows of you"
+            )
+        }
+    }
+
+    /// Validates the arguments of an action on an existing case.
+    static func contents(
+        of action: CaseAction,
+        in record: CaseRecord,
+        at: Timestamp
+    ) throws(CaseRefusal) {
+        for (field, text) in action.texts {
+            let limit = field == .party ? CaseLimits.nameBytesMax : CaseLimits.textBytesMax
+            try size(text, field.rawValue, limit)
+        }
+        switch action {
+        case .comment(let message), .automaticReply(let message):
+            try envelope(message)
+        case .attachInteraction(let interaction, _):
+            try contact(interaction)
+        case .park(_, let until?):
+            guard until > at else { throw .invalid(field: "until", reason: "not in the future") }
+        case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _):
+            try name(agent.id.rawValue, "agent")
+        case .transferToQueue(let queue, _):
+            try self.queue(queue)
+        case .update(let update):
+            try self.update(update, of: record)
+        case .addTag(let tag):
+            try name(tag, "tag")
+            guard !record.tags.contains(where: { $0.hasSameBytes(as: tag) }) else {
+                throw .alreadyDone(action: .addTag)
+            }
+            try count(record.tags.count + 1, "tags", CaseLimits.tagsMax)
+        case .removeTag(let tag):
+            guard record.tags.contains(where: { $0.hasSameBytes(as: tag) }) else {
+                throw .invalid(field: "tag", reason: "not on this case")
+            }
+        case .delivered(let report), .deliveryFailed(let report):
+            try name(report.recipient, "recipient")
+        case .forward(let address, _, let entry):
+            guard ContactURI.mail(address) != nil else {
+                throw .invalid(field: "to", reason: "not a mail address")
+            }
+            guard entry <= record.entryCount else {
+                throw .invalid(field: "entry", reason: "not in this case")
+            }
+        case .markSender(let sender):
+            try record.check(sender)
+        case .split(let entry, _):
+            guard entry > 0 else { throw .missing(field: "entry") }
+            guard !record.links.contains(where: { $0.entry == entry }) else {
+                throw .alreadyDone(action: .split)
+            }
+            try count(
+                record.links.count { $0.kind != .followedUpBy } + 1,
+                "links",
+                CaseLimits.linksMax
+            )
+        case .review(let review):
+            guard (1...5).contains(review.mark) else {
+                throw .invalid(field: "mark", reason: "not 1 to 5")
+            }
+            try size(review.remarks, "remarks", CaseLimits.fieldValueBytesMax)
+        case .submitSurvey(let survey):
+            guard (1...5).contains(survey.rating) else {
+                throw .invalid(field: "rating", reason: "not 1 to 5")
+            }
+        default:
+            break
+        }
+    }
+
+    /// Validates a new case and returns it in canonical form, with a title and with sorted tags and
+    /// fields.
+    static func newCase(_ new: NewCase) throws(CaseRefusal) -> NewCase {
+        try name(new.requester.principal.rawValue, "requester.principal")
+        try size(new.requester.name, FieldName.requesterName, CaseLimits.nameBytesMax)
+        try size(new.requester.address, FieldName.requesterAddress, CaseLimits.nameBytesMax)
+        try size(new.requester.phone, FieldName.requesterPhone, CaseLimits.nameBytesMax)
+        try size(new.title, FieldName.title, CaseLimits.titleBytesMax)
+        try size(new.firstMessage.text, "message", CaseLimits.textBytesMax)
+        try envelope(new.firstMessage)
+        guard !new.firstMessage.text.isBlank || new.firstMessage.interaction != nil else {
+            throw .missing(field: "message")
+        }
+        try queue(new.queue)
+        try count(new.alsoFor.count, "alsoFor", CaseLimits.alsoForMax)
+        for queue in new.alsoFor { try self.queue(queue) }
+        try pairs(new.channelInfo, "channelInfo")
+        try pairs(new.fields, "fields")
+        try count(new.tags.count, "tags", CaseLimits.tagsMax)
+        for tag in new.tags { try name(tag, "tags") }
+        try count(new.links.count, "links", CaseLimits.linksMax)
+        guard new.links.allSatisfy({ $0.kind != .followedUpBy }) else {
+            throw .invalid(field: "links", reason: "nothing follows a case that is new")
+        }
+        try size(new.acknowledgement, "acknowledgement", CaseLimits.textBytesMax)
+        var checked = new
+        // Drop the text of the automatic acknowledgement here, because it is stored as a separate
+        // history entry.
+        checked.acknowledgement = ""
+        if new.title.isBlank { checked.title = LastMessage.firstLine(new.firstMessage.text) }
+        checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }
+        checked.fields = new.fields.sorted { $0.name.precedesByBytes($1.name) }
+        let repeated = zip(checked.fields, checked.fields.dropFirst())
+            .contains { $0.name.hasSameBytes(as: $1.name) }
+        guard !repeated else { throw .invalid(field: "fields", reason: "one is named twice") }
+        checked.fields.removeAll { $0.value.isEmpty }
+        return checked
+    }
+
+    private static func update(
+        _ update: FieldUpdate,
+        of record: CaseRecord
+    ) throws(CaseRefusal) {
+        if let title = update.title {
+            try size(title, FieldName.title, CaseLimits.titleBytesMax)
+            guard !title.isBlank else { throw .missing(field: FieldName.title) }
+        }
+        try size(update.requesterName ?? "", FieldName.requesterName, CaseLimits.nameBytesMax)
+        try size(update.requesterAddress ?? "", FieldName.requesterAddress, CaseLimits.nameBytesMax)
+        try size(update.requesterPhone ?? "", FieldName.requesterPhone, CaseLimits.nameBytesMax)
+        try pairs(update.fields, "fields")
+        for (position, field) in update.fields.enumerated() {
+            guard
+                !update.fields[..<position].contains(where: { $0.name.hasSameBytes(as: field.name) }
+                )
+            else { throw .invalid(field: "fields", reason: "one is named twice") }
+        }
+        let kept = record.fields.filter { old in
+            !update.fields.contains { $0.name.hasSameBytes(as: old.name) }
+        }
+        let set = update.fields.filter { !$0.value.isEmpty }
+        try count(kept.count + set.count, "fields", CaseLimits.fieldsMax)
+    }
+
+    /// Validates everything in a message except its text.
+    private static func envelope(_ message: CaseMessage) throws(CaseRefusal) {
+        try size(message.from, "from", CaseLimits.nameBytesMax)
+        if let interaction = message.interaction { try contact(interaction) }
+    }
+
+    private static func contact(_ interaction: Interaction) throws(CaseRefusal) {
+        try size(interaction.externalKey, "interaction.externalKey", CaseLimits.keyBytesMax)
+        guard interaction.sentTo.isEmpty else {
+            throw .invalid(
+                field: "interaction.sentTo",
+                reason: "is for what the cluster sends itself"
+            )
+        }
+        try size(interaction.html, "interaction.html", CaseLimits.textBytesMax)
+        try size(interaction.fullText ?? "", "interaction.fullText", CaseLimits.textBytesMax)
+        try pairs(interaction.info, "interaction.info")
+        let attachments = interaction.attachments
+        try count(attachments.count, "interaction.attachments", CaseLimits.attachmentsMax)
+        for attachment in attachments {
+            try size(attachment.fileName, "attachment.fileName", CaseLimits.titleBytesMax)
+            try size(attachment.mediaType, "attachment.mediaType", CaseLimits.nameBytesMax)
+        }
+        try count(interaction.raw.count, "interaction.raw", CaseLimits.rawBytesMax)
+    }
+
+    private static func queue(_ queue: QueueFacts) throws(CaseRefusal) {
+        try name(queue.id.rawValue, "queue")
+        try name(queue.team.rawValue, "team")
+    }
+
+    private static func pairs(_ pairs: [NamedValue], _ field: String) throws(CaseRefusal) {
+        try count(pairs.count, field, CaseLimits.fieldsMax)
+        for pair in pairs {
+            try name(pair.name, field)
+            try size(pair.value, field, CaseLimits.fieldValueBytesMax)
+        }
+    }
+
+    private static func name(_ text: String, _ field: String) throws(CaseRefusal) {
+        guard !text.isBlank else { throw .missing(field: field) }
+        try size(text, field, CaseLimits.nameBytesMax)
+    }
+
+    private static func size(_ text: String, _ field: String, _ limit: Int) throws(CaseRefusal) {
+        try count(text.utf8.count, field, limit)
+    }
+
+    private static func count(_ count: Int, _ field: String, _ limit: Int) throws(CaseRefusal) {
+        guard count <= limit else { throw .tooLong(field: field, limit: UInt32(limit)) }
+    }
+}

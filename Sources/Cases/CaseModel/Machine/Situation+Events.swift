@@ -1,0 +1,397 @@
+import Primitives
+
+// Converts a transition to events, in a fixed order: messages, owner change, queue change, status
+// change, and the new status's data. That data comes last because `CaseRecord.applying` clears the
+// old status's data at the status change.
+
+extension Situation {
+    func events(of row: Transition) throws(CaseRefusal) -> [CaseEvent] {
+        var said = try words(row.effects)
+        if record.answeredSolution != nil, said.contains(where: \.isWordOfStaff), actor.role.isStaff
+        {
+            // The customer wrote back after the solution, and staff are now answering them. Only at
+            // this point does the case count as reopened.
+            said.append(.reopened)
+        }
+        guard row.to != .same else { return said }
+        let status = destination(row.to)
+        var events = said
+        if command.action.name == .decline, let owner = record.owner {
+            events.append(.declined(by: owner))
+        }
+        events += ownerChange(row.effects, entering: status)
+        if let queue = try newQueue(entering: status) {
+            events.append(.queueChanged(from: record.queue, to: queue))
+        }
+        events.append(
+            .statusChanged(
+                from: record.status,
+                to: status,
+                action: command.action.name,
+                reason: reasonOfMove
+            )
+        )
+        events += belongings(of: status, row.effects)
+        return events
+    }
+
+    /// Attaches outgoing mail metadata to each public message in `events`. Refuses a staff message
+    /// that cannot reach the customer.
+    func mailed(_ events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
+        guard actor.role.isStaff || actor.role == .system else { return events }
+        guard
+            record.reachesCustomer || actor.role == .system
+                || !events.contains(where: \.isPublicText)
+        else { throw .noWay(action: command.action.name) }
+        guard let mail = command.mail, let address = record.mailAddress else { return events }
+        let copies = copies(besides: address)
+        var number = record.entryCount
+        return events.map { event in
+            number += 1
+            guard case .commentAdded(var message, false) = event else { return event }
+            message.interaction = mail.interaction(
+                to: address,
+                copies: copies,
+                of: record.id,
+                entry: number,
+                at: at
+            )
+            return .commentAdded(message, byThirdParty: false)
+        }
+    }
+
+    /// Returns a reply's Cc recipients: the case's Cc list with the agent's additions and removals.
+    /// Automatic and AI replies go only to the customer.
+    private func copies(besides customer: String) -> [String] {
+        guard actor.role.isPerson else { return [] }
+        var known = Set((command.copies.removed + [customer]).compactMap { ContactURI.mail($0) })
+        return Array(
+            (command.copies.added + (command.copies.isExact ? [] : record.copies)).filter {
+                address in
+                ContactURI.mail(address).map { known.insert($0).inserted } ?? false
+            }
+            .prefix(CaseLimits.copiesMax)
+        )
+    }
+
+    /// Resolves a transition's destination to a status for this case.
+    private func destination(_ destination: Transition.Destination) -> CaseStatus {
+        switch destination {
+        case .same: record.status
+        case .status(let status): status
+        case .origin: record.assignedFrom ?? .new
+        case .work: facts.ownerIsGone || record.owner == nil ? .new : .open
+        case .asBefore: asBefore
+        case .asBeforeMove: asBeforeMove
+        }
+    }
+
+    private var asBeforeMove: CaseStatus {
+        let status = record.moved?.status ?? .new
+        return facts.ownerIsGone && status.hasOwner ? .new : status
+    }
+
+    /// The status that a deleted case gets when it is restored: normally its status before the
+    /// deletion. However, a pending or resolved case becomes open if its last mail bounced in the
+    /// meantime.
+    private var asBefore: CaseStatus {
+        var status = record.standing
+        if let deletion = record.deletion, let waitsSince = record.waitsSince,
+            waitsSince >= deletion.at, status == .pending || status == .resolved
+        {
+            status = .open
+        }
+        return facts.ownerIsGone && status.hasOwner && status.isLive ? .new : status
+    }
+
+    /// The reason recorded with the status change. Empty for actions that record their reason in a
+    /// separate event.
+    private var reasonOfMove: String {
+        switch command.action {
+        case .park, .waitForExternal, .escalate, .erase, .rejectSolution: ""
+        case .noAnswer: "No answer came."
+        default: command.action.reason
+        }
+    }
+
+    /// Returns the events for the action's content, such as comments, notes and field changes.
+    private func words(_ effects: Transition.Effects) throws(CaseRefusal) -> [CaseEvent] {
+        let inside = effects.contains(.staysInside)
+        func note(_ text: String) -> CaseEvent { .noteAdded(text: text, interaction: nil) }
+        func comment(_ text: String) -> CaseEvent {
+            .commentAdded(CaseMessage(text: text), byThirdParty: false)
+        }
+        switch command.action {
+        case .comment(let message), .automaticReply(let message):
+            let thirdParty = effects.contains(.thirdParty)
+            return inside
+                ? [.noteAdded(text: message.text, interaction: message.interaction)]
+                : [.commentAdded(message, byThirdParty: thirdParty)]
+        case .proposeSolution(let text, let message):
+            return (text.isBlank ? [] : [note(text)]) + (message.isBlank ? [] : [comment(message)])
+        case .requestInfo(let text, _), .answerWithoutTaking(let text):
+            return [comment(text)]
+        // The queue's reminder may be empty. A default text is then filled in when the mail is
+        // sent.
+        case .remind:
+            return [comment(silenceRule.reminder)]
+        case .noAnswer:
+            let isSaid =
+                !silenceRule.farewell.isBlank || command.mail != nil && record.mailAddress != nil
+            return isSaid && holds(.silenceSolves) ? [comment(silenceRule.farewell)] : []
+        // The customer's text is a public comment, like their other messages.
+        case .rejectSolution(let words), .acceptSolution(let words):
+            return words.isBlank ? [] : [comment(words)]
+        case .note(let text), .release(let text):
+            return [note(text)]
+        case .draft(let text):
+            return [.drafted(text: text)]
+        case .close(let notes):
+            return notes.isBlank ? [] : [note(notes)]
+        case .escalate(_, _, let summary):
+            return summary.isBlank ? [] : [note(summary)]
+        case .update(let update):
+            return try changes(update)
+        case .addTag(let tag):
+            return [.tagChanged(tag: tag, added: true)]
+        case .removeTag(let tag):
+            return [.tagChanged(tag: tag, added: false)]
+        case .link(let link):
+            return [.linked(link)]
+        case .attachInteraction(let interaction, let text):
+            return [.interactionAttached(interaction, text: text)]
+        case .submitSurvey(let survey):
+            return [.surveySubmitted(survey)]
+        case .delivered(let report), .deliveryFailed(let report):
+            return [.deliveryEnded(report)]
+        case .erase(let reason):
+            return [.erased(reason: reason)]
+        case .markRead:
+            return [.fieldChanged(name: FieldName.unread, from: "yes", to: "")]
+        case .serviceLevel(let goal):
+            return [.serviceLevel(goal, isLate: record.clock(goal)?.nextStage == .late)]
+        case .callForHelp(let reason):
+            return [.calledForHelp(reason)]
+        case .helped:
+            return [.helped]
+        case .forward(let address, let text, let entry):
+            guard let facts = command.mail else {
+                throw .invalid(field: "to", reason: "can't be reached: the cluster sends no mail")
+            }
+            var mail = facts.interaction(
+                to: address,
+                of: record.id,
+                entry: record.entryCount + 1,
+                at: at
+            )
+            mail.info = [NamedValue(Interaction.forwards, "\(entry)")]
+            return [.noteAdded(text: text, interaction: mail)]
+        case .markSender(let sender):
+            return [.senderMarked(sender)]
+        case .review(let review):
+            return [.reviewed(review)]
+        case .split(let entry, _):
+            guard let newID else { throw .missing(field: "id") }
+            return [.linked(CaseLink(kind: .relatedTo, other: newID, entry: entry))]
+        case .followQueue(let team):
+            guard team != record.team else { throw .alreadyDone(action: .followQueue) }
+            return [.queueChanged(from: record.queue, to: QueueFacts(id: record.queue, team: team))]
+        case .create, .assign, .accept, .decline, .assignToMe, .takeBack, .park,
+            .waitForExternal, .resume, .reopen,
+            .transferToQueue, .transferToAgent, .reassign, .delete, .closeByTimer, .archive,
+            .restore, .withdraw, .thanks:
+            return []
+        }
+    }
+
+    private func changes(_ update: FieldUpdate) throws(CaseRefusal) -> [CaseEvent] {
+        var events: [CaseEvent] = []
+        func compare(_ name: String, _ old: String, _ new: String?) {
+            guard let new, !new.hasSameBytes(as: old) else { return }
+            events.append(.fieldChanged(name: name, from: old, to: new))
+        }
+        let requester = actor.role.isPerson ? correctedRequester(update) : nil
+        let isExchange = requester.map { !$0.hasSameBytes(as: record.requester.principal.rawValue) }
+        // An internal title must not reach the customer as the old value. Setting the title, even
+        // to the same text, says that the customer may read it.
+        let hidesTitle = record.isTitleInternal || isExchange == true && facts.version >= 5
+        if !hidesTitle { compare(FieldName.title, record.title, update.title) }
+        compare(FieldName.requester, record.requester.principal.rawValue, requester)
+        if hidesTitle { compare(FieldName.title, "", update.title) }
+        compare(FieldName.requesterName, record.requester.name, update.requesterName)
+        compare(FieldName.requesterAddress, record.requester.address, update.requesterAddress)
+        compare(FieldName.requesterPhone, record.requester.phone, update.requesterPhone)
+        compare(FieldName.priority, record.priority.label, update.priority?.label)
+        for field in update.fields {
+            let old = record.fields.first { $0.name.hasSameBytes(as: field.name) }?.value ?? ""
+            compare(FieldName.custom(field.name), old, field.value)
+        }
+        guard !events.isEmpty else { throw .invalid(field: "update", reason: "changes nothing") }
+        return events
+    }
+
+    /// Returns the requester's new principal ID after staff edit the contact details, or nil to
+    /// keep the current ID.
+    ///
+    /// If staff replace the mail address, the new address becomes the ID. If the requester had no
+    /// address before, this happens only if the name changes too. A new phone number becomes the ID
+    /// only if the current ID starts with `tel:` or `unverified:`.
+    private func correctedRequester(_ update: FieldUpdate) -> String? {
+        let old = record.requester
+        let isRenamed = !(update.requesterName ?? old.name).hasSameBytes(as: old.name)
+        if let address = update.requesterAddress, !address.hasSameBytes(as: old.address),
+            !old.address.isEmpty || isRenamed, let uri = ContactURI.mail(address)
+        {
+            return uri
+        }
+        let current = record.requester.principal.rawValue
+        // Removing the address ends that customer's access. Otherwise the next address would be
+        // taken for the same person's.
+        if facts.version >= 5, update.requesterAddress == "", current.hasPrefix("mailto:") {
+            return update.requesterPhone.flatMap { ContactURI.phone($0) }
+                ?? PrincipalID.unverified(update.requesterName ?? old.name).rawValue
+        }
+        guard current.hasPrefix("tel:") || current.hasPrefix("unverified:") else { return nil }
+        return update.requesterPhone.flatMap { ContactURI.phone($0) }
+    }
+
+    private func ownerChange(
+        _ effects: Transition.Effects,
+        entering status: CaseStatus
+    ) -> [CaseEvent] {
+        let after: (id: PrincipalID, role: Role)?
+        if let agent = command.action.agent {
+            after = (agent.id, agent.role)
+        } else if command.action == .takeBack {
+            guard status.hasOwner, let move = record.moved, let owner = move.owner,
+                let role = move.ownerRole
+            else { return [] }
+            after = (owner, role)
+        } else if effects.contains(.takes) {
+            after = (actor.id, actor.role)
+        } else if status.hasOwner || !status.isLive {
+            return []  // An ended case keeps its last owner, for the statistics.
+        } else {
+            after = nil
+        }
+        guard after?.id != record.owner else { return [] }
+        return [.ownerChanged(from: record.owner, to: after?.id, role: after?.role)]
+    }
+
+    /// The queue that the case moves to, if it moves.
+    private func newQueue(entering status: CaseStatus) throws(CaseRefusal) -> QueueFacts? {
+        let current = QueueFacts(id: record.queue, team: record.team)
+        switch command.action {
+        case .transferToQueue(let queue, _):
+            guard queue != current else {
+                guard status != record.status else {
+                    throw .invalid(field: "queue", reason: "waits there already")
+                }
+                return nil
+            }
+            return queue
+        case .takeBack:
+            guard let queue = try formerQueue(), queue != current else { return nil }
+            return queue
+        case .escalate(_, .queue(let id), _):
+            guard id != record.queue else { return nil }
+            guard let queue = command.escalationQueue, queue.id == id else {
+                throw .missing(field: "escalationQueue")
+            }
+            return queue
+        default:
+            return status == .open ? placeWithTaker : nil
+        }
+    }
+
+    /// Returns the queue that the case was moved from, with its current team. Throws if that queue
+    /// has since been removed.
+    private func formerQueue() throws(CaseRefusal) -> QueueFacts? {
+        guard let queue = record.moved?.queue else { return nil }
+        if let known = facts.service[queue.id] {
+            return QueueFacts(id: queue.id, team: known.team ?? queue.team)
+        }
+        guard facts.service[record.queue]?.team == nil else {
+            throw .invalid(field: "queue", reason: "was removed")
+        }
+        return queue
+    }
+
+    /// The case's new queue and team when an agent from another team takes it. If the case was
+    /// escalated to the agent's team, only its team changes. If it was addressed to several teams,
+    /// it moves to the queue of the agent's team.
+    private var placeWithTaker: QueueFacts? {
+        if case .team(let team) = record.escalation?.target {
+            // Check whether the person taking the case is in the team that it was escalated to. If
+            // a timer or the customer sent the command, that person's teams are unknown. An owner
+            // with the agent role is then assumed to be in the team, because no other agents are
+            // offered the case.
+            let isTheirs =
+                actor.role.isStaff ? actor.teams.contains(team) : record.ownerRole == .agent
+            return isTheirs && team != record.team ? QueueFacts(id: record.queue, team: team) : nil
+        }
+        guard actor.role == .agent, !actor.teams.contains(record.team) else { return nil }
+        return record.alsoFor.first { actor.teams.contains($0.team) }
+    }
+
+    /// Returns the events that record the details of the new status, such as why and until when a
+    /// case is parked.
+    private func belongings(
+        of status: CaseStatus,
+        _ effects: Transition.Effects
+    ) -> [CaseEvent] {
+        // Restoring a case or undoing a move needs no events here. The record already holds the
+        // earlier dates and owner.
+        guard command.action != .restore, command.action != .takeBack else { return [] }
+        var events: [CaseEvent] = []
+        if effects.contains(.reopens) { events.append(.reopened) }
+        switch (status, command.action) {
+        case (.escalated, .escalate(let reason, let target, _)):
+            events.append(handedUp(reason, to: target))
+        case (.escalated, .noAnswer):
+            let reason = "The customer has not replied to the AI agent."
+            events.append(handedUp(reason, to: .queue(record.queue)))
+        case (.assigned, _) where record.assignedFrom == nil:
+            // Record in `from` the status to return to if the new agent declines. A case taken from
+            // another owner returns to `new`.
+            let time = record.rings(under: facts.version) ? command.assignment?.offerTime : nil
+            let from = record.status.hasOwner ? CaseStatus.new : record.status
+            events.append(.assignedFrom(from, until: time.map { at + $0 }))
+        case (.parked, .park(let reason, let until)):
+            events.append(.parked(reason: reason, until: until))
+        case (.pending, .waitForExternal(let party, let reason)):
+            events.append(.waiting(.external(party: party, reason: reason)))
+        case (.pending, _):
+            var keepsOpen = !actor.role.isPerson || facts.version >= 5
+            if case .requestInfo(_, true) = command.action { keepsOpen = true }
+            let solvedFor = silenceRule.solves && !keepsOpen ? command.reopenWindow : nil
+            events.append(.waiting(.requester, solvedFor: solvedFor))
+        case (.resolved, .thanks) where facts.version < 5:
+            break
+        case (.resolved, _):
+            let window = record.silence?.solvedFor ?? command.reopenWindow
+            events.append(.resolved(at: at, dueAt: at + window))
+        default:
+            break
+        }
+        return events
+    }
+
+    private var silenceRule: SilenceRule { facts.service[record.queue]?.silence ?? SilenceRule() }
+
+    private func handedUp(_ reason: String, to target: EscalationTarget) -> CaseEvent {
+        .escalated(Escalation(by: actor.id, reason: reason, target: target))
+    }
+}
+
+extension CaseEvent {
+    /// True if the event is communication with the customer: a public comment, a call or a chat.
+    /// Assumes that the actor is staff.
+    fileprivate var isWordOfStaff: Bool {
+        switch self {
+        case .commentAdded(_, byThirdParty: false): true
+        case .interactionAttached(let contact, _): contact.isConversation
+        default: false
+        }
+    }
+}

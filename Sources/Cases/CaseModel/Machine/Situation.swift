@@ -1,0 +1,246 @@
+import Primitives
+
+/// The context for evaluating one command on one case. It checks guards and produces events.
+struct Situation {
+    let record: CaseRecord
+    let command: CaseCommand
+    let at: Timestamp
+    let facts: ShardFacts
+    /// The ID for a case that the command creates.
+    var newID: CaseID?
+
+    var actor: Actor { command.actor }
+
+    func holds(_ condition: Transition.Condition?) -> Bool {
+        switch condition {
+        case nil: true
+        case .queueSaysCommentPends: command.queuesWhereCommentPends.contains(record.queue)
+        case .answerIsMissing:
+            if case .deliveryFailed(let report) = command.action {
+                record.misses(report)
+            } else {
+                false
+            }
+        case .silenceSolves: facts.version < 5 && record.silence?.solvedFor != nil
+        case .machineOwns: record.ownerRole == .aiAgent
+        case .solutionStands: record.answeredSolution != nil
+        case .isUnansweredFollowUp:
+            record.firstResponseAt == nil && record.links.contains { $0.kind == .followUpOf }
+        }
+    }
+
+    func check(_ rule: Transition.Guard) throws(CaseRefusal) {
+        switch rule {
+        case .carries(let field):
+            guard command.action.carries(field) else { throw .missing(field: field.rawValue) }
+        case .carriesMessage:
+            guard case .comment(let message) = command.action, message.interaction == nil else {
+                return
+            }
+            guard !message.text.isBlank else { throw .missing(field: TextField.text.rawValue) }
+        case .resolutionNote:
+            if facts.version < 5 { try check(.carries(.note)) }
+        case .carriesMessageOrAnswered:
+            guard !record.needsNoMessage else { return }
+            try check(.carries(.message))
+        case .noNotes:
+            guard !command.action.carries(.notes) else {
+                throw .invalid(field: TextField.notes.rawValue, reason: "close notes are for staff")
+            }
+        case .agentForOffer, .agentForTransfer, .anyAgent:
+            try checkAgent(rule)
+        case .room:
+            guard case .full(let maximum) = command.assignment?.room else { return }
+            throw .overLimit(agent: command.candidate, maximum: maximum)
+        case .ownerIsAbsent:
+            try checkOwner()
+        case .handedUpToActor:
+            try checkHandedUp()
+        case .notForSupervisors:
+            guard record.escalation?.target == .supervisor else { return }
+            guard actor.role == .supervisor else { throw .needsSupervisor }
+        case .due, .dueAtSweep, .closedBeforeBoundary:
+            try checkTime(rule)
+        case .ownDetailsOnly:
+            guard case .update(let update) = command.action else { return }
+            guard update.priority == nil else {
+                throw .invalid(field: FieldName.priority, reason: "only staff set it")
+            }
+            guard update.fields.isEmpty else {
+                throw .invalid(field: "fields", reason: "only staff set them")
+            }
+            let isAsBefore = update.requesterAddress?.hasSameBytes(as: record.requester.address)
+            guard isAsBefore != true else { return }
+            try ContentCheck.own(update.requesterAddress, of: actor)
+        case .contactStays:
+            guard case .update(let update) = command.action, actor.role == .aiAgent else { return }
+            for (field, value) in [
+                (FieldName.requesterName, update.requesterName),
+                (FieldName.requesterAddress, update.requesterAddress),
+                (FieldName.requesterPhone, update.requesterPhone),
+            ] where value != nil {
+                throw .invalid(field: field, reason: "an AI agent can't change it")
+            }
+        case .linkFromFollowUp, .linkByStaff:
+            try checkLink(byFollowUp: rule == .linkFromFollowUp)
+        case .once:
+            guard record.survey == nil else { throw .alreadyDone(action: command.action.name) }
+        case .unread:
+            guard record.isUnread else { throw .alreadyDone(action: command.action.name) }
+        case .notCalledYet:
+            guard case .callForHelp(let reason) = command.action else { return }
+            guard !record.helpCalls.contains(where: { $0.reason == reason }) else {
+                throw .alreadyDone(action: .callForHelp)
+            }
+        case .needsHelp:
+            guard record.needsHelpSince != nil else { throw .alreadyDone(action: .helped) }
+        case .notErased:
+            guard !record.isErased else { throw .alreadyDone(action: .erase) }
+        case .binTimeOver:
+            try demand(record.eraseAt, by: at)
+        }
+    }
+
+    private func checkAgent(_ rule: Transition.Guard) throws(CaseRefusal) {
+        guard let agent = command.action.agent else { return }
+        func unsuitable(_ reason: String) -> CaseRefusal {
+            .unsuitableAgent(id: agent.id, reason: reason)
+        }
+        guard agent.role == .agent || agent.role == .supervisor else {
+            // Cases are never assigned to AI agents, which take new cases themselves.
+            throw unsuitable("neither an agent nor a supervisor")
+        }
+        guard agent.id != record.owner else { throw unsuitable("owns it already") }
+        guard rule != .anyAgent else { return }
+        if rule == .agentForOffer {
+            guard agent.isAvailable else { throw unsuitable("not available") }
+            if let target = record.escalation?.target {
+                return try checkOffer(to: agent, of: target)
+            }
+        }
+        guard agent.role == .supervisor || agent.teams.contains(record.team) else {
+            throw unsuitable("not in the case's team")
+        }
+    }
+
+    /// An escalated case may be offered only to a supervisor or a member of the escalation's
+    /// target.
+    private func checkOffer(
+        to agent: AgentFacts,
+        of target: EscalationTarget
+    ) throws(CaseRefusal) {
+        if agent.role == .supervisor { return }
+        switch target {
+        case .supervisor: throw .needsSupervisor
+        case .team(let team):
+            guard agent.teams.contains(team) else {
+                throw .unsuitableAgent(id: agent.id, reason: "not in the team it was handed up to")
+            }
+        case .queue:
+            guard agent.teams.contains(record.team) else {
+                throw .unsuitableAgent(id: agent.id, reason: "not in the case's team")
+            }
+        }
+    }
+
+    /// Allows a colleague to take over a case only if its owner is absent or an AI agent.
+    private func checkOwner() throws(CaseRefusal) {
+        guard let owner = command.assignment?.owner, owner.id == record.owner, owner.id != actor.id
+        else { throw .wrongStatus(action: command.action.name, status: record.status) }
+        guard record.ownerRole == .aiAgent || !owner.isThere else {
+            throw .ownerAtWork(owner.id)
+        }
+    }
+
+    private func checkHandedUp() throws(CaseRefusal) {
+        guard actor.role != .supervisor, let target = record.escalation?.target else { return }
+        switch target {
+        case .supervisor: throw .needsSupervisor
+        case .team(let team):
+            guard actor.teams.contains(team) else { throw .wrongTeam(team: team) }
+        case .queue:
+            guard actor.teams.contains(record.team) else { throw .wrongTeam(team: record.team) }
+        }
+    }
+
+    private func checkTime(_ rule: Transition.Guard) throws(CaseRefusal) {
+        switch (rule, command.action) {
+        case (.dueAtSweep, .closeByTimer(let asOf)):
+            try demand(record.dueAt, by: asOf)
+            // The timer command says that the time is `asOf`. Refuse it if the shard's own clock
+            // has not reached that time.
+            try demand(asOf, by: at)
+        case (.closedBeforeBoundary, .archive(let boundary)):
+            guard let closedAt = record.closedAt, closedAt < boundary else {
+                throw .notDue(dueAt: record.closedAt ?? .distantFuture)
+            }
+            try demand(boundary, by: at)
+        case (_, .remind): try demand(record.silence?.remindAt, by: at)
+        case (_, .noAnswer): try demand(record.silence == nil ? nil : record.dueAt, by: at)
+        case (_, .resume): try demand(record.silence == nil ? record.dueAt : nil, by: at)
+        case (_, .serviceLevel(let goal)):
+            try demand(record.clock(goal)?.nextAt, by: at)
+        default:
+            try demand(record.dueAt, by: at)
+        }
+    }
+
+    private func demand(_ due: Timestamp?, by now: Timestamp) throws(CaseRefusal) {
+        guard let due else { throw .notDue(dueAt: .distantFuture) }
+        #if CASECLUSTER_FAULTS
+        if DeliberateFault.closesEarly.isOn, due <= now + .seconds(1) { return }
+        #endif
+        guard due <= now else { throw .notDue(dueAt: due) }
+    }
+
+    private func checkLink(byFollowUp: Bool) throws(CaseRefusal) {
+        guard case .link(let link) = command.action else { return }
+        guard link.other != record.id else {
+            throw .invalid(field: "link", reason: "a case can't point at itself")
+        }
+        let isFollowUp = link.kind == .followedUpBy
+        guard byFollowUp ? link.kind != .followUpOf : !isFollowUp else {
+            throw .invalid(
+                field: "link",
+                reason: byFollowUp
+                    ? "after the end only a later case links"
+                    : "a follow-up leaves this link itself"
+            )
+        }
+        guard !record.links.contains(where: { $0.kind == link.kind && $0.other == link.other })
+        else { throw .alreadyDone(action: .link) }
+        // Links to follow-up cases have their own limit, so that links added by staff cannot
+        // prevent a follow-up from being linked.
+        let count = record.links.count { ($0.kind == .followedUpBy) == isFollowUp }
+        guard count < CaseLimits.linksMax else {
+            throw .tooLong(field: "links", limit: UInt32(CaseLimits.linksMax))
+        }
+    }
+}
+
+extension CaseCommand {
+    /// The new owner if the command changes ownership: the agent that it names, or otherwise the
+    /// actor.
+    package var candidate: PrincipalID { action.agent?.id ?? actor.id }
+
+    /// Whether the coordinator must first reserve capacity, so that the new owner stays within
+    /// their case limit. False when a case returns to its former owner or a supervisor reassigns
+    /// it, because those actions may exceed the limit.
+    package var needsRoom: Bool {
+        switch action {
+        case .assign, .assignToMe, .transferToAgent: true
+        case .reopen: actor.role == .agent
+        default: false
+        }
+    }
+}
+
+extension CaseAction {
+    /// The agent that the action assigns the case to, if any.
+    var agent: AgentFacts? {
+        switch self {
+        case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _): agent
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,169 @@
+import Primitives
+
+/// The relationships that an actor has to a case, such as owner or requester. An actor can have
+/// several. The transition table uses them to decide who may perform an action.
+package struct Standing: OptionSet, Hashable, Sendable {
+    package let rawValue: UInt16
+    package init(rawValue: UInt16) { self.rawValue = rawValue }
+
+    /// The case's requester.
+    package static let requester = Standing(rawValue: 1 << 0)
+    /// A human agent who is in the case's team or owns the case.
+    package static let teamAgent = Standing(rawValue: 1 << 1)
+    /// The human agent or supervisor who owns the case.
+    package static let owner = Standing(rawValue: 1 << 2)
+    /// The AI agent that owns the case.
+    package static let aiOwner = Standing(rawValue: 1 << 3)
+    /// Any supervisor.
+    package static let supervisor = Standing(rawValue: 1 << 4)
+    /// Any AI agent of the case's queue.
+    package static let aiAgent = Standing(rawValue: 1 << 5)
+    /// An AI agent that may reply without review in this queue, provided that the case has no other
+    /// owner.
+    package static let aiSender = Standing(rawValue: 1 << 6)
+    /// The system itself: timers, rules and the dispatcher.
+    package static let system = Standing(rawValue: 1 << 7)
+    /// An intake channel that delivers a message from an unknown third party.
+    package static let intake = Standing(rawValue: 1 << 8)
+    /// An intake channel that delivers a reply from the external party that the case is waiting
+    /// for.
+    package static let awaitedParty = Standing(rawValue: 1 << 9)
+    /// A user who signed in through the link in a mail sent to the requester. The user may not be
+    /// the requester, because mail is easily forwarded.
+    package static let link = Standing(rawValue: 1 << 11)
+    /// An intake channel that delivers a third party's reply to one of our mails on the case.
+    package static let correspondent = Standing(rawValue: 1 << 10)
+
+    /// The person who recently moved the case to its queue and can still undo the move.
+    package static let mover = Standing(rawValue: 1 << 12)
+    /// A reviewer of the case's team.
+    package static let reviewer = Standing(rawValue: 1 << 13)
+
+    /// Returns every relationship that the actor could have to a case.
+    static func possible(for actor: Actor) -> Standing {
+        switch actor.role {
+        case .requester: actor.isByLink ? .link : .requester
+        case .agent: [.teamAgent, .owner, .mover]
+        case .supervisor: [.supervisor, .owner, .mover]
+        case .aiAgent: [.aiAgent, .aiOwner, .aiSender]
+        case .system: .system
+        case .intake: [.intake, .awaitedParty, .correspondent]
+        case .reviewer: .reviewer
+        case .admin: []
+        }
+    }
+
+    /// Returns the actor's relationships to a case. The actor must be allowed to see the case. If
+    /// the actor is an intake channel, the result depends on who sent the message in `action`.
+    static func of(_ actor: Actor, in record: CaseRecord, saying action: CaseAction) -> Standing {
+        guard actor.role == .intake else { return of(actor, in: record, doing: action.name) }
+        var standing = Standing.intake
+        if isAwaited(action, in: record) { standing.insert(.awaitedParty) }
+        if actor.isCorrespondent { standing.insert(.correspondent) }
+        return standing
+    }
+
+    /// Returns the actor's relationships to a case, using only the action's name and not its
+    /// content.
+    static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Standing {
+        let owns = record.owner == actor.id
+        let mover: Standing = record.moved?.by == actor.id ? .mover : []
+        switch actor.role {
+        case .requester: return possible(for: actor)
+        case .agent:
+            if owns { return [.teamAgent, .owner] }
+            return isOfTeam(actor, in: record, doing: action)
+                ? mover.union(.teamAgent) : mover
+        case .supervisor: return owns ? [.supervisor, .owner] : mover.union(.supervisor)
+        case .aiAgent:
+            let isFree = owns || record.owner == nil && record.returnedFrom != .aiAgent
+            return [
+                .aiAgent, owns ? .aiOwner : [],
+                isFree && actor.sendsIn.contains(record.queue) ? .aiSender : [],
+            ]
+        case .system: return .system
+        case .intake: return .intake
+        case .reviewer: return .reviewer
+        case .admin: return []
+        }
+    }
+
+    /// Whether an agent has the rights of the case's own team for this action.
+    ///
+    /// Two kinds of outsiders can read a case. Agents of a team that the case was also addressed to
+    /// get these rights only to take it or reply. An agent who moved the case here from another
+    /// team gets no such rights.
+    private static func isOfTeam(
+        _ actor: Actor,
+        in record: CaseRecord,
+        doing action: ActionName
+    ) -> Bool {
+        guard record.isShared else { return true }
+        var own = record
+        own.moved = nil
+        if action != .assignToMe && action != .comment { own.alsoFor = [] }
+        return CaseMachine.maySee(actor, own)
+    }
+
+    /// Returns the actor's relationships to a case that they are creating.
+    static func of(_ actor: Actor, creating new: NewCase) throws(CaseRefusal) -> Standing {
+        switch actor.role {
+        case .requester:
+            guard actor.answers(to: new.requester.principal) else { throw .notRequester }
+            return possible(for: actor)
+        case .agent:
+            // An agent may create a case in another team's queue, but not as its owner.
+            guard !new.asOwner || actor.teams.contains(new.queue.team) else {
+                throw .wrongTeam(team: new.queue.team)
+            }
+            return .teamAgent
+        case .aiAgent:
+            guard actor.queues.contains(new.queue.id) else {
+                throw .wrongTeam(team: new.queue.team)
+            }
+            return actor.sendsIn.contains(new.queue.id) ? [.aiAgent, .aiSender] : .aiAgent
+        case .supervisor: return .supervisor
+        case .intake: return .intake
+        case .system, .reviewer, .admin: return []
+        }
+    }
+
+    /// Whether the message is from the external party that the case is waiting for. Display names
+    /// are ignored. False for forged mail.
+    private static func isAwaited(_ action: CaseAction, in record: CaseRecord) -> Bool {
+        guard case .comment(let message) = action, message.interaction?.isForged != true,
+            case .external(let party, _) = record.pendingReason
+        else { return false }
+        let awaited = bareAddress(party)
+        return !awaited.isEmpty && awaited == bareAddress(message.from)
+    }
+
+    /// Returns the bare lowercase address as bytes. Both `Support <Help@Example.com>` and
+    /// `mailto:help@example.com` become `help@example.com`.
+    private static func bareAddress(_ text: String) -> [UInt8] {
+        var bytes = text.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
+        if let end = bytes.lastIndex(of: UInt8(ascii: ">")),
+            let start = bytes[..<end].lastIndex(of: UInt8(ascii: "<"))
+        {
+            bytes = Array(bytes[(start + 1)..<end])
+        }
+        bytes.removeAll { $0 == 0x20 || (0x09...0x0D).contains($0) }
+        for scheme in ["mailto:", "tel:"] where bytes.starts(with: scheme.utf8) {
+            bytes.removeFirst(scheme.utf8.count)
+        }
+        return bytes
+    }
+}
+
+extension Actor {
+    /// True if the actor signed in through the link in a mail.
+    package var isByLink: Bool { role == .requester && onlyCase != nil }
+    /// True if the actor is the mail intake, acting for a third party who replied to one of our
+    /// mails.
+    var isCorrespondent: Bool { role == .intake && onlyCase != nil }
+
+    /// Whether `principal` is this actor's ID, or one of their verified addresses or phone numbers.
+    func answers(to principal: PrincipalID) -> Bool {
+        !principal.rawValue.isEmpty && (id == principal || aliases.contains(principal))
+    }
+}

@@ -1,0 +1,183 @@
+import Primitives
+
+/// One row of the transition table. The table is the specification: `CaseMachine.decide` allows
+/// nothing else.
+package struct Transition: Hashable, Sendable {
+    /// The statuses in which this transition is allowed. Empty if it creates a case.
+    package let from: [CaseStatus]
+    package let on: ActionName
+    /// The actor must have at least one of these relationships to the case, such as owner or
+    /// supervisor.
+    package let by: Standing
+    /// The resulting status.
+    package let to: Destination
+    /// An optional condition for selecting this row. If it is false, the next row is tried.
+    package let when: Condition?
+    /// The preconditions that are checked once this row is selected. If one fails, the command is
+    /// refused with an error specific to that precondition.
+    package let guards: [Guard]
+    /// The transition's side effects.
+    package let effects: Effects
+    /// The cluster version that introduced this row.
+    package let since: ClusterVersion
+    /// The cluster version that withdrew this row, if any.
+    package let withdrawn: ClusterVersion?
+
+    init(
+        _ from: [CaseStatus],
+        _ on: ActionName,
+        by: Standing,
+        to: Destination,
+        when: Condition? = nil,
+        guards: [Guard] = [],
+        effects: Effects = [],
+        since: ClusterVersion = .first,
+        withdrawn: ClusterVersion? = nil
+    ) {
+        self.from = from
+        self.on = on
+        self.by = by
+        self.to = to
+        self.when = when
+        self.guards = guards
+        self.effects = effects
+        self.since = since
+        self.withdrawn = withdrawn
+    }
+
+    /// Whether a cluster of this version follows the row.
+    func applies(in version: ClusterVersion) -> Bool {
+        since <= version && withdrawn.map { version < $0 } ?? true
+    }
+
+    /// The status that a transition leads to.
+    package enum Destination: Hashable, Sendable {
+        /// The status does not change.
+        case same
+        case status(CaseStatus)
+        /// The case becomes `open`. If its owner was removed from the directory, it returns to its
+        /// queue as `new` instead.
+        case work
+        /// The status that the case had before it was assigned.
+        case origin
+        /// The case returns to the status that it had before it was deleted. It becomes `new`
+        /// instead if its owner was removed from the directory.
+        case asBefore
+        /// The case returns to the status that it had before it moved to another queue. It becomes
+        /// `new` instead if its former owner was removed from the directory.
+        case asBeforeMove
+    }
+
+    /// A condition that decides which transition applies when an action has several.
+    package enum Condition: Hashable, Sendable {
+        /// The queue is configured so that an owner's public comment makes the case pending.
+        case queueSaysCommentPends
+        /// A mail could not be delivered, and as a result the customer has received no reply.
+        case answerIsMissing
+        /// The customer was told that the case will be resolved unless they reply. Never holds
+        /// from cluster version 5 on.
+        case silenceSolves
+        /// The case's owner is an AI agent.
+        case machineOwns
+        /// The customer sent a message after a solution was proposed, and staff have not replied
+        /// since.
+        case solutionStands
+        /// The case is a follow-up of an ended case, and staff have not replied yet.
+        case isUnansweredFollowUp
+    }
+
+    /// A precondition of a transition.
+    package enum Guard: Hashable, Sendable {
+        /// The given text field is not blank.
+        case carries(TextField)
+        /// The comment has non-blank text or an attached mail, chat or call.
+        case carriesMessage
+        /// The action has a resolution note. From cluster version 5 on, the note is optional.
+        case resolutionNote
+        /// The action must include a message to the customer, unless staff have already replied. If
+        /// the customer has just rejected a solution, an earlier reply is not enough.
+        case carriesMessageOrAnswered
+        /// The agent is available, and is either a supervisor or a member of the case's team. If
+        /// the case is escalated, the agent must be among the people that it was escalated to.
+        case agentForOffer
+        /// The agent is a supervisor or in the case's team.
+        case agentForTransfer
+        /// The new owner is a human agent or a supervisor, from any team.
+        case anyAgent
+        /// The new owner has fewer cases than their maximum.
+        case room
+        /// Either the current owner is absent, or the owner is an AI agent.
+        case ownerIsAbsent
+        /// If the case is escalated, the actor must be a supervisor or among the people that it was
+        /// escalated to.
+        case handedUpToActor
+        /// If the case was escalated to a supervisor, the actor must be a supervisor.
+        case notForSupervisors
+        /// The due time has been reached, according to the shard's clock.
+        case due
+        /// The case's reopen period has ended, as of the time in the coordinator's sweep command
+        /// (which fires timers). The shard's own clock must also have reached that time.
+        case dueAtSweep
+        /// The case was closed before the cutoff time of the nightly archiving job.
+        case closedBeforeBoundary
+        /// A requester may change only the title and contact details, and may set only a verified
+        /// address.
+        case ownDetailsOnly
+        /// An AI agent may not change the customer's name, address or phone number, because a
+        /// message could trick it into doing so.
+        case contactStays
+        /// The case being linked must be a follow-up, or a case created from a third party's reply.
+        case linkFromFollowUp
+        /// Staff may add this kind of link between two cases.
+        case linkByStaff
+        /// The action has not been performed on this case before.
+        case once
+        /// Staff have not yet read the comment that the customer added when accepting the solution.
+        case unread
+        /// Supervisors have not yet been alerted about this case for this reason.
+        case notCalledYet
+        /// The case has an open alert that asks supervisors for help.
+        case needsHelp
+        /// The action includes no closing notes. Only staff may write such notes.
+        case noNotes
+        /// The case has not been erased.
+        case notErased
+        /// The case has been in the recycle bin for at least `CaseLimits.binTime`.
+        case binTimeOver
+    }
+
+    /// The side effects of a transition.
+    package struct Effects: OptionSet, Hashable, Sendable {
+        package let rawValue: UInt8
+        package init(rawValue: UInt8) { self.rawValue = rawValue }
+
+        /// The actor becomes the owner.
+        package static let takes = Effects(rawValue: 1 << 0)
+        /// The case is counted as reopened.
+        package static let reopens = Effects(rawValue: 1 << 1)
+        /// The message is stored as an internal note.
+        package static let staysInside = Effects(rawValue: 1 << 2)
+        /// The message is attributed to a third party.
+        package static let thirdParty = Effects(rawValue: 1 << 3)
+    }
+}
+
+/// The text fields of actions. Refusals identify a field by its raw value.
+package enum TextField: String, Hashable, Sendable {
+    /// The text of a comment.
+    case text
+    /// A case's first message, or the message sent with a solution.
+    case message
+    /// The text of an internal note.
+    case note
+    /// The reason for the action.
+    case reason
+    /// The notes that staff write when closing a case.
+    case notes
+    /// A question to the requester.
+    case question
+    /// The external party that the case is waiting for.
+    case party
+    /// A summary of the work done before an escalation.
+    case summary
+}

@@ -1,0 +1,79 @@
+import Primitives
+
+extension CaseMachine {
+    /// Whether `actor` may read the case. `redactedForRequester` decides which parts a requester
+    /// sees.
+    ///
+    /// Requesters see their own cases, unless withdrawn. Agents see their teams' cases, cases that
+    /// they own or can take back, cases escalated to their teams, and new cases also addressed to
+    /// their teams. AI agents see their queues' cases, and reviewers their teams' cases. Admins see
+    /// none.
+    ///
+    /// Supervisors see all cases, and are the only users who see deleted or erased ones. The system
+    /// and intake also see all cases, but only to make decisions.
+    package static func maySee(_ actor: Actor, _ record: CaseRecord) -> Bool {
+        maySee(
+            actor,
+            record.id,
+            status: record.status,
+            isWithdrawn: record.isWithdrawn,
+            requester: record.requester.principal,
+            owner: record.owner,
+            queue: record.queue,
+            team: record.team,
+            handedUpTo: record.escalation?.target,
+            alsoFor: record.alsoFor,
+            movedBy: record.moved?.by
+        )
+    }
+
+    /// Checks visibility from individual fields, for callers that have no `CaseRecord`.
+    package static func maySee(
+        _ actor: Actor,
+        _ id: CaseID,
+        status: CaseStatus,
+        isWithdrawn: Bool,
+        requester: PrincipalID,
+        owner: PrincipalID?,
+        queue: QueueID,
+        team: TeamID,
+        handedUpTo target: EscalationTarget?,
+        alsoFor: [QueueFacts],
+        movedBy mover: PrincipalID?
+    ) -> Bool {
+        guard actor.onlyCase == nil || actor.onlyCase == id else { return false }
+        let seesTheBin = [.supervisor, .system, .intake].contains(actor.role)
+        guard status != .deleted || seesTheBin else { return false }
+        switch actor.role {
+        case .requester: return !isWithdrawn && actor.answers(to: requester)
+        case .agent:
+            if actor.teams.contains(team) || owner == actor.id || mover == actor.id {
+                return true
+            }
+            if alsoFor.contains(where: { actor.teams.contains($0.team) }) { return true }
+            guard case .team(let team) = target else { return false }
+            return actor.teams.contains(team)
+        case .reviewer: return actor.teams.contains(team)
+        case .aiAgent: return actor.queues.contains(queue)
+        case .supervisor, .system, .intake: return true
+        case .admin: return false
+        }
+    }
+
+    /// Returns the refusal for an actor who may not see the case. Requesters do not learn that it
+    /// exists. Staff learn which team has it, so that they can ask that team.
+    static func blindness(
+        of actor: Actor,
+        to record: CaseRecord,
+        _ action: ActionName
+    ) -> CaseRefusal {
+        switch actor.role {
+        case .agent where record.status == .deleted, .aiAgent where record.status == .deleted,
+            .reviewer where record.status == .deleted:
+            .notFound
+        case .agent, .aiAgent, .reviewer: .wrongTeam(team: record.team)
+        case .requester, .supervisor, .system, .intake: .notFound
+        case .admin: .wrongRole(action: action, role: .admin)
+        }
+    }
+}

@@ -1,0 +1,66 @@
+import Primitives
+
+extension QueueMove {
+    package init(of record: CaseRecord, by mover: PrincipalID, at instant: Timestamp) {
+        by = mover
+        at = instant
+        status = record.status
+        owner = record.owner
+        ownerRole = record.ownerRole
+        queue = QueueFacts(id: record.queue, team: record.team)
+        queuedAt = record.queuedAt
+        returnedFrom = record.returnedFrom
+        alsoFor = record.alsoFor
+        escalation = record.escalation
+        assignedFrom = record.assignedFrom
+        parkedReason = record.parkedReason
+        pendingReason = record.pendingReason
+        silence = record.silence
+        dueAt = record.dueAt
+        wasHandedOn = record.wasHandedOn
+    }
+
+    /// The deadline for undoing the case's move to another queue.
+    package var standsAt: Timestamp { at + CaseLimits.takeBackTime }
+
+    /// Changes the status that undoing the queue move would restore, from pending or parked to
+    /// open. Called when a reply may have arrived since the move, so that the case does not wait
+    /// for that reply again.
+    mutating func endWait() {
+        guard status == .pending || status == .parked else { return }
+        status = .open
+        parkedReason = nil
+        pendingReason = nil
+        silence = nil
+        dueAt = nil
+    }
+}
+
+extension CaseRecord {
+    /// Returns the case with `moved` cleared if the deadline for undoing its move to another queue
+    /// has passed at `instant`.
+    package func settled(at instant: Timestamp) -> CaseRecord {
+        var record = self
+        if let moved, moved.standsAt <= instant { record.moved = nil }
+        return record
+    }
+
+    /// Restores the fields that were saved before the case moved to another queue. Separate events
+    /// restore the owner and the queue.
+    mutating func undo(_ move: QueueMove) {
+        wasHandedOn = move.wasHandedOn
+        queuedAt = move.queuedAt
+        // Stop if the case did not get its old status back. This happens if its former owner was
+        // removed from the directory. The case then waits for a new owner, and the fields below do
+        // not apply.
+        guard status == move.status else { return }
+        returnedFrom = move.returnedFrom
+        alsoFor = move.alsoFor
+        escalation = move.escalation
+        assignedFrom = move.assignedFrom
+        parkedReason = move.parkedReason
+        pendingReason = move.pendingReason
+        silence = move.silence
+        dueAt = move.dueAt
+    }
+}

@@ -1,0 +1,130 @@
+import Primitives
+
+extension QueueService {
+    /// Returns the service level's time limit for a priority, or nil if none is configured.
+    package func time(for promise: ServicePromise, _ priority: Priority) -> TimeSpan? {
+        let fitting = levels.filter { $0.promise == promise }
+        let level =
+            fitting.first { $0.priority == priority } ?? fitting.first { $0.priority == nil }
+        return level?.within
+    }
+}
+
+extension ServiceClock {
+    /// The stage that this service-level clock enters next: `near` (deadline approaching) or `late`
+    /// (deadline missed).
+    var nextStage: Stage { stage == .running && nearAt < dueAt ? .near : .late }
+
+    /// The time at which this service-level clock reaches `nextStage`. Nil if the clock is paused
+    /// or its deadline is already missed.
+    package var nextAt: Timestamp? {
+        let at = nextStage == .near ? nearAt : dueAt
+        return stage == .late || at == .distantFuture ? nil : at
+    }
+}
+
+extension ServiceClock.Stage: Comparable {
+    /// Orders stages by elapsed time: running, near, late.
+    package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
+}
+
+extension CaseRecord {
+    /// Returns the service-level clock for `goal`. Nil if the customer is not waiting or no service
+    /// level applies.
+    package func clock(_ goal: ServiceGoal) -> ServiceClock? {
+        switch goal {
+        case .answer: answerClock
+        case .solution: solutionClock
+        }
+    }
+
+    /// Returns the service-level deadline for `goal`. Nil while the countdown is paused or the case
+    /// is deleted.
+    package func promisedAt(_ goal: ServiceGoal) -> Timestamp? {
+        guard status != .deleted else { return nil }
+        return clock(goal).flatMap { $0.dueAt == .distantFuture ? nil : $0.dueAt }
+    }
+
+    /// The earliest service-level deadline.
+    package var promisedAt: Timestamp? {
+        guard let answer = promisedAt(.answer) else { return promisedAt(.solution) }
+        return min(answer, promisedAt(.solution) ?? answer)
+    }
+
+    /// Advances the service-level deadline for `goal` by one stage: first to near, then to missed.
+    mutating func mark(_ goal: ServiceGoal) {
+        guard let stage = clock(goal)?.nextStage else { return }
+        switch goal {
+        case .answer: answerClock?.stage = stage
+        case .solution: solutionClock?.stage = stage
+        }
+    }
+
+    /// Returns the case with its deadlines recomputed from the queue's current settings.
+    package func renewed(_ service: QueueService?, at: Timestamp) -> CaseRecord {
+        var record = self
+        record.setClocks(service, at: at)
+        record.setSilenceTimes(service)
+        return record
+    }
+
+    /// Recomputes the service-level clocks. New service levels and opening hours take effect at a
+    /// case's next change.
+    mutating func setClocks(_ service: QueueService?, at: Timestamp) {
+        // Service-level deadlines are not updated while the case is deleted.
+        guard status != .deleted else { return }
+        if !status.isLive { waitsSince = nil }
+        let isWorkedOn = status.isLive && status != .parked && status != .pending
+        if isWorkedOn {
+            workedOnSince = workedOnSince ?? at
+        } else if let since = workedOnSince {
+            let time = service?.hours.time(from: since, to: at) ?? at - since
+            workTime = TimeSpan(milliseconds: workTime.milliseconds + time.milliseconds)
+            workedOnSince = nil
+        }
+        let answer: ServicePromise = firstResponseAt == nil ? .firstAnswer : .nextAnswer
+        answerClock = clock(answer, since: waitsSince, service, before: answerClock, at: at)
+        solutionClock = clock(
+            .solution,
+            since: workedOnSince,
+            used: workTime,
+            service,
+            before: solutionClock,
+            at: at
+        )
+    }
+
+    private func clock(
+        _ promise: ServicePromise,
+        since: Timestamp?,
+        used: TimeSpan = .seconds(0),
+        _ service: QueueService?,
+        before: ServiceClock?,
+        at: Timestamp
+    ) -> ServiceClock? {
+        guard let service, let within = service.time(for: promise, priority) else { return nil }
+        guard let since else {
+            guard promise == .solution, let before else { return nil }
+            let never = Timestamp.distantFuture
+            return ServiceClock(nearAt: never, dueAt: never, stage: before.stage)
+        }
+        func end(of milliseconds: Int64) -> Timestamp {
+            let left = TimeSpan(milliseconds: max(0, milliseconds - used.milliseconds))
+            return service.hours.adding(left, to: since)
+        }
+        func isOver(_ milliseconds: Int64) -> Bool {
+            used.milliseconds >= milliseconds || end(of: milliseconds) <= at
+        }
+        let near = within.milliseconds / 5 * 4
+        let reached: ServiceClock.Stage =
+            isOver(within.milliseconds) ? .late : isOver(near) ? .near : .running
+        return ServiceClock(
+            nearAt: end(of: near),
+            dueAt: end(of: within.milliseconds),
+            // The stage never advances here. It can go back from `.near` to `.running` if the
+            // deadline has moved. `.late` never goes back, because the missed deadline has already
+            // been counted.
+            stage: before?.stage == .late ? .late : min(before?.stage ?? .running, reached)
+        )
+    }
+}

@@ -1,0 +1,134 @@
+import Primitives
+
+extension CaseStatus {
+    /// True for the statuses before `resolved`, in which the case may still need work.
+    package var isLive: Bool { rawValue <= CaseStatus.pending.rawValue }
+
+    /// True for the statuses that require exactly one owner. New and escalated cases have none.
+    package var hasOwner: Bool {
+        switch self {
+        case .assigned, .open, .parked, .pending, .resolved: true
+        default: false
+        }
+    }
+}
+
+/// A name that is compared bytewise. `String` comparison normalises text with the build's Unicode
+/// tables, so different builds could disagree with each other and with SQLite.
+public protocol ByteName: Hashable, Comparable, Sendable, CustomStringConvertible, ProtoWrapper
+where RawValue == String {
+    /// Wraps at most `CaseLimits.nameBytesMax` bytes of UTF-8.
+    init(_ rawValue: String)
+}
+
+extension ByteName {
+    /// Wraps a name.
+    public init(rawValue: String) { self.init(rawValue) }
+    /// The name.
+    public var description: String { rawValue }
+
+    /// Compares the bytes.
+    public static func == (left: Self, right: Self) -> Bool {
+        left.rawValue.hasSameBytes(as: right.rawValue)
+    }
+
+    /// Orders by bytes.
+    public static func < (left: Self, right: Self) -> Bool {
+        left.rawValue.precedesByBytes(right.rawValue)
+    }
+}
+
+/// An actor's ID: the name of a directory entry, or a `mailto:` or `tel:` URI.
+public struct PrincipalID: ByteName {
+    /// The name.
+    public let rawValue: String
+    /// Wraps a name.
+    public init(_ rawValue: String) { self.rawValue = rawValue }
+}
+
+/// A team's name.
+public struct TeamID: ByteName {
+    /// The name.
+    public let rawValue: String
+    /// Wraps a name.
+    public init(_ rawValue: String) { self.rawValue = rawValue }
+}
+
+/// A work queue's name.
+public struct QueueID: ByteName {
+    /// The name.
+    public let rawValue: String
+    /// Wraps a name.
+    public init(_ rawValue: String) { self.rawValue = rawValue }
+}
+
+/// The limits on a case's contents. Each is checked before a command is proposed, and again in
+/// `decide`.
+package enum CaseLimits {
+    /// The maximum size of a principal, team, queue, tag or field name. Any mail address fits (RFC
+    /// 5321 allows 254 bytes).
+    package static let nameBytesMax = 320
+    /// The maximum size of a title, enough for a subject folded over three lines.
+    package static let titleBytesMax = 1_024
+    /// The maximum size of a comment, note, reason or message, enough for a long mail. Intake
+    /// truncates longer text.
+    package static let textBytesMax = 256 * 1_024
+    /// The maximum size of a raw message stored with a case.
+    package static let rawBytesMax = 4 * 1_024 * 1_024
+    /// The maximum total size in bytes of the files attached to one message. Most mail servers
+    /// reject larger mails.
+    package static let fileBytesMax = 25 << 20
+    /// The maximum number of uploaded files per message.
+    package static let filesMax = 20
+    /// The size of a file chunk in bytes. Each chunk is one log entry. Do not change this value,
+    /// because stored files depend on it.
+    package static let chunkBytes = 1 << 20
+    /// The maximum number of tags per case.
+    package static let tagsMax = 64
+    /// The maximum number of custom fields per case.
+    package static let fieldsMax = 64
+    /// The maximum size of a custom field's value.
+    package static let fieldValueBytesMax = 4_096
+    /// The maximum number of queues that can show a new case besides its own queue.
+    package static let alsoForMax = 8
+    /// The maximum number of links per case. Links to follow-ups are counted separately.
+    package static let linksMax = 256
+    /// The maximum number of Cc recipients. More would amount to a mass mailing.
+    package static let copiesMax = 20
+    /// The maximum number of mail addresses that staff can classify on one case, for example as
+    /// participants. It is twice the Cc limit, to leave room for senders who are not on Cc.
+    package static let sendersMax = 2 * copiesMax
+    /// The maximum number of attachments listed for one message.
+    package static let attachmentsMax = 256
+    /// The maximum size of an idempotency key. The longest legal Message-ID line fits (RFC 5322
+    /// allows 998 bytes).
+    package static let keyBytesMax = 1_000
+    /// The size of the salt for content digests.
+    package static let saltBytes = 16
+    /// How long a case stays in the bin before it is erased. A month is enough to notice a mistake.
+    package static let binTime = TimeSpan.days(30)
+    /// How long a case stays resolved, at minimum, after the customer's thank-you message. It does
+    /// not close sooner, because the customer may have more to add. From cluster version 5 on, the
+    /// whole reopen window starts again instead.
+    package static let thankYouTime = TimeSpan.days(1)
+    /// How long an agent can undo moving a case to another queue. A wrong click is noticed within
+    /// minutes.
+    package static let takeBackTime = TimeSpan.seconds(600)
+    /// How long the requester's ID stays in the change feed after a case is erased. The ID is
+    /// needed to notify the requester's connected clients that the case is gone.
+    package static let farewellTime = TimeSpan.seconds(10)
+}
+
+extension PrincipalID {
+    /// Returns the principal `unverified:NAME`, for a requester whose identity is not confirmed. A
+    /// long name is truncated by Unicode scalars, because `Character` boundaries could differ
+    /// between replicas.
+    package static func unverified(_ name: String) -> PrincipalID {
+        let prefix = "unverified:"
+        var kept = name
+        while prefix.utf8.count + kept.utf8.count > CaseLimits.nameBytesMax {
+            kept.unicodeScalars.removeLast()
+        }
+        return PrincipalID(prefix + kept)
+    }
+}

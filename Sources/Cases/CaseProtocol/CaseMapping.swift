@@ -1,0 +1,85 @@
+import CaseModel
+import Primitives
+
+extension PBCase {
+    /// Converts a case record to its protobuf message. Removes staff-only fields unless `forStaff`
+    /// is true.
+    package init(_ record: CaseRecord, forStaff: Bool) {
+        // Remove staff-only fields here too, in case the caller has not done so.
+        self.init(forStaff ? record : record.redactedForRequester())
+        guard forStaff else {
+            queuedAt = 0
+            return
+        }
+        if record.status == .deleted { dueAt = record.eraseAt?.rawValue ?? 0 }
+        // Omit the CC recipients. Only the response to `Get` includes them.
+        copies = []
+        noAnswer = record.isUnanswered
+        silenceSolves = record.silence?.solvedFor != nil
+        messageIsOptional = record.needsNoMessage
+        if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
+        answerDue = record.promisedAt(.answer)?.rawValue ?? 0
+        solutionDue = record.promisedAt(.solution)?.rawValue ?? 0
+        unread = record.isUnread
+        turn = UInt32(record.turn)
+        helpCalls = record.openHelpCalls.map { PBHelpCall($0) }
+        if case .external(let party, let reason) = record.pendingReason {
+            externalWait = PBExternalWait.with {
+                $0.party = party
+                $0.reason = reason
+            }
+        }
+    }
+}
+
+extension PBCase {
+    /// Creates a summary of a case with only a few fields. It is shown to agents of other teams who
+    /// handle another case of the same customer.
+    package init(outline record: CaseRecord) {
+        self.init()
+        isOutline = true
+        id = record.id.description
+        title = record.title
+        requester = record.requester
+        createdAt = record.createdAt.rawValue
+        closedAt = record.closedAt?.rawValue ?? 0
+    }
+}
+
+extension PBCaseLink {
+    package init(_ link: CaseLink) {
+        self.init()
+        kind = link.kind
+        caseID = link.other.description
+        entry = link.entry
+    }
+
+    /// Converts the link to the model type. Throws if its kind or id is invalid.
+    package func model(_ field: String) throws(RequestError) -> CaseLink {
+        CaseLink(
+            kind: try Check.present(kind, "\(field).kind"),
+            other: try CaseID(field: "\(field).case_id", caseID)
+        )
+    }
+}
+
+extension PBReceipt {
+    /// Creates the response to an accepted command.
+    package init(_ receipt: CaseReceipt, key: String) {
+        self.init(receipt)
+        caseID = receipt.id.description
+        idempotencyKey = key
+    }
+}
+
+extension CaseID {
+    /// Parses an id from a request field. The error names the field.
+    package init(field: String, _ text: String) throws(RequestError) {
+        guard !text.isEmpty else { throw RequestError(field, "is required") }
+        do {
+            self = try CaseID(parsing: text)
+        } catch {
+            throw RequestError(field, error.description)
+        }
+    }
+}

@@ -1,0 +1,262 @@
+import CaseModel
+import Primitives
+
+/// The directory lookups needed to turn a request into a command.
+package protocol DirectoryLookup {
+    /// The queue of this name; the default queue for an empty name; nil if there is none.
+    func queueFacts(named name: String) -> QueueFacts?
+    /// The agent, supervisor or AI agent of this name.
+    func agentFacts(named name: String) -> AgentFacts?
+    func hasTeam(named name: String) -> Bool
+    /// Returns the requester identified by this mail address or phone number, or nil if neither
+    /// identifies one.
+    func requesterPrincipal(address: String, phone: String) -> PrincipalID?
+    /// Whether the directory has a customer of this name.
+    func hasRequester(named name: String) -> Bool
+    /// Returns a requester's display name and first mail address from the directory. Unknown values
+    /// are empty.
+    func details(of requester: PrincipalID) -> (name: String, address: String)
+    /// The country code assumed for national phone numbers, or empty if none is set.
+    var countryCode: String { get }
+}
+
+extension PBCreateRequest {
+    /// Validates each field and returns the case to create.
+    package func newCase(
+        by actor: Actor,
+        directory: some DirectoryLookup
+    ) throws(RequestError) -> NewCase {
+        if actor.role == .requester { try requireNothingForStaff() }
+        try Check.count(tags.count, "tags", max: CaseLimits.tagsMax)
+        try Check.count(fields.count, "fields", max: CaseLimits.fieldsMax)
+        try Check.count(links.count, "links", max: CaseLimits.linksMax)
+        try Check.count(channelInfo.count, "channel_info", max: CaseLimits.fieldsMax)
+        let facts: QueueFacts = try directory.resolve(queue, "queue")
+        var links: [CaseLink] = []
+        for (position, link) in self.links.enumerated() {
+            links.append(try link.model("links[\(position)]"))
+        }
+        return NewCase(
+            title: try Check.length(title, "title", bytesMax: CaseLimits.titleBytesMax),
+            requester: try requesterModel(by: actor, directory: directory),
+            channel: channel ?? .api,
+            channelInfo: try channelInfo.checked("channel_info"),
+            firstMessage: CaseMessage(
+                text: try Check.name(message, "message", bytesMax: CaseLimits.textBytesMax)
+            ),
+            queue: facts,
+            priority: priority ?? .normal,
+            tags: try tags.names("tags"),
+            fields: try fields.checked("fields"),
+            links: links,
+            asOwner: asOwner,
+            sendsMessage: send
+        )
+    }
+
+    /// Throws if a requester has set a field that only staff may set.
+    private func requireNothingForStaff() throws(RequestError) {
+        let given: [(field: String, isGiven: Bool)] = [
+            ("queue", !queue.isEmpty), ("priority", priority != nil),
+            ("tags", !tags.isEmpty), ("fields", !fields.isEmpty), ("links", !links.isEmpty),
+            ("channel", channel != nil), ("channel_info", !channelInfo.isEmpty), ("send", send),
+        ]
+        if let first = given.first(where: \.isGiven) {
+            throw RequestError(first.field, "can be set only by staff")
+        }
+    }
+
+    /// Determines the case's requester (the customer). A customer who creates a case becomes its
+    /// requester. Any other caller must specify the requester in the request.
+    private func requesterModel(
+        by actor: Actor,
+        directory: some DirectoryLookup
+    ) throws(RequestError) -> Requester {
+        let (limit, requester) = (CaseLimits.nameBytesMax, requester ?? Requester())
+        let name = try Check.length(requester.name, "requester.name", bytesMax: limit)
+        let address = try Check.length(requester.address, "requester.address", bytesMax: limit)
+        let phone = try requester.phone.number("requester.phone", directory)
+        if actor.role == .requester {
+            let known = directory.details(of: actor.id)
+            return Requester(
+                principal: actor.id,
+                name: name.isEmpty ? known.name : name,
+                address: address.isEmpty ? known.address : address,
+                phone: phone
+            )
+        }
+        if !requester.principal.rawValue.isEmpty {
+            let given = try Check.length(
+                requester.principal.rawValue,
+                "requester.principal",
+                bytesMax: limit
+            )
+            let written = ContactURI.normalized(given).flatMap { ContactURI.address(in: $0) }
+            return Requester(
+                principal: try principal(given, directory),
+                name: name,
+                address: address.isEmpty ? written ?? "" : address,
+                phone: phone
+            )
+        }
+        if let found = directory.requesterPrincipal(address: address, phone: phone) {
+            let known = directory.details(of: found)
+            return Requester(
+                principal: found,
+                name: name.isEmpty ? known.name : name,
+                address: address.isEmpty ? known.address : address,
+                phone: phone
+            )
+        }
+        guard let known = [name, address, phone].first(where: { !$0.isEmpty }) else {
+            throw RequestError("requester", "needs a principal, an address, a phone or a name")
+        }
+        // Mark the requester as unverified. It is impossible to sign in as an unverified principal,
+        // so no customer can read this case.
+        return Requester(principal: .unverified(known), name: name, address: address, phone: phone)
+    }
+
+    /// Returns the identity that a caller names, spelled as intake and sign-in spell it. Otherwise
+    /// the customer would never find the case.
+    private func principal(
+        _ given: String,
+        _ directory: some DirectoryLookup
+    ) throws(RequestError) -> PrincipalID {
+        if directory.hasRequester(named: given) || given.hasPrefix("unverified:") {
+            return PrincipalID(given)
+        }
+        guard let uri = ContactURI.normalized(given, countryCode: directory.countryCode) else {
+            throw RequestError(
+                "requester.principal",
+                "is no customer in the directory, email address, phone number or visitor:ID"
+            )
+        }
+        let (address, phone) = (ContactURI.address(in: uri) ?? "", uri.hasPrefix("tel:") ? uri : "")
+        return directory.requesterPrincipal(address: address, phone: String(phone.dropFirst(4)))
+            ?? PrincipalID(uri)
+    }
+}
+
+// Each `resolve` converts a request field to the type that the case action needs, such as a queue
+// name to `QueueFacts`. Generated/Actions.swift calls them.
+extension DirectoryLookup {
+    func resolve(_ text: String, _ field: String) -> CaseMessage { CaseMessage(text: text) }
+
+    func resolve(_ time: Int64, _ field: String) throws(RequestError) -> Timestamp? {
+        guard time >= 0 else { throw RequestError(field, "must not be negative") }
+        return time == 0 ? nil : Timestamp(rawValue: time)
+    }
+
+    func resolve(_ name: String, _ field: String) throws(RequestError) -> AgentFacts {
+        guard let facts = agentFacts(named: name) else {
+            throw RequestError(field, "there is no agent of this name")
+        }
+        return facts
+    }
+
+    func resolve(_ name: String, _ field: String) throws(RequestError) -> QueueFacts {
+        guard let facts = queueFacts(named: name) else {
+            throw RequestError(field, "there is no queue of this name")
+        }
+        return facts
+    }
+
+    func resolve(
+        _ target: EscalationTarget,
+        _ field: String
+    ) throws(RequestError) -> EscalationTarget {
+        switch target {
+        case .queue(let id) where id.rawValue.isEmpty || queueFacts(named: id.rawValue) == nil:
+            throw RequestError("\(field).queue", "there is no queue of this name")
+        case .team(let id) where !hasTeam(named: id.rawValue):
+            throw RequestError("\(field).team", "there is no team of this name")
+        default: return target
+        }
+    }
+}
+
+extension PBTakeAction {
+    /// Converts a request to take a case into `.assignToMe`. The case's previous owner is not part
+    /// of the action, but is passed in `CaseCommand.assignment`.
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        .assignToMe
+    }
+}
+
+extension PBSplitAction {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        .split(entry: entry, defaultQueue: try directory.resolve("", "split"))
+    }
+}
+
+extension PBCaseLink {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        .link(try model("link"))
+    }
+}
+
+extension Survey {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        guard (1...5).contains(rating) else {
+            throw RequestError("submit_survey.rating", "must be 1 to 5")
+        }
+        _ = try Check.length(text, "submit_survey.text", bytesMax: CaseLimits.textBytesMax)
+        return .submitSurvey(self)
+    }
+}
+
+extension PBUpdateAction {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        try Check.count(fields.count, "update.fields", max: CaseLimits.fieldsMax)
+        for (text, field, limit) in [
+            (title, "title", CaseLimits.titleBytesMax),
+            (requesterName, "requester_name", CaseLimits.nameBytesMax),
+            (requesterAddress, "requester_address", CaseLimits.nameBytesMax),
+        ] { _ = try Check.length(text ?? "", "update.\(field)", bytesMax: limit) }
+        let update = FieldUpdate(
+            title: title,
+            requesterName: requesterName,
+            requesterAddress: requesterAddress,
+            requesterPhone: try requesterPhone?.number("update.requester_phone", directory),
+            priority: priority,
+            fields: try fields.checked("update.fields")
+        )
+        return .update(update)
+    }
+}
+
+extension String {
+    /// Normalizes a phone number to E.164. Text that is not a valid number is kept as typed, for
+    /// display.
+    func number(
+        _ field: String,
+        _ directory: some DirectoryLookup
+    ) throws(RequestError) -> String {
+        let text = try Check.length(self, field, bytesMax: CaseLimits.nameBytesMax)
+        return PhoneNumber.e164(text, countryCode: directory.countryCode) ?? text
+    }
+}
+
+extension [NamedValue] {
+    func checked(_ field: String) throws(RequestError) -> [NamedValue] {
+        for (position, pair) in enumerated() {
+            let item = "\(field)[\(position)]"
+            _ = try Check.name(pair.name, "\(item).name", bytesMax: CaseLimits.nameBytesMax)
+            _ = try Check.length(
+                pair.value,
+                "\(item).value",
+                bytesMax: CaseLimits.fieldValueBytesMax
+            )
+        }
+        return self
+    }
+}
+
+extension [String] {
+    func names(_ field: String) throws(RequestError) -> [String] {
+        for (position, name) in enumerated() {
+            _ = try Check.name(name, "\(field)[\(position)]", bytesMax: CaseLimits.nameBytesMax)
+        }
+        return self
+    }
+}

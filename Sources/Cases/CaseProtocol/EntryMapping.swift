@@ -1,0 +1,204 @@
+import CaseModel
+import Primitives
+
+/// The metadata of an event in a case's history.
+package struct EntryContext: Sendable {
+    /// The entry's number within the case, starting at 1.
+    package var number: UInt64
+    /// The case version that the event belongs to.
+    package var version: UInt64
+    /// The shard's time when the event happened.
+    package var at: Timestamp
+    package var actor: PrincipalID
+    package var role: Role
+    /// True if the actor signed in through the link in a mail.
+    package var isByLink: Bool
+    /// True if only staff may read the entry.
+    package var isStaffOnly: Bool
+    /// True if the original message is stored with the entry.
+    package var hasRaw: Bool
+
+    package init(
+        number: UInt64,
+        version: UInt64,
+        at: Timestamp,
+        actor: PrincipalID,
+        role: Role,
+        isByLink: Bool = false,
+        isStaffOnly: Bool,
+        hasRaw: Bool
+    ) {
+        self.number = number
+        self.version = version
+        self.at = at
+        self.actor = actor
+        self.role = role
+        self.isByLink = isByLink
+        self.isStaffOnly = isStaffOnly
+        self.hasRaw = hasRaw
+    }
+}
+
+extension PBEntry {
+    /// Converts an event to a history entry. The caller must already have redacted the event for
+    /// the reader.
+    package init(_ event: CaseEvent, _ context: EntryContext) {
+        self.init()
+        number = context.number
+        version = context.version
+        at = context.at.rawValue
+        actor = context.actor.rawValue
+        role = context.role
+        if context.isByLink { linkSentTo = ContactURI.address(in: context.actor.rawValue) ?? "" }
+        staffOnly = context.isStaffOnly
+        hasRaw = context.hasRaw
+        fill(event)
+    }
+
+    private mutating func fill(_ event: CaseEvent) {
+        switch event {
+        case .created(let new):
+            kind = .created
+            set(new.firstMessage)
+        case .commentAdded(let message, let byThirdParty):
+            kind = .comment
+            set(message)
+            if byThirdParty { field = "third-party" }
+        case .noteAdded(let text, let interaction):
+            kind = .note
+            self.text = text
+            if let interaction { set(interaction) }
+        case .drafted(let text): set(.draft, text: text)
+        case .interactionAttached(let interaction, let text):
+            kind = .interaction
+            self.text = text
+            set(interaction)
+        case .statusChanged(let from, let to, let moving, let reason):
+            action = moving.label
+            set(.status, text: reason, field: "status", from: from.label, to: to.label)
+        case .ownerChanged(let from, let to, _):
+            set(.assignment, field: "owner", from: from?.rawValue ?? "", to: to?.rawValue ?? "")
+        case .queueChanged(let from, let to) where from == to.id:
+            set(.assignment, field: "team", to: to.team.rawValue)
+        case .queueChanged(let from, let to):
+            set(.assignment, field: "queue", from: from.rawValue, to: to.id.rawValue)
+        case .escalated(let escalation):
+            set(.status, text: escalation.reason, field: "escalation", to: escalation.target.label)
+        case .parked(let reason, let until):
+            set(.status, text: reason, field: "parked", to: until?.description ?? "")
+        case .waiting(.requester, _): set(.status, field: "waiting", to: "requester")
+        case .waiting(.external(let party, let reason), _):
+            set(.status, text: reason, field: "waiting", to: party)
+        case .assignedFrom(let status, _):
+            set(.assignment, field: "assigned-from", to: status.label)
+        case .declined(let by): set(.assignment, field: "declined-by", to: by.rawValue)
+        case .resolved(let at, let dueAt):
+            set(.status, field: "resolved", from: at.description, to: dueAt.description)
+        case .reopened: set(.status, field: "reopened")
+        case .fieldChanged(let name, let from, let to): set(.field, field: name, from: from, to: to)
+        case .tagChanged(let tag, let added):
+            set(.field, field: "tag", from: added ? "" : tag, to: added ? tag : "")
+        case .linked(let link):
+            set(.field, field: link.kind.label, to: link.other.description)
+        case .surveySubmitted(let survey):
+            set(.survey, text: survey.text, field: "rating", to: String(survey.rating))
+        case .erased(let reason): set(.erased, text: reason)
+        case .serviceLevel(let goal, let isLate):
+            set(
+                .status,
+                field: "service-level",
+                from: "\(goal)",
+                to: isLate ? "late" : "nearly late"
+            )
+        case .calledForHelp(let reason): set(.status, field: "help", to: reason.label)
+        case .senderMarked(let sender):
+            set(.field, field: "sender", from: sender.address, to: "\(sender.kind)")
+        case .reviewed(let review):
+            set(.review, text: review.remarks, field: "mark", to: "\(review.mark)")
+        case .helped: set(.status, field: "helped")
+        case .deliveryEnded(let report):
+            set(
+                .delivery,
+                text: report.failure,
+                field: report.failure.isEmpty ? "delivered" : "not-delivered",
+                from: "\(report.entry)",
+                to: report.recipient
+            )
+        }
+    }
+
+    private mutating func set(
+        _ kind: PBEntryKind,
+        text: String = "",
+        field: String = "",
+        from: String = "",
+        to: String = ""
+    ) {
+        self.kind = kind
+        self.text = text
+        self.field = field
+        self.from = from
+        self.to = to
+    }
+
+    private mutating func set(_ message: CaseMessage) {
+        text = message.text
+        if !message.from.isEmpty { from = message.from }
+        if let found = message.interaction { set(found) }
+    }
+
+    /// Parses the text as a chat transcript. Lines carry only a time of day, so the date comes from
+    /// `begunAt` and advances at midnight.
+    private mutating func setChat(begunAt: Timestamp) {
+        let day: Int64 = 86_400_000
+        var last = begunAt.rawValue
+        chat = ChatTranscript.lines(of: text).map { line in
+            let midnight = last / day * day
+            let isNextDay = midnight + line.timeOfDay + day / 2 < last
+            last = midnight + line.timeOfDay + (isNextDay ? day : 0)
+            return .with {
+                $0.at = last
+                $0.name = line.name
+                $0.role =
+                    switch line.speaker {
+                    case .visitor: .requester
+                    case .agent: .agent
+                    case .bot: .aiAgent
+                    }
+                $0.text = line.text
+            }
+        }
+    }
+
+    private mutating func set(_ found: Interaction) {
+        html = found.html
+        attachments = found.attachments
+        arrivedAt = found.arrivedAt.rawValue
+        interaction = [NamedValue("channel", found.channel.label)]
+        if !found.externalKey.isEmpty {
+            interaction.append(NamedValue("key", found.externalKey))
+        }
+        if found.sentAt != .zero {
+            interaction.append(NamedValue("sent-at", found.sentAt.description))
+        }
+        if found.arrivedAt != .zero {
+            interaction.append(NamedValue("arrived-at", found.arrivedAt.description))
+        }
+        if !found.sentTo.isEmpty {
+            interaction.append(NamedValue("to", found.sentTo))
+        }
+        interaction += found.info
+        if found.channel == .chat { setChat(begunAt: found.sentAt) }
+    }
+}
+
+extension EscalationTarget {
+    /// The target as text, such as `queue:billing`, `team:second-line` or `supervisor`.
+    var label: String {
+        switch self {
+        case .queue(let id): "queue:\(id)"
+        case .team(let id): "team:\(id)"
+        case .supervisor: "supervisor"
+        }
+    }
+}

@@ -1,0 +1,1676 @@
+// Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// A dimension that statistics can be grouped by.
+public enum PBFigurePart: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case's queue.
+    case queue = 1
+    /// The queue's team.
+    case team = 2
+    /// The agent who replied or owned the case.
+    case agent = 3
+    /// The channel of the case's first contact.
+    case channel = 4
+
+    public var label: String {
+        switch self {
+        case .queue: "queue"
+        case .team: "team"
+        case .agent: "agent"
+        case .channel: "channel"
+        }
+    }
+}
+
+/// The sort order of a case list.
+public enum PBListOrder: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// Newest first.
+    case createdDescending = 1
+    /// Oldest first.
+    case created = 2
+    /// The order in which a queue is served: by priority, then `Case.turn`, then waiting time.
+    case queue = 3
+    /// Most recently changed first.
+    case changedDescending = 4
+    /// Earliest reply or solution deadline first. Cases without a deadline are omitted.
+    case due = 5
+    /// Active cases, newest first, followed by ended cases, most recently ended first.
+    case liveFirst = 6
+
+    public var label: String {
+        switch self {
+        case .createdDescending: "created-descending"
+        case .created: "created"
+        case .queue: "queue"
+        case .changedDescending: "changed-descending"
+        case .due: "due"
+        case .liveFirst: "live-first"
+        }
+    }
+}
+
+/// A new case.
+public struct PBCreateRequest: Hashable, Sendable, CallMessage {
+    /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
+    /// server generates one and retries are not safe.
+    public var idempotencyKey: String = ""
+    /// The title, at most 1,024 bytes. The customer sees it. If empty, staff see the message's first
+    /// line instead.
+    public var title: String = ""
+    /// The customer. A caller with a requester's token may omit it. Staff must give at least a name or
+    /// an address.
+    public var requester: Requester?
+    /// The channel of the first contact. Defaults to API.
+    public var channel: Channel?
+    /// Channel details, such as the address, phone number or chat widget.
+    public var channelInfo: [NamedValue] = []
+    /// The first message, at most 262,144 bytes. Required. From staff it is an internal note, unless
+    /// `send` is set.
+    public var message: String = ""
+    /// The queue of the new case. Empty selects the default queue.
+    public var queue: String = ""
+    /// The priority. Defaults to normal.
+    public var priority: Priority?
+    /// At most 64 tags.
+    public var tags: [String] = []
+    /// At most 64 custom fields.
+    public var fields: [NamedValue] = []
+    /// Links to cases that the new case follows up or is related to.
+    public var links: [PBCaseLink] = []
+    /// If true, the caller owns the case and starts work immediately, as an agent on a call or an AI
+    /// agent does.
+    public var asOwner: Bool = false
+    /// The files to attach, as tokens from `Upload` calls that used this idempotency key. At most 20
+    /// files and 25 MiB in total.
+    public var files: [String] = []
+    /// If true, an agent's or supervisor's message is sent to the customer, as a reply is.
+    public var send: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(14, self.send)
+        writer.repeated(13, self.files)
+        writer.plain(12, self.asOwner)
+        writer.repeated(11, self.links)
+        writer.repeated(10, self.fields)
+        writer.repeated(9, self.tags)
+        writer.optional(8, self.priority)
+        writer.plain(7, self.queue)
+        writer.plain(6, self.message)
+        writer.repeated(5, self.channelInfo)
+        writer.optional(4, self.channel)
+        writer.optional(3, self.requester)
+        writer.plain(2, self.title)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.requester = try reader.optional(3)
+        self.channel = try reader.known(4)
+        self.channelInfo = try reader.repeated(5)
+        self.message = try reader.plain(6)
+        self.queue = try reader.plain(7)
+        self.priority = try reader.known(8)
+        self.tags = try reader.repeated(9)
+        self.fields = try reader.repeated(10)
+        self.links = try reader.repeated(11)
+        self.asOwner = try reader.plain(12)
+        self.files = try reader.repeated(13)
+        self.send = try reader.plain(14)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send"] }
+}
+
+/// One action on a case.
+public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
+    public enum Action: Hashable, Sendable {
+        /// Write a comment that the customer reads.
+        ///
+        /// If the case waits in a queue, you become its owner, even above your case limit. The mail also
+        /// goes to everyone on the customer's CC list.
+        case comment(PBTextAction)
+        /// As a supervisor, answer a waiting case and leave it in its queue.
+        ///
+        /// Withdrawn in cluster version 5.
+        case answerWithoutTaking(PBTextAction)
+        /// Write a note that only staff can read.
+        case note(PBTextAction)
+        /// As an AI agent, suggest an answer.
+        ///
+        /// Staff see it beside the answer field until the next draft or answer. The customer never sees
+        /// it.
+        case draft(PBTextAction)
+        /// Ask the customer a question; the case waits for the answer.
+        case requestInfo(PBQuestionAction)
+        /// Mail a message of the case, with its files, to a third party.
+        ///
+        /// The mail is kept as a note. Replies come back into the case; the customer sees neither.
+        case forward(PBForwardAction)
+        /// As the customer, rate a case that has ended. Works once.
+        case submitSurvey(Survey)
+        /// Offer a waiting case to an agent.
+        case assign(PBAgentAction)
+        /// Start work on a case that was offered to you.
+        case accept(PBEmptyAction)
+        /// Give back a case that was offered to you.
+        case decline(PBReasonAction)
+        /// Take a case and start work on it.
+        ///
+        /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
+        case assignToMe(PBTakeAction)
+        /// Escalate a case to a queue, a team or a supervisor.
+        case escalate(PBEscalateAction)
+        /// Move a case to another queue, with the status new.
+        ///
+        /// `take-back` can undo the move within ten minutes, unless work on the case has begun.
+        case transferToQueue(PBQueueAction)
+        /// Offer your case to another agent.
+        case transferToAgent(PBAgentAction)
+        /// As a supervisor, give a case to any agent, even above their case limit.
+        case reassign(PBAgentAction)
+        /// Undo your move of a case to another queue.
+        ///
+        /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
+        /// begun.
+        case takeBack(PBEmptyAction)
+        /// As a supervisor, clear the alert that a case needs help.
+        case helped(PBEmptyAction)
+        /// Put a case on hold for an internal reason.
+        case park(PBParkAction)
+        /// Wait for a third party.
+        case waitForExternal(PBExternalWait)
+        /// Resume work on a parked or pending case.
+        case resume(PBEmptyAction)
+        /// Resolve a case; the customer can object during the reopen window.
+        case proposeSolution(PBSolutionAction)
+        /// As the customer, accept the solution; the case closes.
+        ///
+        /// An optional text is kept as the customer's comment.
+        case acceptSolution(PBTextAction)
+        /// As the customer, reject the solution; the case opens again.
+        case rejectSolution(PBReasonAction)
+        /// Resolve a case whose last message needs no reply, such as a thank-you.
+        ///
+        /// This works if the customer wrote after a solution and staff have not replied since, and on a
+        /// follow-up case without a reply. Nothing is sent. The reopen window starts again.
+        case thanks(PBEmptyAction)
+        /// Mark the customer's comment on an accepted solution as read.
+        case markRead(PBEmptyAction)
+        /// Reopen a resolved case.
+        case reopen(PBReasonAction)
+        /// Close a case. Staff must give close notes; customers need none.
+        case close(PBTextAction)
+        /// As the customer, close a resolved case and remove it from your page.
+        case withdraw(PBEmptyAction)
+        /// Put a case into the bin.
+        ///
+        /// Only supervisors see the bin. They can restore the case for 30 days, after which it is
+        /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
+        /// may delete any case.
+        case delete(PBReasonAction)
+        /// As a supervisor, restore a case from the bin.
+        ///
+        /// If its owner has left meanwhile, the case waits in its queue.
+        case restore(PBEmptyAction)
+        /// As a supervisor, permanently erase a case's contents and customer data.
+        ///
+        /// The audit trail and the statistics are kept. Running nodes erase the contents within a
+        /// minute; a node that is down does so when it returns. If a message was split off into another
+        /// case, erase that case too.
+        case erase(PBReasonAction)
+        /// Change a case's fields; the others keep their values.
+        case update(PBUpdateAction)
+        /// Adds a tag.
+        case addTag(PBTextAction)
+        /// Removes a tag.
+        case removeTag(PBTextAction)
+        /// Link a case to another one.
+        case link(PBCaseLink)
+        /// Set the role of another sender in a case.
+        ///
+        /// Mail from a `customer` (the customer at another address) or a `participant` can change the
+        /// case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as
+        /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
+        /// access.
+        case markSender(Sender)
+        /// Create a new, linked case from one incoming message.
+        ///
+        /// The message's sender becomes the new case's customer. The result refers to the new case.
+        case split(PBSplitAction)
+        /// As a reviewer, grade a case and add remarks. The customer sees neither.
+        case review(Review)
+    }
+
+    public var action: Action?
+    /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
+    /// server generates one and retries are not safe.
+    public var idempotencyKey: String = ""
+    /// The 13-character case ID. Required.
+    public var caseID: String = ""
+    /// The case version that a staff caller last read. A stale version is refused with ABORTED. If
+    /// absent, the version is not checked.
+    public var expectedVersion: UInt64?
+    /// CC addresses for a staff comment, question or solution, in addition to the customer's CC list.
+    /// The total is limited to 20, and the help desk's own addresses are not allowed.
+    public var copyTo: [String] = []
+    /// The addresses to remove from the CC list.
+    public var without: [String] = []
+    /// The files to attach to the action's text, as tokens from `Upload`. At most 20 files and 25 MiB
+    /// in total.
+    public var files: [String] = []
+    /// If true, only the addresses in `copy_to` get a copy. An address that joined the customer's CC
+    /// list since the caller read it then gets none. Ignored below cluster version 5.
+    public var onlyCopyTo: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        switch self.action {
+        case .comment(let value): writer.put(10, value)
+        case .answerWithoutTaking(let value): writer.put(45, value)
+        case .note(let value): writer.put(11, value)
+        case .draft(let value): writer.put(43, value)
+        case .requestInfo(let value): writer.put(18, value)
+        case .forward(let value): writer.put(52, value)
+        case .submitSurvey(let value): writer.put(34, value)
+        case .assign(let value): writer.put(12, value)
+        case .accept(let value): writer.put(13, value)
+        case .decline(let value): writer.put(14, value)
+        case .assignToMe(let value): writer.put(15, value)
+        case .escalate(let value): writer.put(16, value)
+        case .transferToQueue(let value): writer.put(26, value)
+        case .transferToAgent(let value): writer.put(27, value)
+        case .reassign(let value): writer.put(28, value)
+        case .takeBack(let value): writer.put(48, value)
+        case .helped(let value): writer.put(47, value)
+        case .park(let value): writer.put(17, value)
+        case .waitForExternal(let value): writer.put(19, value)
+        case .resume(let value): writer.put(20, value)
+        case .proposeSolution(let value): writer.put(21, value)
+        case .acceptSolution(let value): writer.put(22, value)
+        case .rejectSolution(let value): writer.put(23, value)
+        case .thanks(let value): writer.put(44, value)
+        case .markRead(let value): writer.put(46, value)
+        case .reopen(let value): writer.put(24, value)
+        case .close(let value): writer.put(25, value)
+        case .withdraw(let value): writer.put(42, value)
+        case .delete(let value): writer.put(29, value)
+        case .restore(let value): writer.put(40, value)
+        case .erase(let value): writer.put(41, value)
+        case .update(let value): writer.put(30, value)
+        case .addTag(let value): writer.put(31, value)
+        case .removeTag(let value): writer.put(32, value)
+        case .link(let value): writer.put(33, value)
+        case .markSender(let value): writer.put(49, value)
+        case .split(let value): writer.put(50, value)
+        case .review(let value): writer.put(51, value)
+        case nil: break
+        }
+        writer.plain(7, self.onlyCopyTo)
+        writer.repeated(6, self.files)
+        writer.repeated(5, self.without)
+        writer.repeated(4, self.copyTo)
+        writer.optional(3, self.expectedVersion)
+        writer.plain(2, self.caseID)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.caseID = try reader.plain(2)
+        self.expectedVersion = try reader.optional(3)
+        self.copyTo = try reader.repeated(4)
+        self.without = try reader.repeated(5)
+        self.files = try reader.repeated(6)
+        self.onlyCopyTo = try reader.plain(7)
+        _ = try reader.reaches(10)
+        switch reader.field {
+        case 10: self.action = .comment(try reader.take())
+        case 45: self.action = .answerWithoutTaking(try reader.take())
+        case 11: self.action = .note(try reader.take())
+        case 43: self.action = .draft(try reader.take())
+        case 18: self.action = .requestInfo(try reader.take())
+        case 52: self.action = .forward(try reader.take())
+        case 34: self.action = .submitSurvey(try reader.take())
+        case 12: self.action = .assign(try reader.take())
+        case 13: self.action = .accept(try reader.take())
+        case 14: self.action = .decline(try reader.take())
+        case 15: self.action = .assignToMe(try reader.take())
+        case 16: self.action = .escalate(try reader.take())
+        case 26: self.action = .transferToQueue(try reader.take())
+        case 27: self.action = .transferToAgent(try reader.take())
+        case 28: self.action = .reassign(try reader.take())
+        case 48: self.action = .takeBack(try reader.take())
+        case 47: self.action = .helped(try reader.take())
+        case 17: self.action = .park(try reader.take())
+        case 19: self.action = .waitForExternal(try reader.take())
+        case 20: self.action = .resume(try reader.take())
+        case 21: self.action = .proposeSolution(try reader.take())
+        case 22: self.action = .acceptSolution(try reader.take())
+        case 23: self.action = .rejectSolution(try reader.take())
+        case 44: self.action = .thanks(try reader.take())
+        case 46: self.action = .markRead(try reader.take())
+        case 24: self.action = .reopen(try reader.take())
+        case 25: self.action = .close(try reader.take())
+        case 42: self.action = .withdraw(try reader.take())
+        case 29: self.action = .delete(try reader.take())
+        case 40: self.action = .restore(try reader.take())
+        case 41: self.action = .erase(try reader.take())
+        case 30: self.action = .update(try reader.take())
+        case 31: self.action = .addTag(try reader.take())
+        case 32: self.action = .removeTag(try reader.take())
+        case 33: self.action = .link(try reader.take())
+        case 49: self.action = .markSender(try reader.take())
+        case 50: self.action = .split(try reader.take())
+        case 51: self.action = .review(try reader.take())
+        default: break
+        }
+        try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52])
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
+}
+
+/// An action without arguments.
+public struct PBEmptyAction: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// Identifies a message from which to create a separate case.
+public struct PBSplitAction: Hashable, Sendable, CallMessage {
+    /// The message's number in the case's history.
+    public var entry: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.entry)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry"] }
+}
+
+/// The arguments for taking a case.
+public struct PBTakeAction: Hashable, Sendable, CallMessage {
+    /// The current owner to take the case from: an AI agent or an unavailable person. Empty for a case
+    /// that waits in a queue.
+    public var from: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.from)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.from = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "from"] }
+}
+
+/// An action with a text argument.
+public struct PBTextAction: Hashable, Sendable, CallMessage {
+    /// The text.
+    public var text: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text"] }
+}
+
+/// A question to the requester.
+public struct PBQuestionAction: Hashable, Sendable, CallMessage {
+    /// The question.
+    public var text: String = ""
+    /// Exempts this case from the queue's rule that resolves cases whose customer does not reply. That
+    /// rule was withdrawn in cluster version 5.
+    public var keepOpen: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.keepOpen)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.keepOpen = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "keep_open"] }
+}
+
+/// An action that takes a reason.
+public struct PBReasonAction: Hashable, Sendable, CallMessage {
+    /// The reason.
+    public var reason: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.reason)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.reason = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason"] }
+}
+
+/// An action that targets an agent.
+public struct PBAgentAction: Hashable, Sendable, CallMessage {
+    /// The agent's name in the directory. Required.
+    public var agent: String = ""
+    /// The reason. May be empty.
+    public var reason: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.agent)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.agent = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "agent", 2: "reason"] }
+}
+
+/// An action that targets a queue.
+public struct PBQueueAction: Hashable, Sendable, CallMessage {
+    /// The queue's name in the directory. Required.
+    public var queue: String = ""
+    /// The reason. May be empty.
+    public var reason: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.queue)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queue = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "reason"] }
+}
+
+/// The arguments for escalating a case.
+public struct PBEscalateAction: Hashable, Sendable, CallMessage {
+    /// The reason. Required.
+    public var reason: String = ""
+    /// The target of the escalation. Required.
+    public var target: EscalationTarget?
+    /// A hand-over summary, kept as an internal note; may be empty.
+    public var summary: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.summary)
+        writer.optional(2, self.target)
+        writer.plain(1, self.reason)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.reason = try reader.plain(1)
+        self.target = try reader.known(2)
+        self.summary = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "target", 3: "summary"] }
+}
+
+/// The arguments for putting a case on hold.
+public struct PBParkAction: Hashable, Sendable, CallMessage {
+    /// The reason. Required.
+    public var reason: String = ""
+    /// The time at which the case resumes by itself.
+    public var until: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.until)
+        writer.plain(1, self.reason)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.reason = try reader.plain(1)
+        self.until = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "until"] }
+}
+
+/// Proposes a solution.
+public struct PBSolutionAction: Hashable, Sendable, CallMessage {
+    /// The resolution note, for staff. Optional.
+    public var note: String = ""
+    /// The message to the customer. It is required if the customer has had no reply yet, in writing or
+    /// by phone. It is also required if their last message rejected a solution.
+    public var message: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.message)
+        writer.plain(1, self.note)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.note = try reader.plain(1)
+        self.message = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "note", 2: "message"] }
+}
+
+/// Changes to a case's fields. Absent fields stay unchanged.
+public struct PBUpdateAction: Hashable, Sendable, CallMessage {
+    /// The title.
+    public var title: String?
+    /// The requester's name.
+    public var requesterName: String?
+    /// The requester's address.
+    public var requesterAddress: String?
+    /// The requester's phone number.
+    public var requesterPhone: String?
+    /// The new priority. Unset leaves it unchanged. Staff only.
+    public var priority: Priority?
+    /// The custom fields to set. An empty value removes the field. Staff only.
+    public var fields: [NamedValue] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(6, self.fields)
+        writer.optional(5, self.priority)
+        writer.optional(4, self.requesterPhone)
+        writer.optional(3, self.requesterAddress)
+        writer.optional(2, self.requesterName)
+        writer.optional(1, self.title)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.title = try reader.optional(1)
+        self.requesterName = try reader.optional(2)
+        self.requesterAddress = try reader.optional(3)
+        self.requesterPhone = try reader.optional(4)
+        self.priority = try reader.known(5)
+        self.fields = try reader.repeated(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "title", 2: "requester_name", 3: "requester_address", 4: "requester_phone", 5: "priority", 6: "fields"] }
+}
+
+/// Identifies a case.
+public struct PBGetRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    public var caseID: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+}
+
+/// The filter and sort order of a case list.
+public struct PBListRequest: Hashable, Sendable, CallMessage {
+    /// The statuses to match. Empty matches all except deleted. Only supervisors can list deleted
+    /// cases, and only while those cases can be restored.
+    ///
+    /// In a work list, an empty value also excludes archived cases. A request is a work list if it
+    /// filters by queue, team or owner, or sorts in queue or deadline order. A request with `words` or
+    /// `requester` is never a work list.
+    public var statuses: [CaseStatus] = []
+    /// Matches only cases in this queue.
+    public var queue: String = ""
+    /// Matches only cases of this team.
+    public var team: String = ""
+    /// Matches only cases with this owner. "me" means the caller.
+    public var owner: String = ""
+    /// Matches only cases of the requester with this principal ID.
+    ///
+    /// If an agent can see one of these cases, the list also includes summaries of the requester's
+    /// cases in other teams. This requires that no other filter except `words` is set. Summaries are
+    /// also included when `words` is an address, a phone number or a case ID.
+    public var requester: String = ""
+    /// Matches only cases with this tag.
+    public var tag: String = ""
+    /// The sort order. Defaults to newest first, or to active cases first if `words` or `requester` is
+    /// set.
+    public var order: PBListOrder?
+    /// The page size, from 1 to 500. 0 selects the default of 50.
+    public var pageSize: UInt32 = 0
+    /// The token from the previous page. It stays valid when cases change.
+    public var pageToken: String = ""
+    /// The priorities to match. Empty matches all.
+    public var priorities: [Priority] = []
+    /// Matches only cases with an unread closing comment from the customer. See `Case.unread`. Staff
+    /// only.
+    public var unread: Bool = false
+    /// Matches only cases changed at or after this time.
+    public var changedSince: Int64 = 0
+    /// Matches only cases for which this supervisor was alerted to help. "me" means the caller. Staff
+    /// only.
+    public var needsHelpFrom: String = ""
+    /// Search words or a case ID, at most 256 bytes. Staff only. Every word must occur as a substring
+    /// of the title or of the customer's name, address or phone number, ignoring letter case and
+    /// accents. Phone numbers may use common formatting.
+    ///
+    /// A page may be short or empty before the end of the list. The response then reports how far the
+    /// search got, and its token continues the search.
+    public var words: String = ""
+    /// Matches only cases whose customer may need no further help: the customer replied to a solution
+    /// or to an AI agent, or did not reply to a question. Staff only. Withdrawn in cluster version 5.
+    public var mayBeOver: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(15, self.needsHelpFrom)
+        writer.plain(14, self.unread)
+        writer.plain(13, self.mayBeOver)
+        writer.plain(12, self.changedSince)
+        writer.repeated(11, self.priorities)
+        writer.plain(10, self.words)
+        writer.plain(9, self.pageToken)
+        writer.plain(8, self.pageSize)
+        writer.optional(7, self.order)
+        writer.plain(6, self.tag)
+        writer.plain(5, self.requester)
+        writer.plain(4, self.owner)
+        writer.plain(3, self.team)
+        writer.plain(2, self.queue)
+        writer.repeated(1, self.statuses)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.statuses = try reader.repeated(1)
+        self.queue = try reader.plain(2)
+        self.team = try reader.plain(3)
+        self.owner = try reader.plain(4)
+        self.requester = try reader.plain(5)
+        self.tag = try reader.plain(6)
+        self.order = try reader.known(7)
+        self.pageSize = try reader.plain(8)
+        self.pageToken = try reader.plain(9)
+        self.words = try reader.plain(10)
+        self.priorities = try reader.repeated(11)
+        self.changedSince = try reader.plain(12)
+        self.mayBeOver = try reader.plain(13)
+        self.unread = try reader.plain(14)
+        self.needsHelpFrom = try reader.plain(15)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over"] }
+}
+
+/// A request to count cases.
+public struct PBCountRequest: Hashable, Sendable, CallMessage {
+    /// 1 to 50 list requests. Their sort orders, page sizes and page tokens are ignored.
+    public var lists: [PBListRequest] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.lists)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.lists = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists"] }
+}
+
+/// The numbers of matching cases.
+public struct PBCountResponse: Hashable, Sendable, CallMessage {
+    /// One count per list, in request order.
+    public var counts: [UInt64] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.counts)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.counts = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts"] }
+}
+
+/// A request for the mails that await delivery.
+public struct PBMailsRequest: Hashable, Sendable, CallMessage {
+    /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
+    public var limit: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.limit)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.limit = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "limit"] }
+}
+
+/// Mails to customers that have not been delivered yet.
+public struct PBMailsResponse: Hashable, Sendable, CallMessage {
+    /// The mails that have waited longest, oldest first.
+    public var mails: [PBDelivery] = []
+    /// The total number of waiting mails.
+    public var count: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.count)
+        writer.repeated(1, self.mails)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.mails = try reader.repeated(1)
+        self.count = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails", 2: "count"] }
+}
+
+/// Selects the mails to retry immediately.
+public struct PBRetryMailsRequest: Hashable, Sendable, CallMessage {
+    /// Retries only the mails of this case. Empty selects all cases.
+    public var caseID: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+}
+
+/// The result of a request to retry mails.
+public struct PBRetryMailsResponse: Hashable, Sendable, CallMessage {
+    /// The number of mails being retried. They are sent as fast as the relay's rate limit allows.
+    public var count: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.count)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count"] }
+}
+
+/// The other staff who are viewing a case.
+public struct PBLookersResponse: Hashable, Sendable, CallMessage {
+    /// The viewers' names in the directory.
+    public var names: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.names)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.names = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "names"] }
+}
+
+/// A request for statistics.
+public struct PBFiguresRequest: Hashable, Sendable, CallMessage {
+    /// The number of recent days, including today, in the cluster's time zone: 1 to 366. 0 selects the
+    /// default of 1.
+    public var days: UInt32 = 0
+    /// The dimensions to group each day by. The result is limited to 10,000 rows.
+    public var by: [PBFigurePart] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.by)
+        writer.plain(1, self.days)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.days = try reader.plain(1)
+        self.by = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "by"] }
+}
+
+/// The statistics of one day, or of one group within that day if grouping was requested.
+public struct PBFigures: Hashable, Sendable, CallMessage {
+    /// The date, for example 2026-12-19.
+    public var day: String = ""
+    /// Set if the statistics are grouped by queue.
+    public var queue: String = ""
+    /// Set if the statistics are grouped by team.
+    public var team: String = ""
+    /// Set if the statistics are grouped by agent. Empty for activity that involved no staff member.
+    public var agent: String = ""
+    /// Set if the statistics are grouped by channel.
+    public var channel: Channel?
+    /// The number of cases created, excluding those created by a customer's thank-you message.
+    public var created: UInt64 = 0
+    /// The number of times that a case was resolved. A case that is reopened and resolved again counts
+    /// twice. A phone call that ends its case also counts.
+    public var resolved: UInt64 = 0
+    /// The number of cases that ended.
+    public var closed: UInt64 = 0
+    /// The number of cases that were reopened after a solution and got another reply.
+    public var reopened: UInt64 = 0
+    /// The number of cases solved at first contact: they ended without a transfer, a second question
+    /// or a second staff reply. A phone call that ended its case counts as a reply.
+    public var solvedAtOnce: UInt64 = 0
+    /// The number of surveys that customers answered.
+    public var surveys: UInt64 = 0
+    /// The sum of the survey ratings, each from 1 to 5.
+    public var ratings: UInt64 = 0
+    /// The time from case creation to the first reply by human staff. Counted on the day of the reply.
+    public var firstAnswer: PBDurations = .init()
+    /// The time from case creation to each solution. Counted on the day of the solution.
+    public var solution: PBDurations = .init()
+    /// The number of replies and solutions that had a service-level deadline.
+    public var promised: UInt64 = 0
+    /// The number of replies and solutions that met their deadline.
+    public var inTime: UInt64 = 0
+    /// The number of cases without an owner at the end of the day. For today, the current number.
+    public var waiting: UInt64 = 0
+    /// The number of assigned and open cases at the end of the day. For today, the current number.
+    public var open: UInt64 = 0
+    /// The number of parked and pending cases at the end of the day. For today, the current number.
+    public var pending: UInt64 = 0
+    /// The number of thank-you messages that customers sent after their case was resolved or had
+    /// ended.
+    public var thanks: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(20, self.thanks)
+        writer.plain(19, self.pending)
+        writer.plain(18, self.open)
+        writer.plain(17, self.waiting)
+        writer.plain(16, self.inTime)
+        writer.plain(15, self.promised)
+        writer.unlessEmpty(14, self.solution)
+        writer.unlessEmpty(13, self.firstAnswer)
+        writer.plain(12, self.ratings)
+        writer.plain(11, self.surveys)
+        writer.plain(10, self.solvedAtOnce)
+        writer.plain(9, self.reopened)
+        writer.plain(8, self.closed)
+        writer.plain(7, self.resolved)
+        writer.plain(6, self.created)
+        writer.optional(5, self.channel)
+        writer.plain(4, self.agent)
+        writer.plain(3, self.team)
+        writer.plain(2, self.queue)
+        writer.plain(1, self.day)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.day = try reader.plain(1)
+        self.queue = try reader.plain(2)
+        self.team = try reader.plain(3)
+        self.agent = try reader.plain(4)
+        self.channel = try reader.known(5)
+        self.created = try reader.plain(6)
+        self.resolved = try reader.plain(7)
+        self.closed = try reader.plain(8)
+        self.reopened = try reader.plain(9)
+        self.solvedAtOnce = try reader.plain(10)
+        self.surveys = try reader.plain(11)
+        self.ratings = try reader.plain(12)
+        if let value: PBDurations = try reader.optional(13) { self.firstAnswer = value }
+        if let value: PBDurations = try reader.optional(14) { self.solution = value }
+        self.promised = try reader.plain(15)
+        self.inTime = try reader.plain(16)
+        self.waiting = try reader.plain(17)
+        self.open = try reader.plain(18)
+        self.pending = try reader.plain(19)
+        self.thanks = try reader.plain(20)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks"] }
+}
+
+/// A summary of durations. The average is exact, and the percentiles are accurate to 3%.
+public struct PBDurations: Hashable, Sendable, CallMessage {
+    /// The number of durations.
+    public var count: UInt64 = 0
+    /// The average, in milliseconds.
+    public var averageMs: UInt64 = 0
+    /// The median, in milliseconds.
+    public var medianMs: UInt64 = 0
+    /// The 90th percentile, in milliseconds.
+    public var p90Ms: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.p90Ms)
+        writer.plain(3, self.medianMs)
+        writer.plain(2, self.averageMs)
+        writer.plain(1, self.count)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+        self.averageMs = try reader.plain(2)
+        self.medianMs = try reader.plain(3)
+        self.p90Ms = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "average_ms", 3: "median_ms", 4: "p90_ms"] }
+}
+
+/// The requested statistics.
+public struct PBFiguresResponse: Hashable, Sendable, CallMessage {
+    /// The rows, sorted by day and then by group. Rows without data are omitted.
+    public var rows: [PBFigures] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.rows)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.rows = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rows"] }
+}
+
+/// A page of cases.
+public struct PBListResponse: Hashable, Sendable, CallMessage {
+    /// At most page_size cases.
+    public var cases: [PBCase] = []
+    /// The token for the next page. Empty at the end of the list.
+    public var nextPageToken: String = ""
+    /// How far back the search has scanned. Set only if the sort order puts active cases first, and
+    /// absent on the last page.
+    public var reach: PBListReach?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.reach)
+        writer.plain(2, self.nextPageToken)
+        writer.repeated(1, self.cases)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.cases = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+        self.reach = try reader.optional(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "reach"] }
+}
+
+/// How far a search got. A search scans active cases and then ended cases, each newest first.
+public struct PBListReach: Hashable, Sendable, CallMessage {
+    /// True if all active cases and some of the ended cases have been scanned.
+    public var ended: Bool = false
+    /// The search has scanned all cases created at or after this time. If `ended` is true, it has
+    /// scanned all cases that ended at or after this time.
+    public var since: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.since)
+        writer.plain(1, self.ended)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.ended = try reader.plain(1)
+        self.since = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "ended", 2: "since"] }
+}
+
+/// A request for a page of a case's history.
+public struct PBHistoryRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    public var caseID: String = ""
+    /// Returns only entries with a higher number.
+    public var afterNumber: UInt64 = 0
+    /// The page size, from 1 to 500. 0 selects the default of 100.
+    public var pageSize: UInt32 = 0
+    /// If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+    /// reports the number of omitted lines.
+    public var wholeTexts: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.wholeTexts)
+        writer.plain(3, self.pageSize)
+        writer.plain(2, self.afterNumber)
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.afterNumber = try reader.plain(2)
+        self.pageSize = try reader.plain(3)
+        self.wholeTexts = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_number", 3: "page_size", 4: "whole_texts"] }
+}
+
+/// A page of a history.
+public struct PBHistoryResponse: Hashable, Sendable, CallMessage {
+    /// The entries, sorted by number.
+    public var entries: [PBEntry] = []
+    /// True if more entries follow.
+    public var more: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.more)
+        writer.repeated(1, self.entries)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entries = try reader.repeated(1)
+        self.more = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entries", 2: "more"] }
+}
+
+/// Identifies the case to verify.
+public struct PBVerifyRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    public var caseID: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+}
+
+/// The result of verifying an audit chain.
+public struct PBVerifyResponse: Hashable, Sendable, CallMessage {
+    /// True if the chain is intact.
+    public var valid: Bool = false
+    /// The number of chain links checked.
+    public var links: UInt64 = 0
+    /// The first version that fails verification, or 0 if the chain is valid.
+    public var brokenVersion: UInt64 = 0
+    /// The latest hash of the audit chain, 32 bytes.
+    public var head: [UInt8] = []
+    /// The number of chain links whose content was erased. Their hashes remain, but their content
+    /// cannot be checked.
+    public var erased: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.erased)
+        writer.plain(4, self.head)
+        writer.plain(3, self.brokenVersion)
+        writer.plain(2, self.links)
+        writer.plain(1, self.valid)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.valid = try reader.plain(1)
+        self.links = try reader.plain(2)
+        self.brokenVersion = try reader.plain(3)
+        self.head = try reader.plain(4)
+        self.erased = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "valid", 2: "links", 3: "broken_version", 4: "head", 5: "erased"] }
+}
+
+/// Identifies a raw message.
+public struct PBGetRawRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    public var caseID: String = ""
+    /// An entry's number. Required.
+    public var number: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.number)
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.number = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number"] }
+}
+
+/// A raw message.
+public struct PBGetRawResponse: Hashable, Sendable, CallMessage {
+    /// The message as received, at most 4 MiB.
+    public var raw: [UInt8] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.raw)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.raw = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "raw"] }
+}
+
+/// The starting position and filter of a watch.
+public struct PBWatchRequest: Hashable, Sendable, CallMessage {
+    /// The token of an earlier event. If empty, the watch starts with the next change.
+    public var resumeToken: String = ""
+    /// Starts at the oldest retained change. Requires an empty resume token.
+    public var fromStart: Bool = false
+    /// Watches only this case. If empty, watches all cases that the caller may see.
+    public var caseID: String = ""
+    /// Watches only the cases that match this filter. A case that stops matching is reported as
+    /// `gone`. The filter must not set a sort order, paging, a tag, search words or a time.
+    public var list: PBListRequest?
+    /// The batching interval in milliseconds, at most 1,000. Batched changes have no resume tokens; a
+    /// heartbeat after each batch carries one for the whole batch. With 0, each change is sent
+    /// immediately with its own token.
+    public var gatherMs: UInt32 = 0
+    /// True if the watch comes from the agents' web UI. An agent counts as absent one minute after
+    /// closing their last tab of that UI.
+    public var desk: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.desk)
+        writer.plain(5, self.gatherMs)
+        writer.optional(4, self.list)
+        writer.plain(3, self.caseID)
+        writer.plain(2, self.fromStart)
+        writer.plain(1, self.resumeToken)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.resumeToken = try reader.plain(1)
+        self.fromStart = try reader.plain(2)
+        self.caseID = try reader.plain(3)
+        self.list = try reader.optional(4)
+        self.gatherMs = try reader.plain(5)
+        self.desk = try reader.plain(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "from_start", 3: "case_id", 4: "list", 5: "gather_ms", 6: "desk"] }
+}
+
+/// A change to a case that the caller may see, or could see before the change.
+public struct PBWatchEvent: Hashable, Sendable, CallMessage {
+    /// The token that resumes the watch after this event.
+    public var resumeToken: String = ""
+    /// The case.
+    public var caseID: String = ""
+    /// The case's version after the change.
+    public var version: UInt64 = 0
+    /// The time of the change, by the shard's clock.
+    public var at: Int64 = 0
+    /// The action's name, as used by casectl.
+    public var action: String = ""
+    /// The case's status after the change.
+    public var status: CaseStatus?
+    /// The case's owner after the change. Empty if there is none.
+    public var owner: String = ""
+    /// The principal who made the change.
+    public var actor: String = ""
+    /// True if the case left the watched list or is no longer visible to the caller. Only the ID and
+    /// `before` are then set.
+    public var gone: Bool = false
+    /// True if the event carries no change. It only advances the token or shows that the connection is
+    /// alive.
+    public var heartbeat: Bool = false
+    /// The case's queue after the change. Staff only.
+    public var queue: String = ""
+    /// The queue's team. Staff only.
+    public var team: String = ""
+    /// True if the case needs help from the calling supervisor. The supervisor is alerted if `action`
+    /// is also `call-for-help`.
+    public var needsYourHelp: Bool = false
+    /// The case's previous status and assignment, if they changed. Empty if the case did not exist or
+    /// was not visible to the caller. Staff only.
+    public var before: PBWatchPlace?
+    /// The same list as StatusResponse.problems. Set in the heartbeats of a desk's watch. Staff only.
+    public var problems: [Problem] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(20, self.problems)
+        writer.plain(14, self.needsYourHelp)
+        writer.optional(13, self.before)
+        writer.plain(12, self.team)
+        writer.plain(11, self.queue)
+        writer.plain(10, self.heartbeat)
+        writer.plain(9, self.gone)
+        writer.plain(8, self.actor)
+        writer.plain(7, self.owner)
+        writer.optional(6, self.status)
+        writer.plain(5, self.action)
+        writer.plain(4, self.at)
+        writer.plain(3, self.version)
+        writer.plain(2, self.caseID)
+        writer.plain(1, self.resumeToken)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.resumeToken = try reader.plain(1)
+        self.caseID = try reader.plain(2)
+        self.version = try reader.plain(3)
+        self.at = try reader.plain(4)
+        self.action = try reader.plain(5)
+        self.status = try reader.known(6)
+        self.owner = try reader.plain(7)
+        self.actor = try reader.plain(8)
+        self.gone = try reader.plain(9)
+        self.heartbeat = try reader.plain(10)
+        self.queue = try reader.plain(11)
+        self.team = try reader.plain(12)
+        self.before = try reader.optional(13)
+        self.needsYourHelp = try reader.plain(14)
+        self.problems = try reader.allKnown(20)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems"] }
+}
+
+/// A case's status and assignment before a change.
+public struct PBWatchPlace: Hashable, Sendable, CallMessage {
+    /// The previous status.
+    public var status: CaseStatus?
+    /// The previous owner. Empty if there was none.
+    public var owner: String = ""
+    /// The previous queue.
+    public var queue: String = ""
+    /// The queue's team.
+    public var team: String = ""
+    /// True if the case needed the caller's help before the change.
+    public var needsYourHelp: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.needsYourHelp)
+        writer.plain(4, self.team)
+        writer.plain(3, self.queue)
+        writer.plain(2, self.owner)
+        writer.optional(1, self.status)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.status = try reader.known(1)
+        self.owner = try reader.plain(2)
+        self.queue = try reader.plain(3)
+        self.team = try reader.plain(4)
+        self.needsYourHelp = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "status", 2: "owner", 3: "queue", 4: "team", 5: "needs_your_help"] }
+}
+
+/// Selects the data to read for one page of the agents' web UI.
+public struct PBDeskRequest: Hashable, Sendable, CallMessage {
+    /// The case lists to read, at most 2.
+    public var lists: [PBListRequest] = []
+    /// The case lists to count, at most 10. If this field is not empty, the response also counts the
+    /// cases waiting in the caller's queues.
+    public var counts: [PBListRequest] = []
+    /// If true, the response lists the people in the directory.
+    public var principals: Bool = false
+    /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
+    /// caller is viewing the case.
+    public var caseID: String = ""
+    /// How many of the latest history entries to read for the displayed case.
+    public var entries: UInt64 = 0
+    /// The maximum number of cases to list for the customer of the displayed case.
+    public var customersCases: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.customersCases)
+        writer.plain(5, self.entries)
+        writer.plain(4, self.caseID)
+        writer.plain(3, self.principals)
+        writer.repeated(2, self.counts)
+        writer.repeated(1, self.lists)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.lists = try reader.repeated(1)
+        self.counts = try reader.repeated(2)
+        self.principals = try reader.plain(3)
+        self.caseID = try reader.plain(4)
+        self.entries = try reader.plain(5)
+        self.customersCases = try reader.plain(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases"] }
+}
+
+/// The data for one page of the agents' web UI. If the response would exceed the message size limit,
+/// fields 5 to 10 are omitted. The client must then read them with separate calls.
+public struct PBDeskResponse: Hashable, Sendable, CallMessage {
+    /// The number of cases for each list in the request's `counts`, in the same order.
+    public var counts: [UInt64] = []
+    /// The number of waiting cases in each queue of the caller's teams, for at most 40 queues. A
+    /// supervisor gets the queues of all teams.
+    public var waiting: [PBQueueCount] = []
+    /// The case named in the request's `case_id`.
+    public var opened: PBCase?
+    /// Colleagues who are viewing the opened case; empty while the cluster has no coordinator.
+    public var viewers: [String] = []
+    /// One result for each of the request's `lists`, in the same order.
+    public var lists: [PBListResponse] = []
+    /// The first page of the requested entries.
+    public var history: PBHistoryResponse = .init()
+    /// The cases that have the same customer as `opened`, active cases first.
+    public var customersCases: PBListResponse = .init()
+    /// The first page of all queues.
+    public var queues: PBListQueuesResponse?
+    /// The first page of people, if requested.
+    public var principals: PBListPrincipalsResponse = .init()
+    /// The first page of canned replies. Set only if the request has a `case_id`.
+    public var replies: PBListRepliesResponse = .init()
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(10, self.replies)
+        writer.unlessEmpty(9, self.principals)
+        writer.optional(8, self.queues)
+        writer.unlessEmpty(7, self.customersCases)
+        writer.unlessEmpty(6, self.history)
+        writer.repeated(5, self.lists)
+        writer.repeated(4, self.viewers)
+        writer.optional(3, self.opened)
+        writer.repeated(2, self.waiting)
+        writer.repeated(1, self.counts)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.counts = try reader.repeated(1)
+        self.waiting = try reader.repeated(2)
+        self.opened = try reader.optional(3)
+        self.viewers = try reader.repeated(4)
+        self.lists = try reader.repeated(5)
+        if let value: PBHistoryResponse = try reader.optional(6) { self.history = value }
+        if let value: PBListResponse = try reader.optional(7) { self.customersCases = value }
+        self.queues = try reader.optional(8)
+        if let value: PBListPrincipalsResponse = try reader.optional(9) { self.principals = value }
+        if let value: PBListRepliesResponse = try reader.optional(10) { self.replies = value }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies"] }
+}
+
+/// The number of cases that wait in a queue.
+public struct PBQueueCount: Hashable, Sendable, CallMessage {
+    /// The queue's name.
+    public var queue: String = ""
+    /// The number of new and escalated cases in the queue.
+    public var count: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.count)
+        writer.plain(1, self.queue)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queue = try reader.plain(1)
+        self.count = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "count"] }
+}
+
+/// A mail to a third party.
+public struct PBForwardAction: Hashable, Sendable, CallMessage {
+    /// The third party's mail address. Required.
+    public var to: String = ""
+    /// Your own text, above the forwarded message. Required.
+    public var text: String = ""
+    /// The number of the message to forward; 0 sends only your text. Internal notes are refused.
+    public var entry: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.entry)
+        writer.plain(2, self.text)
+        writer.plain(1, self.to)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.to = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.entry = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "to", 2: "text", 3: "entry"] }
+}
+
+/// A file to attach.
+public struct PBUploadRequest: Hashable, Sendable, CallMessage {
+    /// The case that gets the file; empty for a case that is yet to be created.
+    public var caseID: String = ""
+    /// If the case does not exist yet, the idempotency key that `Create` will use. The key determines
+    /// which shard stores the file.
+    public var createKey: String = ""
+    /// The name that readers see. Required.
+    public var fileName: String = ""
+    /// The file's contents, at most 25 MiB.
+    public var content: [UInt8] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.content)
+        writer.plain(3, self.fileName)
+        writer.plain(2, self.createKey)
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.createKey = try reader.plain(2)
+        self.fileName = try reader.plain(3)
+        self.content = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "create_key", 3: "file_name", 4: "content"] }
+}
+
+/// A stored file.
+public struct PBUploadResponse: Hashable, Sendable, CallMessage {
+    /// The token to pass in a command's `files` field to attach the file. Only the uploader can use
+    /// it.
+    public var token: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.token)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.token = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token"] }
+}
+
+/// A request for one chunk of a file.
+public struct PBGetFileRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    public var caseID: String = ""
+    /// The entry's number. Required.
+    public var number: UInt64 = 0
+    /// The index into the entry's attachments, from 0.
+    public var index: UInt32 = 0
+    /// The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+    public var chunk: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.chunk)
+        writer.plain(3, self.index)
+        writer.plain(2, self.number)
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.number = try reader.plain(2)
+        self.index = try reader.plain(3)
+        self.chunk = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "index", 4: "chunk"] }
+}
+
+/// A chunk of a file.
+public struct PBGetFileResponse: Hashable, Sendable, CallMessage {
+    /// The file's name, size and digest. The media type comes from the sender and is not verified.
+    public var file: Attachment?
+    /// The chunk's bytes.
+    public var content: [UInt8] = []
+    /// True if another chunk follows.
+    public var more: Bool = false
+    /// The media type of an image or PDF, verified against the file's contents. Set only in chunk 0.
+    /// If it is empty there, offer the file for download and do not display it.
+    public var viewableType: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.viewableType)
+        writer.plain(3, self.more)
+        writer.plain(2, self.content)
+        writer.optional(1, self.file)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.file = try reader.optional(1)
+        self.content = try reader.plain(2)
+        self.more = try reader.plain(3)
+        self.viewableType = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file", 2: "content", 3: "more", 4: "viewable_type"] }
+}
+
+/// The methods of `casecluster.v1.Cases`.
+package enum CasesMethods {
+    package static let create = ProtocolMethod<PBCreateRequest, PBReceipt>(path: "/casecluster.v1.Cases/Create")
+    package static let execute = ProtocolMethod<PBExecuteRequest, PBReceipt>(path: "/casecluster.v1.Cases/Execute")
+    package static let get = ProtocolMethod<PBGetRequest, PBCase>(path: "/casecluster.v1.Cases/Get")
+    package static let list = ProtocolMethod<PBListRequest, PBListResponse>(path: "/casecluster.v1.Cases/List")
+    package static let count = ProtocolMethod<PBCountRequest, PBCountResponse>(path: "/casecluster.v1.Cases/Count")
+    package static let desk = ProtocolMethod<PBDeskRequest, PBDeskResponse>(path: "/casecluster.v1.Cases/Desk")
+    package static let figures = ProtocolMethod<PBFiguresRequest, PBFiguresResponse>(path: "/casecluster.v1.Cases/Figures")
+    package static let history = ProtocolMethod<PBHistoryRequest, PBHistoryResponse>(path: "/casecluster.v1.Cases/History")
+    package static let look = ProtocolMethod<PBGetRequest, PBLookersResponse>(path: "/casecluster.v1.Cases/Look")
+    package static let verify = ProtocolMethod<PBVerifyRequest, PBVerifyResponse>(path: "/casecluster.v1.Cases/Verify")
+    package static let getRaw = ProtocolMethod<PBGetRawRequest, PBGetRawResponse>(path: "/casecluster.v1.Cases/GetRaw")
+    package static let upload = ProtocolMethod<PBUploadRequest, PBUploadResponse>(path: "/casecluster.v1.Cases/Upload")
+    package static let getFile = ProtocolMethod<PBGetFileRequest, PBGetFileResponse>(path: "/casecluster.v1.Cases/GetFile")
+    package static let mails = ProtocolMethod<PBMailsRequest, PBMailsResponse>(path: "/casecluster.v1.Cases/Mails")
+    package static let retryMails = ProtocolMethod<PBRetryMailsRequest, PBRetryMailsResponse>(path: "/casecluster.v1.Cases/RetryMails")
+    package static let watch = ProtocolMethod<PBWatchRequest, PBWatchEvent>(path: "/casecluster.v1.Cases/Watch")
+}

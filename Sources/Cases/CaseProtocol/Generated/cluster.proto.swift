@@ -1,0 +1,995 @@
+// Written by Protocol/generate from casecluster/v1/cluster.proto. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// A node's role in a replication group.
+public enum PBReplicaRole: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The node has no replica.
+    case nothing = 1
+    /// The node receives the log but does not vote.
+    case learner = 2
+    /// The node is a voter.
+    case voter = 3
+
+    public var label: String {
+        switch self {
+        case .nothing: "none"
+        case .learner: "learner"
+        case .voter: "voter"
+        }
+    }
+}
+
+/// A request for the cluster's status. It has no options yet.
+public struct PBStatusRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// A node.
+public struct PBNodeStatus: Hashable, Sendable, CallMessage {
+    /// The node's ID.
+    public var nodeID: UInt64 = 0
+    /// The address that clients connect to.
+    public var address: String = ""
+    /// True if the responding node has heard from this node in the last few seconds.
+    public var alive: Bool = false
+    /// The address that other nodes connect to.
+    public var peerAddress: String = ""
+    /// The highest cluster version that the node supports, as last reported.
+    public var versionKnown: UInt32 = 0
+    /// True while the node is drained; see DrainNode.
+    public var drained: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.drained)
+        writer.plain(5, self.versionKnown)
+        writer.plain(4, self.peerAddress)
+        writer.plain(3, self.alive)
+        writer.plain(2, self.address)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.address = try reader.plain(2)
+        self.alive = try reader.plain(3)
+        self.peerAddress = try reader.plain(4)
+        self.versionKnown = try reader.plain(5)
+        self.drained = try reader.plain(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "address", 3: "alive", 4: "peer_address", 5: "version_known", 6: "drained"] }
+}
+
+/// One replication group on the responding node.
+public struct PBGroupStatus: Hashable, Sendable, CallMessage {
+    /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
+    public var group: UInt32 = 0
+    /// The leader's node ID, or 0 if unknown.
+    public var leader: UInt64 = 0
+    /// The Raft term.
+    public var term: UInt64 = 0
+    /// The commit index.
+    public var commitIndex: UInt64 = 0
+    /// The last applied index.
+    public var appliedIndex: UInt64 = 0
+    /// The last index that a completed checkpoint has made durable in SQLite.
+    public var checkpointIndex: UInt64 = 0
+    /// The group's current time: the latest timestamp that it has applied or issued.
+    public var time: Int64 = 0
+    /// The time at which the group's next timer is due, or 0 if there is none.
+    public var nextDueAt: Int64 = 0
+    /// The case counts, in the numeric order of the statuses, starting with new. Set only for shards.
+    public var casesByStatus: [UInt64] = []
+    /// The node IDs of the voters.
+    public var voters: [UInt64] = []
+    /// The node IDs of the learners, which replicate the log but do not vote.
+    public var learners: [UInt64] = []
+    /// True if the responding node has a replica of the group. If false, the node reports only the
+    /// group's members and, if it had recent contact with it, the leader. The other fields are then 0.
+    public var held: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(12, self.held)
+        writer.repeated(11, self.learners)
+        writer.repeated(10, self.voters)
+        writer.repeated(9, self.casesByStatus)
+        writer.plain(8, self.nextDueAt)
+        writer.plain(7, self.time)
+        writer.plain(6, self.checkpointIndex)
+        writer.plain(5, self.appliedIndex)
+        writer.plain(4, self.commitIndex)
+        writer.plain(3, self.term)
+        writer.plain(2, self.leader)
+        writer.plain(1, self.group)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.group = try reader.plain(1)
+        self.leader = try reader.plain(2)
+        self.term = try reader.plain(3)
+        self.commitIndex = try reader.plain(4)
+        self.appliedIndex = try reader.plain(5)
+        self.checkpointIndex = try reader.plain(6)
+        self.time = try reader.plain(7)
+        self.nextDueAt = try reader.plain(8)
+        self.casesByStatus = try reader.repeated(9)
+        self.voters = try reader.repeated(10)
+        self.learners = try reader.repeated(11)
+        self.held = try reader.plain(12)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "group", 2: "leader", 3: "term", 4: "commit_index", 5: "applied_index", 6: "checkpoint_index", 7: "time", 8: "next_due_at", 9: "cases_by_status", 10: "voters", 11: "learners", 12: "held"] }
+}
+
+/// A node's view of the cluster.
+public struct PBStatusResponse: Hashable, Sendable, CallMessage {
+    /// The cluster's ID, as 32 hexadecimal digits.
+    public var clusterID: String = ""
+    /// The responding node.
+    public var nodeID: UInt64 = 0
+    /// All members.
+    public var nodes: [PBNodeStatus] = []
+    /// All groups.
+    public var groups: [PBGroupStatus] = []
+    /// The node that runs the coordinator, or 0 if unknown.
+    public var coordinator: UInt64 = 0
+    /// The cluster's incarnation number, which increases with every restore from backup.
+    public var incarnation: UInt64 = 0
+    /// The program's version.
+    public var version: String = ""
+    /// The number of shards, fixed when the cluster was created.
+    public var shardCount: UInt32 = 0
+    /// The directory's version.
+    public var directoryVersion: UInt64 = 0
+    /// Bytes of live log segments on this node.
+    public var logBytes: UInt64 = 0
+    /// Milliseconds since the node started.
+    public var uptimeMs: UInt64 = 0
+    /// Set while an admin needs to confirm or reject a jump of this node's clock.
+    public var clockStep: PBClockStep?
+    /// The version of formats and rules that the cluster follows.
+    public var clusterVersion: UInt32 = 0
+    /// Set after a restore from backup, until the cluster has resumed normal operation.
+    public var restoreStage: PBRestoreStage?
+    /// The current problems, at most 32. Empty if all is well.
+    public var problems: [Problem] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(15, self.problems)
+        writer.optional(14, self.restoreStage)
+        writer.plain(13, self.clusterVersion)
+        writer.optional(12, self.clockStep)
+        writer.plain(11, self.uptimeMs)
+        writer.plain(10, self.logBytes)
+        writer.plain(9, self.directoryVersion)
+        writer.plain(8, self.shardCount)
+        writer.plain(7, self.version)
+        writer.plain(6, self.incarnation)
+        writer.plain(5, self.coordinator)
+        writer.repeated(4, self.groups)
+        writer.repeated(3, self.nodes)
+        writer.plain(2, self.nodeID)
+        writer.plain(1, self.clusterID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.clusterID = try reader.plain(1)
+        self.nodeID = try reader.plain(2)
+        self.nodes = try reader.repeated(3)
+        self.groups = try reader.repeated(4)
+        self.coordinator = try reader.plain(5)
+        self.incarnation = try reader.plain(6)
+        self.version = try reader.plain(7)
+        self.shardCount = try reader.plain(8)
+        self.directoryVersion = try reader.plain(9)
+        self.logBytes = try reader.plain(10)
+        self.uptimeMs = try reader.plain(11)
+        self.clockStep = try reader.optional(12)
+        self.clusterVersion = try reader.plain(13)
+        self.restoreStage = try reader.known(14)
+        self.problems = try reader.allKnown(15)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "node_id", 3: "nodes", 4: "groups", 5: "coordinator", 6: "incarnation", 7: "version", 8: "shard_count", 9: "directory_version", 10: "log_bytes", 11: "uptime_ms", 12: "clock_step", 13: "cluster_version", 14: "restore_stage", 15: "problems"] }
+}
+
+/// A forward jump of the clock in a single-node cluster: more than one day while the node was
+/// running, or more than 30 days while it was stopped. Cluster time ignores the jump until an admin
+/// confirms it (JudgeClock) or the clock is corrected.
+public struct PBClockStep: Hashable, Sendable, CallMessage {
+    /// The current cluster time.
+    public var time: Int64 = 0
+    /// How far the machine's clock is ahead of cluster time, in milliseconds.
+    public var aheadMs: Int64 = 0
+    /// An admin has said that the clock is wrong.
+    public var refused: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.refused)
+        writer.plain(2, self.aheadMs)
+        writer.plain(1, self.time)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.time = try reader.plain(1)
+        self.aheadMs = try reader.plain(2)
+        self.refused = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "time", 2: "ahead_ms", 3: "refused"] }
+}
+
+/// An admin's decision about a clock jump.
+public struct PBJudgeClockRequest: Hashable, Sendable, CallMessage {
+    /// True to confirm that the machine's clock is correct, false to reject the jump.
+    public var right: Bool = false
+    /// The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
+    /// a different clock jump. Required.
+    public var aheadMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.aheadMs)
+        writer.plain(1, self.right)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.right = try reader.plain(1)
+        self.aheadMs = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "right", 2: "ahead_ms"] }
+}
+
+/// The result of a decision about a clock jump.
+public struct PBJudgeClockResponse: Hashable, Sendable, CallMessage {
+    /// The cluster time after the decision.
+    public var time: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.time)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.time = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "time"] }
+}
+
+/// A request for all settings. It has no options yet.
+public struct PBGetSettingsRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// One setting.
+public struct PBSetting: Hashable, Sendable, CallMessage {
+    /// The setting's name, for example reopen-window.
+    public var name: String = ""
+    /// The setting's value, for example 7d.
+    public var value: String = ""
+    /// The default value.
+    public var defaultValue: String = ""
+    /// A description of the setting's effect.
+    public var description: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.description)
+        writer.plain(3, self.defaultValue)
+        writer.plain(2, self.value)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.value = try reader.plain(2)
+        self.defaultValue = try reader.plain(3)
+        self.description = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "value", 3: "default_value", 4: "description"] }
+}
+
+/// All settings.
+public struct PBGetSettingsResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var settings: [PBSetting] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.settings)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.settings = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "settings"] }
+}
+
+/// A request to change one setting.
+public struct PBSetSettingRequest: Hashable, Sendable, CallMessage {
+    /// See CreateRequest in cases.proto.
+    public var idempotencyKey: String = ""
+    /// The setting's name. Required.
+    public var name: String = ""
+    /// The new value. Required.
+    public var value: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.value)
+        writer.plain(2, self.name)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.value = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "value"] }
+}
+
+/// The setting after the change.
+public struct PBSetSettingResponse: Hashable, Sendable, CallMessage {
+    /// The setting.
+    public var setting: PBSetting = .init()
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(1, self.setting)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: PBSetting = try reader.optional(1) { self.setting = value }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "setting"] }
+}
+
+/// Selects the replicas to checksum.
+public struct PBChecksumsRequest: Hashable, Sendable, CallMessage {
+    /// The shards to checksum. Empty selects all.
+    public var shards: [UInt32] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.shards)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.shards = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "shards"] }
+}
+
+/// The checksum of one replica.
+public struct PBShardChecksum: Hashable, Sendable, CallMessage {
+    /// The shard.
+    public var shard: UInt32 = 0
+    /// Everything up to this index has been applied.
+    public var appliedIndex: UInt64 = 0
+    /// SHA-256 over all rows: equal on replicas that have applied the same entries.
+    public var checksum: [UInt8] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.checksum)
+        writer.plain(2, self.appliedIndex)
+        writer.plain(1, self.shard)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.shard = try reader.plain(1)
+        self.appliedIndex = try reader.plain(2)
+        self.checksum = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "shard", 2: "applied_index", 3: "checksum"] }
+}
+
+/// The checksums of this node's replicas.
+public struct PBChecksumsResponse: Hashable, Sendable, CallMessage {
+    /// The responding node.
+    public var nodeID: UInt64 = 0
+    /// One checksum per shard.
+    public var shards: [PBShardChecksum] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.shards)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.shards = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "shards"] }
+}
+
+/// A request to add a node.
+public struct PBAddNodeRequest: Hashable, Sendable, CallMessage {
+    /// The new node's ID, which must never have been used in this cluster. Required.
+    public var nodeID: UInt64 = 0
+    /// The host:port that other nodes will connect to. Required.
+    public var peerAddress: String = ""
+    /// The node to replace because it lost its disk or is being retired, or 0 for none. It is
+    /// permanently removed after the new node has taken over its replicas.
+    public var replaces: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.replaces)
+        writer.plain(2, self.peerAddress)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.peerAddress = try reader.plain(2)
+        self.replaces = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "peer_address", 3: "replaces"] }
+}
+
+/// The information that the new node needs to join.
+public struct PBAddNodeResponse: Hashable, Sendable, CallMessage {
+    /// The cluster's ID, as 32 hexadecimal digits.
+    public var clusterID: String = ""
+    /// All members, including the new node.
+    public var nodes: [PBNodeStatus] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.nodes)
+        writer.plain(1, self.clusterID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.clusterID = try reader.plain(1)
+        self.nodes = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "nodes"] }
+}
+
+/// A request to change a node's peer address.
+public struct PBSetNodeRequest: Hashable, Sendable, CallMessage {
+    /// The node's ID. Required.
+    public var nodeID: UInt64 = 0
+    /// The host:port that other nodes connect to. Required.
+    public var peerAddress: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.peerAddress)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.peerAddress = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "peer_address"] }
+}
+
+/// The node after the change.
+public struct PBSetNodeResponse: Hashable, Sendable, CallMessage {
+    /// The node.
+    public var node: PBNodeStatus = .init()
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(1, self.node)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: PBNodeStatus = try reader.optional(1) { self.node = value }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node"] }
+}
+
+/// A request to undo the addition of a node.
+public struct PBRemoveNodeRequest: Hashable, Sendable, CallMessage {
+    /// The node's ID, which can never be reused. Required.
+    public var nodeID: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id"] }
+}
+
+/// The remaining members.
+public struct PBRemoveNodeResponse: Hashable, Sendable, CallMessage {
+    /// All members.
+    public var nodes: [PBNodeStatus] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.nodes)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodes = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "nodes"] }
+}
+
+/// A request to drain a node, or to end its drain.
+public struct PBDrainNodeRequest: Hashable, Sendable, CallMessage {
+    /// The node's ID. Required.
+    public var nodeID: UInt64 = 0
+    /// True to end the drain.
+    public var undo: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.undo)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.undo = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "undo"] }
+}
+
+/// The progress of a drain.
+public struct PBDrainNodeResponse: Hashable, Sendable, CallMessage {
+    /// The number of Raft groups that would have no leader or no quorum if the node stopped now. The
+    /// drained node can be stopped once this is 0.
+    public var groupsNeeding: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.groupsNeeding)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.groupsNeeding = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "groups_needing"] }
+}
+
+/// Identifies the node whose progress is requested.
+public struct PBNodeProgressRequest: Hashable, Sendable, CallMessage {
+    /// The node's ID. Required.
+    public var nodeID: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id"] }
+}
+
+/// A node's progress in one group.
+public struct PBGroupProgress: Hashable, Sendable, CallMessage {
+    /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
+    public var group: UInt32 = 0
+    /// The node's current role. Unspecified if the group's leader could not be reached.
+    public var role: PBReplicaRole?
+    /// The node's target role.
+    public var wanted: PBReplicaRole?
+    /// The number of committed entries that the node is not known to have.
+    public var lag: UInt64 = 0
+    /// True if the node responds and lags so little that it would not delay commits as a voter.
+    public var caughtUp: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.caughtUp)
+        writer.plain(4, self.lag)
+        writer.optional(3, self.wanted)
+        writer.optional(2, self.role)
+        writer.plain(1, self.group)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.group = try reader.plain(1)
+        self.role = try reader.known(2)
+        self.wanted = try reader.known(3)
+        self.lag = try reader.plain(4)
+        self.caughtUp = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "group", 2: "role", 3: "wanted", 4: "lag", 5: "caught_up"] }
+}
+
+/// A node's progress in catching up on its replicas.
+public struct PBNodeProgressResponse: Hashable, Sendable, CallMessage {
+    /// True if the responding node is receiving messages from this node.
+    public var alive: Bool = false
+    /// The progress per group. Omits groups in which the node neither has nor should have a replica.
+    public var groups: [PBGroupProgress] = []
+    /// True if the node has its target role in every group, and any node that it replaces has been
+    /// removed.
+    public var done: Bool = false
+    /// The ID of the member that this node is replacing. 0 if there is none, or once that member has
+    /// been removed.
+    public var replacing: UInt64 = 0
+    /// True if the node will become a voter only once a third member joins. A two-member cluster has
+    /// one voter, because with two voters the loss of either would stop the cluster.
+    public var waitsForThird: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.waitsForThird)
+        writer.plain(4, self.replacing)
+        writer.plain(3, self.done)
+        writer.repeated(2, self.groups)
+        writer.plain(1, self.alive)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.alive = try reader.plain(1)
+        self.groups = try reader.repeated(2)
+        self.done = try reader.plain(3)
+        self.replacing = try reader.plain(4)
+        self.waitsForThird = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "alive", 2: "groups", 3: "done", 4: "replacing", 5: "waits_for_third"] }
+}
+
+/// A request to list nightly runs.
+public struct PBNightsRequest: Hashable, Sendable, CallMessage {
+    /// The number of runs, from 1 to 100. 0 selects the default of 10.
+    public var count: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.count)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count"] }
+}
+
+/// One nightly archiving run.
+public struct PBNight: Hashable, Sendable, CallMessage {
+    /// The run's number, starting at 1.
+    public var number: UInt64 = 0
+    /// Cases closed before this time are archived.
+    public var boundary: Int64 = 0
+    /// The number of shards that have finished.
+    public var shardsDone: UInt32 = 0
+    /// True if all shards have finished.
+    public var finished: Bool = false
+    /// The number of years after which cases are erased, or 0 for never. Copied from the setting
+    /// `erase-after` when the run began.
+    public var eraseAfterYears: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.eraseAfterYears)
+        writer.plain(4, self.finished)
+        writer.plain(3, self.shardsDone)
+        writer.plain(2, self.boundary)
+        writer.plain(1, self.number)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.boundary = try reader.plain(2)
+        self.shardsDone = try reader.plain(3)
+        self.finished = try reader.plain(4)
+        self.eraseAfterYears = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "boundary", 3: "shards_done", 4: "finished", 5: "erase_after_years"] }
+}
+
+/// A list of nightly runs.
+public struct PBNightsResponse: Hashable, Sendable, CallMessage {
+    /// The runs, newest first.
+    public var nights: [PBNight] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.nights)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nights = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "nights"] }
+}
+
+/// A request for a node's metrics. It has no options yet.
+public struct PBLoadRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// One replica on the responding node.
+public struct PBGroupLoad: Hashable, Sendable, CallMessage {
+    /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
+    public var group: UInt32 = 0
+    /// The leader's node ID, or 0 if unknown.
+    public var leader: UInt64 = 0
+    /// True if the responding node leads the group and serves its requests.
+    public var leads: Bool = false
+    /// The Raft term.
+    public var term: UInt64 = 0
+    /// The commit index.
+    public var commitIndex: UInt64 = 0
+    /// The last applied index.
+    public var appliedIndex: UInt64 = 0
+    /// The replication lag of each other member. Set only on the leader.
+    public var lags: [PBMemberLag] = []
+    /// The size of the replica's SQLite file plus its write-ahead log, in bytes.
+    public var storeBytes: UInt64 = 0
+    /// Milliseconds since the last message from the leader. 0 on the leader itself, and -1 if no
+    /// message has arrived.
+    public var silentMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.silentMs)
+        writer.plain(8, self.storeBytes)
+        writer.repeated(7, self.lags)
+        writer.plain(6, self.appliedIndex)
+        writer.plain(5, self.commitIndex)
+        writer.plain(4, self.term)
+        writer.plain(3, self.leads)
+        writer.plain(2, self.leader)
+        writer.plain(1, self.group)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.group = try reader.plain(1)
+        self.leader = try reader.plain(2)
+        self.leads = try reader.plain(3)
+        self.term = try reader.plain(4)
+        self.commitIndex = try reader.plain(5)
+        self.appliedIndex = try reader.plain(6)
+        self.lags = try reader.repeated(7)
+        self.storeBytes = try reader.plain(8)
+        self.silentMs = try reader.plain(9)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "group", 2: "leader", 3: "leads", 4: "term", 5: "commit_index", 6: "applied_index", 7: "lags", 8: "store_bytes", 9: "silent_ms"] }
+}
+
+/// How far a member is behind its leader.
+public struct PBMemberLag: Hashable, Sendable, CallMessage {
+    /// The member.
+    public var nodeID: UInt64 = 0
+    /// The number of entries in the leader's log that the member is not known to have.
+    public var entries: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.entries)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.entries = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "entries"] }
+}
+
+/// The metrics of one node. Counters are cumulative since the node started.
+public struct PBLoadResponse: Hashable, Sendable, CallMessage {
+    /// The responding node.
+    public var nodeID: UInt64 = 0
+    /// The node's monotonic clock in nanoseconds, for computing rates.
+    public var clockNs: UInt64 = 0
+    /// Milliseconds since the node started.
+    public var uptimeMs: UInt64 = 0
+    /// The reasons why the node should not receive calls. Empty if it is ready.
+    public var objections: [String] = []
+    /// The number of completed client calls.
+    public var calls: UInt64 = 0
+    /// The number of client calls in flight.
+    public var callsOpen: UInt64 = 0
+    /// The number of client connections.
+    public var connections: UInt64 = 0
+    /// The number of commands proposed in the groups that the node leads.
+    public var commands: UInt64 = 0
+    /// The number of committed commands.
+    public var commits: UInt64 = 0
+    /// The total time from proposal to commit of all committed commands, in nanoseconds.
+    public var commitNs: UInt64 = 0
+    /// The number of log syncs.
+    public var syncs: UInt64 = 0
+    /// The total duration of all log syncs, in nanoseconds.
+    public var syncNs: UInt64 = 0
+    /// Bytes of live log segments.
+    public var logBytes: UInt64 = 0
+    /// The free space on the data directory's file system, in bytes.
+    public var diskFreeBytes: UInt64 = 0
+    /// The size of the data directory's file system, in bytes.
+    public var diskSizeBytes: UInt64 = 0
+    /// Bytes of memory in use.
+    public var residentBytes: UInt64 = 0
+    /// Processor time in milliseconds.
+    public var processorMs: UInt64 = 0
+    /// The node's replicas, one per group.
+    public var groups: [PBGroupLoad] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(18, self.groups)
+        writer.plain(17, self.processorMs)
+        writer.plain(16, self.residentBytes)
+        writer.plain(15, self.diskSizeBytes)
+        writer.plain(14, self.diskFreeBytes)
+        writer.plain(13, self.logBytes)
+        writer.plain(12, self.syncNs)
+        writer.plain(11, self.syncs)
+        writer.plain(10, self.commitNs)
+        writer.plain(9, self.commits)
+        writer.plain(8, self.commands)
+        writer.plain(7, self.connections)
+        writer.plain(6, self.callsOpen)
+        writer.plain(5, self.calls)
+        writer.repeated(4, self.objections)
+        writer.plain(3, self.uptimeMs)
+        writer.plain(2, self.clockNs)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.clockNs = try reader.plain(2)
+        self.uptimeMs = try reader.plain(3)
+        self.objections = try reader.repeated(4)
+        self.calls = try reader.plain(5)
+        self.callsOpen = try reader.plain(6)
+        self.connections = try reader.plain(7)
+        self.commands = try reader.plain(8)
+        self.commits = try reader.plain(9)
+        self.commitNs = try reader.plain(10)
+        self.syncs = try reader.plain(11)
+        self.syncNs = try reader.plain(12)
+        self.logBytes = try reader.plain(13)
+        self.diskFreeBytes = try reader.plain(14)
+        self.diskSizeBytes = try reader.plain(15)
+        self.residentBytes = try reader.plain(16)
+        self.processorMs = try reader.plain(17)
+        self.groups = try reader.repeated(18)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "clock_ns", 3: "uptime_ms", 4: "objections", 5: "calls", 6: "calls_open", 7: "connections", 8: "commands", 9: "commits", 10: "commit_ns", 11: "syncs", 12: "sync_ns", 13: "log_bytes", 14: "disk_free_bytes", 15: "disk_size_bytes", 16: "resident_bytes", 17: "processor_ms", 18: "groups"] }
+}
+
+/// Raises the cluster's version.
+public struct PBUpgradeRequest: Hashable, Sendable, CallMessage {
+    /// The idempotency key, at most 1,000 bytes.
+    public var idempotencyKey: String = ""
+    /// The new cluster version. It must not be lower than the current one.
+    public var version: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.version)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.version = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "version"] }
+}
+
+/// Confirms that the version was raised.
+public struct PBUpgradeResponse: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The methods of `casecluster.v1.Cluster`.
+package enum ClusterMethods {
+    package static let status = ProtocolMethod<PBStatusRequest, PBStatusResponse>(path: "/casecluster.v1.Cluster/Status")
+    package static let getSettings = ProtocolMethod<PBGetSettingsRequest, PBGetSettingsResponse>(path: "/casecluster.v1.Cluster/GetSettings")
+    package static let setSetting = ProtocolMethod<PBSetSettingRequest, PBSetSettingResponse>(path: "/casecluster.v1.Cluster/SetSetting")
+    package static let nights = ProtocolMethod<PBNightsRequest, PBNightsResponse>(path: "/casecluster.v1.Cluster/Nights")
+    package static let checksums = ProtocolMethod<PBChecksumsRequest, PBChecksumsResponse>(path: "/casecluster.v1.Cluster/Checksums")
+    package static let addNode = ProtocolMethod<PBAddNodeRequest, PBAddNodeResponse>(path: "/casecluster.v1.Cluster/AddNode")
+    package static let setNode = ProtocolMethod<PBSetNodeRequest, PBSetNodeResponse>(path: "/casecluster.v1.Cluster/SetNode")
+    package static let removeNode = ProtocolMethod<PBRemoveNodeRequest, PBRemoveNodeResponse>(path: "/casecluster.v1.Cluster/RemoveNode")
+    package static let drainNode = ProtocolMethod<PBDrainNodeRequest, PBDrainNodeResponse>(path: "/casecluster.v1.Cluster/DrainNode")
+    package static let nodeProgress = ProtocolMethod<PBNodeProgressRequest, PBNodeProgressResponse>(path: "/casecluster.v1.Cluster/NodeProgress")
+    package static let load = ProtocolMethod<PBLoadRequest, PBLoadResponse>(path: "/casecluster.v1.Cluster/Load")
+    package static let judgeClock = ProtocolMethod<PBJudgeClockRequest, PBJudgeClockResponse>(path: "/casecluster.v1.Cluster/JudgeClock")
+    package static let upgrade = ProtocolMethod<PBUpgradeRequest, PBUpgradeResponse>(path: "/casecluster.v1.Cluster/Upgrade")
+}

@@ -1,0 +1,1110 @@
+// Written by Protocol/generate from casecluster/v1/directory.proto. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// A person or program that can perform actions.
+public struct PBPrincipal: Hashable, Sendable, CallMessage {
+    /// A unique name, at most 320 bytes. Required.
+    public var name: String = ""
+    /// The principal's role: agent, supervisor, reviewer, AI agent, admin, intake or requester.
+    /// Required.
+    public var role: Role?
+    /// The display name.
+    public var displayName: String = ""
+    /// A human's teams.
+    public var teams: [String] = []
+    /// An AI agent's queues.
+    public var queues: [String] = []
+    /// A requester's verified mail addresses.
+    public var addresses: [String] = []
+    /// A requester's verified numbers, E.164.
+    public var phones: [String] = []
+    /// Whether the principal is present and accepts new cases. May be a few seconds stale. Output
+    /// only.
+    public var presence: Presence?
+    /// If the caller signed in through a link in a mail, this is the only case that they may access.
+    /// Only the `Me` call sets this field.
+    public var onlyCase: String = ""
+    /// The maximum number of assigned and open cases that the principal may own, from 1 to 1,000. 0
+    /// selects the default of 20.
+    public var maximum: UInt32 = 0
+    /// The principal's skills, which queues can require. At most 32.
+    public var skills: [String] = []
+    /// The help desk's name as shown to customers. Only the `Me` call sets this field.
+    public var centre: String = ""
+    /// A stable 32-byte key unique to this person. The browser encrypts their unsent drafts with it,
+    /// because other people may share the browser. Only the `Me` call sets this field.
+    public var draftKey: [UInt8] = []
+    /// True if the principal accepts new cases while present. Output only; change it with SetPresence.
+    public var takesCases: Bool = false
+    /// The person who last changed takes_cases. The value is "system" if the change was automatic,
+    /// because the agent missed a call or chat. Output only.
+    public var switchedBy: String = ""
+    /// The time at which takes_cases last changed, or 0 if never. Output only.
+    public var switchedAt: Int64 = 0
+    /// Set while the cluster has been restored from a backup but not yet opened for normal use. Only
+    /// the `Me` call sets this field.
+    public var restoreStage: PBRestoreStage?
+    /// The same list as StatusResponse.problems. Only the `Me` call sets this field, and never for a
+    /// requester.
+    public var problems: [Problem] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(30, self.problems)
+        writer.optional(24, self.restoreStage)
+        writer.plain(23, self.switchedAt)
+        writer.plain(22, self.switchedBy)
+        writer.plain(21, self.takesCases)
+        writer.plain(20, self.draftKey)
+        writer.plain(12, self.centre)
+        writer.repeated(11, self.skills)
+        writer.plain(10, self.maximum)
+        writer.plain(9, self.onlyCase)
+        writer.optional(8, self.presence)
+        writer.repeated(7, self.phones)
+        writer.repeated(6, self.addresses)
+        writer.repeated(5, self.queues)
+        writer.repeated(4, self.teams)
+        writer.plain(3, self.displayName)
+        writer.optional(2, self.role)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.role = try reader.known(2)
+        self.displayName = try reader.plain(3)
+        self.teams = try reader.repeated(4)
+        self.queues = try reader.repeated(5)
+        self.addresses = try reader.repeated(6)
+        self.phones = try reader.repeated(7)
+        self.presence = try reader.known(8)
+        self.onlyCase = try reader.plain(9)
+        self.maximum = try reader.plain(10)
+        self.skills = try reader.repeated(11)
+        self.centre = try reader.plain(12)
+        self.draftKey = try reader.plain(20)
+        self.takesCases = try reader.plain(21)
+        self.switchedBy = try reader.plain(22)
+        self.switchedAt = try reader.plain(23)
+        self.restoreStage = try reader.known(24)
+        self.problems = try reader.allKnown(30)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems"] }
+}
+
+/// No options yet.
+public struct PBMeRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// Adds or replaces a principal.
+public struct PBPutPrincipalRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The complete principal. Required.
+    public var principal: PBPrincipal = .init()
+    /// If true, an existing name is refused with `exists`. Otherwise the existing entry is replaced
+    /// entirely.
+    public var onlyNew: Bool = false
+    /// The expected directory version, as returned by a list call. A mismatch is refused with
+    /// `directory-changed`. 0 skips the check.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.directoryVersion)
+        writer.plain(3, self.onlyNew)
+        writer.unlessEmpty(2, self.principal)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: PBPrincipal = try reader.optional(2) { self.principal = value }
+        self.onlyNew = try reader.plain(3)
+        self.directoryVersion = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "only_new", 4: "directory_version"] }
+}
+
+/// Reports that the caller is active.
+public struct PBHereRequest: Hashable, Sendable, CallMessage {
+    /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
+    /// taken from the caller for being absent, even if they close the web UI.
+    public var caseID: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+}
+
+/// Acknowledges the report.
+public struct PBHereResponse: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// A request to set a principal's presence.
+public struct PBSetPresenceRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The principal's name. "me" or empty means the caller.
+    public var name: String = ""
+    /// The new presence. Required.
+    public var presence: Presence?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.presence)
+        writer.plain(2, self.name)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.presence = try reader.known(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "presence"] }
+}
+
+/// A request for a page of directory changes.
+public struct PBChangesRequest: Hashable, Sendable, CallMessage {
+    /// Returns only changes with a lower number. 0 starts at the latest change.
+    public var below: UInt64 = 0
+    /// The maximum number of changes, from 1 to 500. 0 selects the default of 100.
+    public var limit: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.limit)
+        writer.plain(1, self.below)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.below = try reader.plain(1)
+        self.limit = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "below", 2: "limit"] }
+}
+
+/// A page of directory changes, newest first.
+public struct PBChangesResponse: Hashable, Sendable, CallMessage {
+    /// The changes. Empty if there are no more.
+    public var changes: [PBDirectoryChange] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.changes)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.changes = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "changes"] }
+}
+
+/// A change of the directory or the settings.
+public struct PBDirectoryChange: Hashable, Sendable, CallMessage {
+    /// A consecutive number, starting at 1. The last 20,000 changes are kept.
+    public var number: UInt64 = 0
+    /// The time of the change.
+    public var at: Int64 = 0
+    /// The author of the change.
+    public var by: String = ""
+    /// The author's role.
+    public var role: Role?
+    /// The author's network address.
+    public var origin: String = ""
+    /// The kind of entry that changed: settings, team, queue, principal, token, reply or node.
+    public var subject: String = ""
+    /// The name of the changed entry. Empty for settings and for customer data.
+    public var name: String = ""
+    /// The fields that changed. Customer data is omitted.
+    public var fields: [PBFieldChange] = []
+    /// True if the change removed the entry.
+    public var removed: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.removed)
+        writer.repeated(8, self.fields)
+        writer.plain(7, self.name)
+        writer.plain(6, self.subject)
+        writer.plain(5, self.origin)
+        writer.optional(4, self.role)
+        writer.plain(3, self.by)
+        writer.plain(2, self.at)
+        writer.plain(1, self.number)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.by = try reader.plain(3)
+        self.role = try reader.known(4)
+        self.origin = try reader.plain(5)
+        self.subject = try reader.plain(6)
+        self.name = try reader.plain(7)
+        self.fields = try reader.repeated(8)
+        self.removed = try reader.plain(9)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "at", 3: "by", 4: "role", 5: "origin", 6: "subject", 7: "name", 8: "fields", 9: "removed"] }
+}
+
+/// One value that was changed.
+public struct PBFieldChange: Hashable, Sendable, CallMessage {
+    /// The name of the protocol field or setting.
+    public var name: String = ""
+    /// The old value. Empty if there was none.
+    public var before: String = ""
+    /// The new value. Empty if there is none.
+    public var after: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.after)
+        writer.plain(2, self.before)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.before = try reader.plain(2)
+        self.after = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "before", 3: "after"] }
+}
+
+/// No options.
+public struct PBVerifyChangesRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The result of verifying the directory's audit chain.
+public struct PBVerifyChangesResponse: Hashable, Sendable, CallMessage {
+    /// The number of changes in the chain.
+    public var count: UInt64 = 0
+    /// The hash of the last change. Keep it to verify later that no earlier change was altered.
+    public var head: [UInt8] = []
+    /// The number of the first change that fails verification, or 0 if all are valid.
+    public var broken: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.broken)
+        writer.plain(2, self.head)
+        writer.plain(1, self.count)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+        self.head = try reader.plain(2)
+        self.broken = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "head", 3: "broken"] }
+}
+
+/// Identifies the entry to restore.
+public struct PBRestoreRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The kind of entry: "team", "queue" or "principal". Required.
+    public var subject: String = ""
+    /// The entry's name. Required.
+    public var name: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.name)
+        writer.plain(2, self.subject)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.subject = try reader.plain(2)
+        self.name = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "subject", 3: "name"] }
+}
+
+/// Identifies a directory entry by name.
+public struct PBNameRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// A principal's, team's or queue's name, or a token's id. Required.
+    public var name: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.name)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.name = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name"] }
+}
+
+/// The result of a directory change.
+public struct PBDirectoryReceipt: Hashable, Sendable, CallMessage {
+    /// The directory's version after the change.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.directoryVersion)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.directoryVersion = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "directory_version"] }
+}
+
+/// A request for a page of directory entries.
+public struct PBListDirectoryRequest: Hashable, Sendable, CallMessage {
+    /// Returns only names that sort after this one. Empty for the first page.
+    public var after: String = ""
+    /// The page size, from 1 to 500. 0 selects the default of 100.
+    public var pageSize: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.pageSize)
+        writer.plain(1, self.after)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.after = try reader.plain(1)
+        self.pageSize = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "after", 2: "page_size"] }
+}
+
+/// A page of principals.
+public struct PBListPrincipalsResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var principals: [PBPrincipal] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.principals)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.principals = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principals", 2: "more", 3: "directory_version"] }
+}
+
+/// A team.
+public struct PBTeam: Hashable, Sendable, CallMessage {
+    /// A unique name. Required.
+    public var name: String = ""
+    /// The display name.
+    public var displayName: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.displayName)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.displayName = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "display_name"] }
+}
+
+/// Adds or replaces a team.
+public struct PBPutTeamRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The complete team. Required.
+    public var team: PBTeam = .init()
+    /// See PutPrincipalRequest.
+    public var onlyNew: Bool = false
+    /// See PutPrincipalRequest.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.directoryVersion)
+        writer.plain(3, self.onlyNew)
+        writer.unlessEmpty(2, self.team)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: PBTeam = try reader.optional(2) { self.team = value }
+        self.onlyNew = try reader.plain(3)
+        self.directoryVersion = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "team", 3: "only_new", 4: "directory_version"] }
+}
+
+/// A page of teams.
+public struct PBListTeamsResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var teams: [PBTeam] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.teams)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.teams = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "teams", 2: "more", 3: "directory_version"] }
+}
+
+/// A queue.
+public struct PBQueue: Hashable, Sendable, CallMessage {
+    /// A unique name. Required.
+    public var name: String = ""
+    /// The team that the queue belongs to. Required.
+    public var team: String = ""
+    /// The display name.
+    public var displayName: String = ""
+    /// The mail addresses, phone numbers and chat widgets routed to this queue.
+    public var addresses: [String] = []
+    /// If true, a case changes to the status pending (waiting for the customer) when its owner adds a
+    /// public comment.
+    public var commentPends: Bool = false
+    /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
+    /// machine-generated.
+    public var acknowledges: Bool = false
+    /// The signature appended to each mailed reply. At most 4,096 bytes.
+    public var signature: String = ""
+    /// The required skills, at most 32. The queue's cases are offered only to agents who have all of
+    /// them.
+    public var skills: [String] = []
+    /// How long an agent has to accept a call or chat before it is offered to the next agent, for
+    /// example 30s or 2m. The range is 5s to 7d; empty means 1m. Other cases are assigned directly.
+    public var offerTime: String = ""
+    /// If true, a new case is first reserved for the queue's AI agents, provided that one is
+    /// available. The reservation lasts for offer_time. Requires ai_sends_unseen.
+    public var aiFirst: Bool = false
+    /// The service-level targets, counted in opening hours. Examples: "first-answer 4h", "next-answer
+    /// 8h", "solution 40h", or for one priority "urgent first-answer 30m". At most 15 targets, each
+    /// from 1s to 90d.
+    public var serviceLevels: [String] = []
+    /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00". Empty means
+    /// always open.
+    public var hours: String = ""
+    /// Non-working days, for example 2026-12-25. At most 200.
+    public var holidays: [String] = []
+    /// The time zone of the hours and holidays, for example Europe/Stockholm. Empty selects the zone
+    /// that the cluster has when the queue is saved.
+    public var zone: String = ""
+    /// If true, supervisors are alerted when a reply or solution is late. The case then appears in a
+    /// separate list for supervisors, and is served before other cases of the same priority. The owner
+    /// keeps the case. Urgent cases always raise the alert immediately, regardless of this setting.
+    public var callsForHelp: Bool = false
+    /// How long a case that needs attention stays with an absent owner before it returns to the front
+    /// of the queue. A case needs attention if its customer is waiting or its parking time has ended.
+    /// Only opening hours count. Examples: 30m, 2h. The range is 1s to 90d; empty means 30m.
+    public var absentTime: String = ""
+    /// If true, AI agents take new cases and reply in the queue's name without human review. Replies
+    /// are sent even if the model invents facts or a customer manipulates it. If false, AI agents
+    /// write drafts.
+    public var aiSendsUnseen: Bool = false
+    /// How long to wait before reminding a customer who has not answered a question, for example 3d or
+    /// "never". Empty means 3d. Only one reminder is sent.
+    ///
+    /// The wait starts when the question is delivered. Days are counted in the queue's working days,
+    /// and any remaining hours in its opening hours.
+    public var remindAfter: String = ""
+    /// The text of the reminder, at most 1,024 bytes. Empty selects the default text in the customer's
+    /// language.
+    public var reminder: String = ""
+    /// How long a case waits for an answer before it becomes active again for its owner. The same
+    /// limit applies to a case that was parked (put on hold) without an end time. Days are counted in
+    /// the queue's working days, and any remaining hours in its opening hours. The range is 1s to 90d;
+    /// empty means 7d.
+    public var silenceAfter: String = ""
+    /// If true, a case is resolved automatically when the customer leaves a human agent's question
+    /// unanswered for the time in `silence_after`. The customer is notified. Withdrawn in cluster
+    /// version 5.
+    public var silenceSolves: Bool = false
+    /// The message sent to a customer whose case is resolved because they did not answer (see
+    /// `silence_solves`). At most 1,024 bytes. Empty selects the default text in the customer's
+    /// language.
+    public var silenceMessage: String = ""
+    /// The supervisors who are alerted about late or urgent cases, at most 32. Empty means all
+    /// supervisors of the team.
+    public var helpers: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(26, self.helpers)
+        writer.plain(25, self.silenceMessage)
+        writer.plain(24, self.silenceSolves)
+        writer.plain(23, self.silenceAfter)
+        writer.plain(22, self.reminder)
+        writer.plain(21, self.remindAfter)
+        writer.plain(20, self.aiSendsUnseen)
+        writer.plain(16, self.absentTime)
+        writer.plain(15, self.callsForHelp)
+        writer.plain(14, self.zone)
+        writer.repeated(13, self.holidays)
+        writer.plain(12, self.hours)
+        writer.repeated(11, self.serviceLevels)
+        writer.plain(10, self.aiFirst)
+        writer.plain(9, self.offerTime)
+        writer.repeated(8, self.skills)
+        writer.plain(7, self.signature)
+        writer.plain(6, self.acknowledges)
+        writer.plain(5, self.commentPends)
+        writer.repeated(4, self.addresses)
+        writer.plain(3, self.displayName)
+        writer.plain(2, self.team)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.team = try reader.plain(2)
+        self.displayName = try reader.plain(3)
+        self.addresses = try reader.repeated(4)
+        self.commentPends = try reader.plain(5)
+        self.acknowledges = try reader.plain(6)
+        self.signature = try reader.plain(7)
+        self.skills = try reader.repeated(8)
+        self.offerTime = try reader.plain(9)
+        self.aiFirst = try reader.plain(10)
+        self.serviceLevels = try reader.repeated(11)
+        self.hours = try reader.plain(12)
+        self.holidays = try reader.repeated(13)
+        self.zone = try reader.plain(14)
+        self.callsForHelp = try reader.plain(15)
+        self.absentTime = try reader.plain(16)
+        self.aiSendsUnseen = try reader.plain(20)
+        self.remindAfter = try reader.plain(21)
+        self.reminder = try reader.plain(22)
+        self.silenceAfter = try reader.plain(23)
+        self.silenceSolves = try reader.plain(24)
+        self.silenceMessage = try reader.plain(25)
+        self.helpers = try reader.repeated(26)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers"] }
+}
+
+/// A text that staff send often.
+public struct PBReply: Hashable, Sendable, CallMessage {
+    /// A unique name, at most 256 bytes. Required.
+    public var name: String = ""
+    /// The text, at most 8,192 bytes. The placeholders `{customer}` and `{agent}` are replaced with
+    /// names.
+    public var text: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.text)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.text = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "text"] }
+}
+
+/// Adds or replaces a canned reply.
+public struct PBPutReplyRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The complete reply. An empty text removes the reply. Required.
+    public var reply: PBReply = .init()
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(2, self.reply)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: PBReply = try reader.optional(2) { self.reply = value }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply"] }
+}
+
+/// A page of canned replies.
+public struct PBListRepliesResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var replies: [PBReply] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.replies)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.replies = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "replies", 2: "more", 3: "directory_version"] }
+}
+
+/// No options yet.
+public struct PBBoardRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The coordinator's view of the agents' case loads and the waiting cases.
+public struct PBBoardResponse: Hashable, Sendable, CallMessage {
+    /// All principals who may own cases, sorted by name.
+    public var agents: [PBBoardAgent] = []
+    /// The waiting cases, grouped by queue. Queues without waiting cases are omitted.
+    public var lines: [PBBoardLine] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.lines)
+        writer.repeated(1, self.agents)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.agents = try reader.repeated(1)
+        self.lines = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "agents", 2: "lines"] }
+}
+
+/// A principal who may own cases.
+public struct PBBoardAgent: Hashable, Sendable, CallMessage {
+    /// The agent's name in the directory.
+    public var name: String = ""
+    /// Whether the agent is present and accepts new cases.
+    public var presence: Presence?
+    /// The number of the agent's assigned and open cases.
+    public var inHand: UInt32 = 0
+    /// The agent's maximum number of cases.
+    public var maximum: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.maximum)
+        writer.plain(3, self.inHand)
+        writer.optional(2, self.presence)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.presence = try reader.known(2)
+        self.inHand = try reader.plain(3)
+        self.maximum = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "presence", 3: "in_hand", 4: "maximum"] }
+}
+
+/// A group of waiting cases that share a queue and the same eligible agents.
+public struct PBBoardLine: Hashable, Sendable, CallMessage {
+    /// The queue.
+    public var queue: String = ""
+    /// The team whose agents can take the cases. Empty if the cases wait for a supervisor.
+    public var team: String = ""
+    /// The number of waiting cases.
+    public var waiting: UInt32 = 0
+    /// The time at which the first of these cases began waiting.
+    public var oldestAt: Int64 = 0
+    /// The reason why the cases cannot be assigned.
+    public var obstacle: Obstacle?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.obstacle)
+        writer.plain(4, self.oldestAt)
+        writer.plain(3, self.waiting)
+        writer.plain(2, self.team)
+        writer.plain(1, self.queue)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queue = try reader.plain(1)
+        self.team = try reader.plain(2)
+        self.waiting = try reader.plain(3)
+        self.oldestAt = try reader.plain(4)
+        self.obstacle = try reader.known(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "team", 3: "waiting", 4: "oldest_at", 5: "obstacle"] }
+}
+
+/// Adds or replaces a queue.
+public struct PBPutQueueRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The complete queue. Required.
+    public var queue: PBQueue = .init()
+    /// See PutPrincipalRequest.
+    public var onlyNew: Bool = false
+    /// See PutPrincipalRequest.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.directoryVersion)
+        writer.plain(3, self.onlyNew)
+        writer.unlessEmpty(2, self.queue)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: PBQueue = try reader.optional(2) { self.queue = value }
+        self.onlyNew = try reader.plain(3)
+        self.directoryVersion = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "queue", 3: "only_new", 4: "directory_version"] }
+}
+
+/// A page of queues.
+public struct PBListQueuesResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var queues: [PBQueue] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.queues)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queues = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queues", 2: "more", 3: "directory_version"] }
+}
+
+/// A request to issue a token.
+public struct PBIssueTokenRequest: Hashable, Sendable, CallMessage {
+    /// See CreateRequest. A repeated call returns the same token ID, but no secret.
+    public var idempotencyKey: String = ""
+    /// The token's owner. Required.
+    public var principal: String = ""
+    /// The lifetime, for example 30d or 12h. Empty means unlimited, or 7d for a one-time sign-in
+    /// token.
+    public var lifetime: String = ""
+    /// If true, the token is valid only for a single sign-in to the web UI.
+    public var signsInOnce: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.signsInOnce)
+        writer.plain(3, self.lifetime)
+        writer.plain(2, self.principal)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.principal = try reader.plain(2)
+        self.lifetime = try reader.plain(3)
+        self.signsInOnce = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "lifetime", 4: "signs_in_once"] }
+}
+
+/// A new token.
+public struct PBIssueTokenResponse: Hashable, Sendable, CallMessage {
+    /// The ID that identifies the token in lists.
+    public var tokenID: String = ""
+    /// The secret that the client sends. It is returned only once, because only its hash is stored.
+    public var secret: String = ""
+    /// The expiry time, or 0 if the token never expires.
+    public var expiresAt: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.expiresAt)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.tokenID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.tokenID = try reader.plain(1)
+        self.secret = try reader.plain(2)
+        self.expiresAt = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "secret", 3: "expires_at"] }
+}
+
+/// A request to start a session.
+public struct PBSignInRequest: Hashable, Sendable, CallMessage {
+    /// A retry with the same key returns the same session, so a lost response does not waste a
+    /// one-time sign-in token. Use at least 16 random bytes: anyone who has the used token and guesses
+    /// this key can obtain the session.
+    public var idempotencyKey: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key"] }
+}
+
+/// A session.
+public struct PBSignInResponse: Hashable, Sendable, CallMessage {
+    /// The session's token: the client sends it from now on.
+    public var secret: String = ""
+    /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
+    /// A session started from a mail link ends after 12 hours.
+    public var expiresAt: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.expiresAt)
+        writer.plain(1, self.secret)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.secret = try reader.plain(1)
+        self.expiresAt = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "secret", 2: "expires_at"] }
+}
+
+/// A request to end the caller's session.
+public struct PBSignOutRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key"] }
+}
+
+/// A token, without its secret.
+public struct PBToken: Hashable, Sendable, CallMessage {
+    /// The token's ID.
+    public var tokenID: String = ""
+    /// The token's owner.
+    public var principal: String = ""
+    /// The time at which the token was issued.
+    public var createdAt: Int64 = 0
+    /// The expiry time, or 0 if the token never expires.
+    public var expiresAt: Int64 = 0
+    /// True if the token was revoked.
+    public var revoked: Bool = false
+    /// The token's purpose.
+    public var kind: TokenKind?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(6, self.kind)
+        writer.plain(5, self.revoked)
+        writer.plain(4, self.expiresAt)
+        writer.plain(3, self.createdAt)
+        writer.plain(2, self.principal)
+        writer.plain(1, self.tokenID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.tokenID = try reader.plain(1)
+        self.principal = try reader.plain(2)
+        self.createdAt = try reader.plain(3)
+        self.expiresAt = try reader.plain(4)
+        self.revoked = try reader.plain(5)
+        self.kind = try reader.known(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "principal", 3: "created_at", 4: "expires_at", 5: "revoked", 6: "kind"] }
+}
+
+/// A page of tokens.
+public struct PBListTokensResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by id.
+    public var tokens: [PBToken] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.tokens)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.tokens = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "tokens", 2: "more", 3: "directory_version"] }
+}
+
+/// The methods of `casecluster.v1.Directory`.
+package enum DirectoryMethods {
+    package static let putPrincipal = ProtocolMethod<PBPutPrincipalRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutPrincipal")
+    package static let removePrincipal = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RemovePrincipal")
+    package static let listPrincipals = ProtocolMethod<PBListDirectoryRequest, PBListPrincipalsResponse>(path: "/casecluster.v1.Directory/ListPrincipals")
+    package static let setPresence = ProtocolMethod<PBSetPresenceRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/SetPresence")
+    package static let here = ProtocolMethod<PBHereRequest, PBHereResponse>(path: "/casecluster.v1.Directory/Here")
+    package static let me = ProtocolMethod<PBMeRequest, PBPrincipal>(path: "/casecluster.v1.Directory/Me")
+    package static let putTeam = ProtocolMethod<PBPutTeamRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutTeam")
+    package static let removeTeam = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveTeam")
+    package static let listTeams = ProtocolMethod<PBListDirectoryRequest, PBListTeamsResponse>(path: "/casecluster.v1.Directory/ListTeams")
+    package static let putQueue = ProtocolMethod<PBPutQueueRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutQueue")
+    package static let removeQueue = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveQueue")
+    package static let listQueues = ProtocolMethod<PBListDirectoryRequest, PBListQueuesResponse>(path: "/casecluster.v1.Directory/ListQueues")
+    package static let issueToken = ProtocolMethod<PBIssueTokenRequest, PBIssueTokenResponse>(path: "/casecluster.v1.Directory/IssueToken")
+    package static let putReply = ProtocolMethod<PBPutReplyRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutReply")
+    package static let listReplies = ProtocolMethod<PBListDirectoryRequest, PBListRepliesResponse>(path: "/casecluster.v1.Directory/ListReplies")
+    package static let board = ProtocolMethod<PBBoardRequest, PBBoardResponse>(path: "/casecluster.v1.Directory/Board")
+    package static let revokeToken = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
+    package static let signIn = ProtocolMethod<PBSignInRequest, PBSignInResponse>(path: "/casecluster.v1.Directory/SignIn")
+    package static let signOut = ProtocolMethod<PBSignOutRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/SignOut")
+    package static let listTokens = ProtocolMethod<PBListDirectoryRequest, PBListTokensResponse>(path: "/casecluster.v1.Directory/ListTokens")
+    package static let changes = ProtocolMethod<PBChangesRequest, PBChangesResponse>(path: "/casecluster.v1.Directory/Changes")
+    package static let verifyChanges = ProtocolMethod<PBVerifyChangesRequest, PBVerifyChangesResponse>(path: "/casecluster.v1.Directory/VerifyChanges")
+    package static let restore = ProtocolMethod<PBRestoreRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/Restore")
+}

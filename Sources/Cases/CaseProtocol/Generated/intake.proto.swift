@@ -1,0 +1,179 @@
+// Written by Protocol/generate from casecluster/v1/intake.proto. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// The outcome of submitting a mail, chat or call.
+public enum PBSubmitOutcome: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// A case was created.
+    case created = 1
+    /// The mail, chat or call was added to an existing case as the requester's comment.
+    case commented = 2
+    /// The message was added to an existing case as a third party's comment, or as an internal note if
+    /// it is an automatic reply.
+    case attached = 3
+    /// The message refers to a case that has ended, so a linked follow-up case was created.
+    case followUp = 4
+    /// The mail is a delivery report for a mail that we did not send, which means that our address was
+    /// forged. No case was created.
+    case refused = 5
+
+    public var label: String {
+        switch self {
+        case .created: "created"
+        case .commented: "commented"
+        case .attached: "attached"
+        case .followUp: "follow-up"
+        case .refused: "refused"
+        }
+    }
+}
+
+/// One incoming mail, chat or call, as raw bytes.
+public struct PBSubmitRequest: Hashable, Sendable, CallMessage {
+    public enum Contact: Hashable, Sendable {
+        /// An RFC 5322 message of at most 36 MiB. If the message exceeds 4 MiB, its largest attachments
+        /// are stored separately.
+        case mail([UInt8])
+        /// A web chat as JSON (Protocol/Specs/intake.md).
+        case chat([UInt8])
+        /// A call record as JSON (Protocol/Specs/intake.md).
+        case call([UInt8])
+    }
+
+    public var contact: Contact?
+    /// The queue for the case. If empty, the recipient's address determines the queue.
+    public var queue: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.queue)
+        switch self.contact {
+        case .mail(let value): writer.put(1, value)
+        case .chat(let value): writer.put(2, value)
+        case .call(let value): writer.put(3, value)
+        case nil: break
+        }
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        _ = try reader.reaches(1)
+        switch reader.field {
+        case 1: self.contact = .mail(try reader.take())
+        case 2: self.contact = .chat(try reader.take())
+        case 3: self.contact = .call(try reader.take())
+        default: break
+        }
+        try reader.endOneOf([1, 2, 3])
+        self.queue = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mail", 2: "chat", 3: "call", 4: "queue"] }
+}
+
+/// The result of submitting a mail, chat or call.
+public struct PBSubmitResponse: Hashable, Sendable, CallMessage {
+    /// The case that the mail, chat or call belongs to. Empty if there is none.
+    public var caseID: String = ""
+    /// The outcome. A duplicate reports the original outcome, except that ATTACHED is reported as
+    /// COMMENTED.
+    public var outcome: PBSubmitOutcome?
+    /// True if the same message was accepted earlier, so this request changed nothing.
+    public var duplicate: Bool = false
+    /// The key that identifies the mail, chat or call, such as its Message-ID.
+    public var externalKey: String = ""
+    /// The case's status now.
+    public var status: CaseStatus?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.status)
+        writer.plain(4, self.externalKey)
+        writer.plain(3, self.duplicate)
+        writer.optional(2, self.outcome)
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.outcome = try reader.known(2)
+        self.duplicate = try reader.plain(3)
+        self.externalKey = try reader.plain(4)
+        self.status = try reader.known(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "outcome", 3: "duplicate", 4: "external_key", 5: "status"] }
+}
+
+/// Asks for refused mails.
+public struct PBRefusedRequest: Hashable, Sendable, CallMessage {
+    /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
+    public var limit: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.limit)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.limit = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "limit"] }
+}
+
+/// A refused mail, for which no case was created.
+public struct PBRefusedMail: Hashable, Sendable, CallMessage {
+    /// The arrival time, in milliseconds since 1970.
+    public var at: Int64 = 0
+    /// The address of the sending mail system. May be empty.
+    public var from: String = ""
+    /// The reason.
+    public var reason: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.reason)
+        writer.plain(2, self.from)
+        writer.plain(1, self.at)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.at = try reader.plain(1)
+        self.from = try reader.plain(2)
+        self.reason = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "at", 2: "from", 3: "reason"] }
+}
+
+/// Refused mails.
+public struct PBRefusedResponse: Hashable, Sendable, CallMessage {
+    /// The mails, newest first.
+    public var mails: [PBRefusedMail] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.mails)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.mails = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails"] }
+}
+
+/// The methods of `casecluster.v1.Intake`.
+package enum IntakeMethods {
+    package static let submit = ProtocolMethod<PBSubmitRequest, PBSubmitResponse>(path: "/casecluster.v1.Intake/Submit")
+    package static let refused = ProtocolMethod<PBRefusedRequest, PBRefusedResponse>(path: "/casecluster.v1.Intake/Refused")
+}

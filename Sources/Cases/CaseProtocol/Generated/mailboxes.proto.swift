@@ -1,0 +1,386 @@
+// Written by Protocol/generate from casecluster/v1/mailboxes.proto. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// A connected mailbox.
+public struct PBMailbox: Hashable, Sendable, CallMessage {
+    /// The mailbox's mail address. Required.
+    public var address: String = ""
+    /// The queue that receives the mailbox's mail. Empty selects the queue that already lists the
+    /// address, or the default queue if none does.
+    public var queue: String = ""
+    /// `imaps://HOST[:PORT]`, or `imap://` for STARTTLS. A bare host means port 993.
+    public var imap: String = ""
+    /// `smtps://HOST[:PORT]`, or `smtp://` for STARTTLS. A bare host means port 587. Empty, for a
+    /// mailbox with a password, sets `uses_relay`.
+    public var smtp: String = ""
+    /// The user name for signing in. If empty, the mail address is used.
+    public var user: String = ""
+    /// The name of the OAuth provider, which also determines the IMAP and SMTP servers. Empty if the
+    /// mailbox uses a password.
+    public var provider: String = ""
+    /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
+    public var connectedAt: Int64 = 0
+    /// The reasons why the mailbox cannot read, send or keep copies, in the server's own words. Empty
+    /// if all of that works. Output only.
+    public var problem: String = ""
+    /// True if a test mail showed that the mailbox receives mail sent to `name+tag@domain`. Output
+    /// only.
+    public var takesTags: Bool = false
+    /// The user name for sending, if it is not `user`. With OAuth, this person signs in. A shared
+    /// mailbox at Microsoft needs it.
+    public var smtpUser: String = ""
+    /// True if email leaves through the cluster's `mail-relay` and not through `smtp`.
+    public var usesRelay: Bool = false
+    /// Which of the emails that were in the inbox at the first connection become cases: `all`,
+    /// `unread` or `today`. Empty while the admin has not chosen: then only the unread ones since
+    /// the day before do. Later emails always become cases.
+    public var imports: String = ""
+    /// The emails that were in the inbox at the first connection. All zero if none was left out.
+    /// Output only.
+    public var inbox: PBInboxCounts = .init()
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(13, self.inbox)
+        writer.plain(12, self.imports)
+        writer.plain(11, self.usesRelay)
+        writer.plain(10, self.smtpUser)
+        writer.plain(9, self.takesTags)
+        writer.plain(8, self.problem)
+        writer.plain(7, self.connectedAt)
+        writer.plain(6, self.provider)
+        writer.plain(5, self.user)
+        writer.plain(4, self.smtp)
+        writer.plain(3, self.imap)
+        writer.plain(2, self.queue)
+        writer.plain(1, self.address)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.address = try reader.plain(1)
+        self.queue = try reader.plain(2)
+        self.imap = try reader.plain(3)
+        self.smtp = try reader.plain(4)
+        self.user = try reader.plain(5)
+        self.provider = try reader.plain(6)
+        self.connectedAt = try reader.plain(7)
+        self.problem = try reader.plain(8)
+        self.takesTags = try reader.plain(9)
+        self.smtpUser = try reader.plain(10)
+        self.usesRelay = try reader.plain(11)
+        self.imports = try reader.plain(12)
+        if let value: PBInboxCounts = try reader.optional(13) { self.inbox = value }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "queue", 3: "imap", 4: "smtp", 5: "user", 6: "provider", 7: "connected_at", 8: "problem", 9: "takes_tags", 10: "smtp_user", 11: "uses_relay", 12: "imports", 13: "inbox"] }
+}
+
+/// The number of emails that each value of `Mailbox.imports` selects.
+public struct PBInboxCounts: Hashable, Sendable, CallMessage {
+    /// All emails in the inbox.
+    public var all: UInt32 = 0
+    /// The unread ones.
+    public var unread: UInt32 = 0
+    /// Those that arrived on the day of the connection.
+    public var today: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.today)
+        writer.plain(2, self.unread)
+        writer.plain(1, self.all)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.all = try reader.plain(1)
+        self.unread = try reader.plain(2)
+        self.today = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "all", 2: "unread", 3: "today"] }
+}
+
+/// The admin's choice about the emails that were in an inbox when it was connected.
+public struct PBImportMailboxRequest: Hashable, Sendable, CallMessage {
+    /// The mailbox. Required.
+    public var address: String = ""
+    /// See `Mailbox.imports`. Required.
+    public var imports: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.imports)
+        writer.plain(1, self.address)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.address = try reader.plain(1)
+        self.imports = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "imports"] }
+}
+
+/// An OAuth 2 provider, and the application that the admin registered there.
+public struct PBMailProvider: Hashable, Sendable, CallMessage {
+    /// The provider's name. Required. `google` and `microsoft` are predefined and need only a client
+    /// ID and secret.
+    public var name: String = ""
+    /// The URL of the authorization endpoint, `https://…`. It may include a query string.
+    public var authorizeURL: String = ""
+    /// The token endpoint, `https://…`.
+    public var tokenURL: String = ""
+    /// Scopes, separated by spaces.
+    public var scopes: String = ""
+    /// The IMAP server, in the format of `Mailbox.imap`.
+    public var imap: String = ""
+    /// The SMTP server, in the format of `Mailbox.smtp`.
+    public var smtp: String = ""
+    /// The application's id.
+    public var clientID: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.clientID)
+        writer.plain(6, self.smtp)
+        writer.plain(5, self.imap)
+        writer.plain(4, self.scopes)
+        writer.plain(3, self.tokenURL)
+        writer.plain(2, self.authorizeURL)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.authorizeURL = try reader.plain(2)
+        self.tokenURL = try reader.plain(3)
+        self.scopes = try reader.plain(4)
+        self.imap = try reader.plain(5)
+        self.smtp = try reader.plain(6)
+        self.clientID = try reader.plain(7)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "authorize_url", 3: "token_url", 4: "scopes", 5: "imap", 6: "smtp", 7: "client_id"] }
+}
+
+/// Has no fields.
+public struct PBListMailboxesRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// All mailboxes and providers.
+public struct PBListMailboxesResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by address; at most 50.
+    public var mailboxes: [PBMailbox] = []
+    /// Sorted by name.
+    public var providers: [PBMailProvider] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.providers)
+        writer.repeated(1, self.mailboxes)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.mailboxes = try reader.repeated(1)
+        self.providers = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailboxes", 2: "providers"] }
+}
+
+/// A mailbox to connect.
+public struct PBPutMailboxRequest: Hashable, Sendable, CallMessage {
+    /// The mailbox's settings. Required.
+    public var mailbox: PBMailbox = .init()
+    /// The mailbox's password. Required unless the mailbox uses an OAuth provider.
+    public var password: String = ""
+    /// The URL to which the OAuth provider redirects the browser after sign-in. Used only with OAuth.
+    public var redirectUri: String = ""
+    /// The password for sending, if it differs from `password`.
+    public var smtpPassword: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.smtpPassword)
+        writer.plain(3, self.redirectUri)
+        writer.plain(2, self.password)
+        writer.unlessEmpty(1, self.mailbox)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: PBMailbox = try reader.optional(1) { self.mailbox = value }
+        self.password = try reader.plain(2)
+        self.redirectUri = try reader.plain(3)
+        self.smtpPassword = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "password", 3: "redirect_uri", 4: "smtp_password"] }
+}
+
+/// The result of connecting a mailbox. It says whether an OAuth sign-in is still needed.
+public struct PBPutMailboxResponse: Hashable, Sendable, CallMessage {
+    /// The address at which the admin signs in; empty once the mailbox is connected.
+    public var authorizeURL: String = ""
+    /// The emails in the inbox, if the mailbox was connected for the first time.
+    public var inbox: PBInboxCounts = .init()
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(2, self.inbox)
+        writer.plain(1, self.authorizeURL)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.authorizeURL = try reader.plain(1)
+        if let value: PBInboxCounts = try reader.optional(2) { self.inbox = value }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "authorize_url", 2: "inbox"] }
+}
+
+/// The parameters that the provider added to the redirect address.
+public struct PBAuthorizeRequest: Hashable, Sendable, CallMessage {
+    /// The authorization code.
+    public var code: String = ""
+    /// The OAuth `state` parameter. It is valid for 15 minutes after the `Put` call.
+    public var state: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.state)
+        writer.plain(1, self.code)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.code = try reader.plain(1)
+        self.state = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "code", 2: "state"] }
+}
+
+/// A provider to store.
+public struct PBPutProviderRequest: Hashable, Sendable, CallMessage {
+    /// The provider's settings. Required.
+    public var provider: PBMailProvider = .init()
+    /// The application's secret.
+    public var clientSecret: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.clientSecret)
+        writer.unlessEmpty(1, self.provider)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: PBMailProvider = try reader.optional(1) { self.provider = value }
+        self.clientSecret = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "provider", 2: "client_secret"] }
+}
+
+/// A request to send a test mail from a mailbox to itself. The mail creates a case when it arrives.
+public struct PBTestMailboxRequest: Hashable, Sendable, CallMessage {
+    /// The mailbox. Required.
+    public var address: String = ""
+    /// The address to use as the customer of the resulting case. An agent's reply is sent there.
+    /// Required.
+    public var replyTo: String = ""
+    /// Identifies this test. A call with a new key sends a new mail. Required.
+    public var key: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.key)
+        writer.plain(2, self.replyTo)
+        writer.plain(1, self.address)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.address = try reader.plain(1)
+        self.replyTo = try reader.plain(2)
+        self.key = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "reply_to", 3: "key"] }
+}
+
+/// The progress of a test mail.
+public struct PBTestMailboxResponse: Hashable, Sendable, CallMessage {
+    /// The steps that have succeeded, in order.
+    public var steps: [PBTestStep] = []
+    /// Why the next step failed; empty if none did.
+    public var problem: String = ""
+    /// The test has ended.
+    public var done: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.done)
+        writer.plain(2, self.problem)
+        writer.repeated(1, self.steps)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.steps = try reader.repeated(1)
+        self.problem = try reader.plain(2)
+        self.done = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "steps", 2: "problem", 3: "done"] }
+}
+
+/// One step of a test mail.
+public struct PBTestStep: Hashable, Sendable, CallMessage {
+    /// The step's name: `signed-in`, `sent`, `arrived`, `tags`, `no-tags` or `case`.
+    public var name: String = ""
+    /// Time since the test began.
+    public var milliseconds: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.milliseconds)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.milliseconds = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "milliseconds"] }
+}
+
+/// The methods of `casecluster.v1.Mailboxes`.
+package enum MailboxesMethods {
+    package static let list = ProtocolMethod<PBListMailboxesRequest, PBListMailboxesResponse>(path: "/casecluster.v1.Mailboxes/List")
+    package static let put = ProtocolMethod<PBPutMailboxRequest, PBPutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Put")
+    package static let authorize = ProtocolMethod<PBAuthorizeRequest, PBPutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Authorize")
+    package static let chooseImports = ProtocolMethod<PBImportMailboxRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/ChooseImports")
+    package static let remove = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/Remove")
+    package static let putProvider = ProtocolMethod<PBPutProviderRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/PutProvider")
+    package static let test = ProtocolMethod<PBTestMailboxRequest, PBTestMailboxResponse>(path: "/casecluster.v1.Mailboxes/Test")
+}

@@ -1,0 +1,660 @@
+// Written by Protocol/generate from casecluster/v1/model.proto. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// The kind of a history entry.
+public enum PBEntryKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case was created. The text is the first message.
+    case created = 1
+    /// A public comment.
+    case comment = 2
+    /// An internal note. Staff only.
+    case note = 3
+    /// The status changed.
+    case status = 4
+    /// The owner or the queue changed, or an offer was declined.
+    case assignment = 5
+    /// A field, tag or link changed.
+    case field = 6
+    /// A mail, chat or call was attached to the case.
+    case interaction = 7
+    /// The survey was answered.
+    case survey = 8
+    /// Content was erased.
+    case erased = 9
+    /// The delivery outcome of a mail. `from` identifies the mailed entry, and `to` is the recipient.
+    /// The text is the failure reason, or empty on success. Staff only.
+    case delivery = 10
+    /// An AI agent's draft of an answer. Staff only.
+    case draft = 15
+    /// A review. `to` holds the rating, and the text holds the remarks. Staff only.
+    case review = 16
+
+    public var label: String {
+        switch self {
+        case .created: "created"
+        case .comment: "comment"
+        case .note: "note"
+        case .status: "status"
+        case .assignment: "assignment"
+        case .field: "field"
+        case .interaction: "interaction"
+        case .survey: "survey"
+        case .erased: "erased"
+        case .delivery: "delivery"
+        case .draft: "draft"
+        case .review: "review"
+        }
+    }
+}
+
+/// A link to another case.
+public struct PBCaseLink: Hashable, Sendable, CallMessage {
+    /// The relation between the cases.
+    public var kind: LinkKind?
+    /// The other case's id, 13 characters.
+    public var caseID: String = ""
+    /// If the linked case was created from a message of this case, this is the number of that
+    /// message's history entry. Otherwise 0. Output only.
+    public var entry: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.entry)
+        writer.plain(2, self.caseID)
+        writer.optional(1, self.kind)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.kind = try reader.known(1)
+        self.caseID = try reader.plain(2)
+        self.entry = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "case_id", 3: "entry"] }
+}
+
+/// The external party that a pending case waits for.
+public struct PBExternalWait: Hashable, Sendable, CallMessage {
+    /// Identifies the external party, by address if one is known.
+    public var party: String = ""
+    /// The reason for waiting. Shown to staff only.
+    public var reason: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.party)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.party = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "party", 2: "reason"] }
+}
+
+/// One case, without its history.
+public struct PBCase: Hashable, Sendable, CallMessage {
+    /// 12 characters of Crockford base 32 and a check character.
+    public var id: String = ""
+    /// Increases by one with every accepted command.
+    public var version: UInt64 = 0
+    /// The current status.
+    public var status: CaseStatus?
+    /// The case's title. If it was taken from an internal note or a former customer's message, the
+    /// customer reads "Case ID" instead.
+    public var title: String = ""
+    /// The case's customer.
+    public var requester: Requester = .init()
+    /// The channel of the first contact.
+    public var channel: Channel?
+    /// Details of the first contact, such as the address, phone number or chat widget.
+    public var channelInfo: [NamedValue] = []
+    /// The creation time.
+    public var createdAt: Int64 = 0
+    /// The time of the last change.
+    public var updatedAt: Int64 = 0
+    /// The responsible agent. Empty if there is none.
+    public var owner: String = ""
+    /// The queue that the case belongs to.
+    public var queue: String = ""
+    /// The queue's team.
+    public var team: String = ""
+    /// The case's priority.
+    public var priority: Priority?
+    /// The tags, sorted.
+    public var tags: [String] = []
+    /// Custom fields, sorted by name.
+    public var fields: [NamedValue] = []
+    /// Links to other cases, in creation order.
+    public var links: [PBCaseLink] = []
+    /// Set while the case is escalated, or assigned after an escalation. Staff only.
+    public var escalation: Escalation?
+    /// The reason for parking the case. Staff only.
+    public var parkedReason: String = ""
+    /// The external party that the case waits for, if any. Staff only.
+    public var externalWait: PBExternalWait?
+    /// The time at which the current solution was proposed, or 0 if there is none.
+    public var resolvedAt: Int64 = 0
+    /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
+    /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
+    /// reply.
+    public var dueAt: Int64 = 0
+    /// The time at which the case was closed, or 0.
+    public var closedAt: Int64 = 0
+    /// The time at which the case was archived, or 0.
+    public var archivedAt: Int64 = 0
+    /// The number of times that the case was reopened after being resolved.
+    public var reopenCount: UInt32 = 0
+    /// The requester's feedback after the case ended, if any.
+    public var survey: Survey?
+    /// The number of history entries.
+    public var entryCount: UInt64 = 0
+    /// When staff first wrote to the requester; 0 if not yet.
+    public var firstResponseAt: Int64 = 0
+    /// The replies that await mail delivery. Returned only by Get. Staff only.
+    public var deliveries: [PBDelivery] = []
+    /// The last public message. Staff only.
+    public var lastMessage: PBLastMessage?
+    /// The actions that the caller may perform now, by their casectl names, such as "comment" or
+    /// "propose-solution". Returned only by Get.
+    public var actions: [String] = []
+    /// The address that replies are mailed to. Empty if replies appear only on the customer's page.
+    /// Returned only by Get. Staff only.
+    public var answersTo: String = ""
+    /// True if replies cannot reach the customer, who has neither a known mail address nor a customer
+    /// page. Returned only by Get. Staff only.
+    public var noWay: Bool = false
+    /// True if the customer added a comment when accepting the solution, and staff have not read it
+    /// yet. Staff only.
+    public var unread: Bool = false
+    /// The CC addresses for replies. Returned only by Get. Staff only.
+    public var copies: [String] = []
+    /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
+    /// level applies. Staff only.
+    public var answerDue: Int64 = 0
+    /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
+    /// pending. Staff only.
+    public var solutionDue: Int64 = 0
+    /// The time at which the case entered its queue, which determines its position. Staff only.
+    public var queuedAt: Int64 = 0
+    /// The rank among waiting cases of equal priority; higher ranks are served first. The rank is 4 if
+    /// the case has an active supervisor alert, 3 if it returned from an absent owner, 2 if it is
+    /// escalated, and 1 otherwise. Staff only.
+    public var turn: UInt32 = 0
+    /// The active alerts to supervisors, oldest first. An alert ends when the awaited reply or
+    /// solution is sent, or when a supervisor dismisses it. Staff only.
+    public var helpCalls: [PBHelpCall] = []
+    /// An AI agent's latest draft, if any. It is cleared when a reply is sent. Returned only by Get.
+    /// Staff only.
+    public var draft: PBDraft?
+    /// True if this is only a summary of another team's case. The caller sees it because they serve
+    /// the same customer. Only the ID, title, requester, creation time and end time are set.
+    public var isOutline: Bool = false
+    /// True if the case became active again because its wait for an answer timed out. The next message
+    /// clears the flag. Staff only.
+    public var noAnswer: Bool = false
+    /// True if the case will be resolved at due_at unless the customer replies. Staff only. Withdrawn
+    /// in cluster version 5.
+    public var silenceSolves: Bool = false
+    /// Withdrawn: never set.
+    public var mayBeOver: Bool = false
+    /// True if an agent may resolve the case without writing a message. This requires that the
+    /// customer has already had a reply, and that their last message did not reject a solution. Staff
+    /// only.
+    public var messageIsOptional: Bool = false
+    /// The mail addresses to which staff gave a role on this case, such as customer or participant.
+    /// Staff only.
+    public var senders: [Sender] = []
+    /// The latest review; the history has all of them. Staff only.
+    public var review: Review?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(56, self.review)
+        writer.repeated(55, self.senders)
+        writer.repeated(54, self.helpCalls)
+        writer.plain(53, self.messageIsOptional)
+        writer.plain(52, self.mayBeOver)
+        writer.plain(51, self.silenceSolves)
+        writer.plain(50, self.noAnswer)
+        writer.plain(46, self.unread)
+        writer.plain(45, self.noWay)
+        writer.repeated(44, self.copies)
+        writer.plain(43, self.isOutline)
+        writer.plain(42, self.turn)
+        writer.optional(41, self.draft)
+        writer.plain(40, self.queuedAt)
+        writer.plain(33, self.solutionDue)
+        writer.plain(32, self.answerDue)
+        writer.plain(31, self.answersTo)
+        writer.repeated(30, self.actions)
+        writer.optional(29, self.lastMessage)
+        writer.repeated(28, self.deliveries)
+        writer.plain(27, self.firstResponseAt)
+        writer.plain(26, self.entryCount)
+        writer.optional(25, self.survey)
+        writer.plain(24, self.reopenCount)
+        writer.plain(23, self.archivedAt)
+        writer.plain(22, self.closedAt)
+        writer.plain(21, self.dueAt)
+        writer.plain(20, self.resolvedAt)
+        writer.optional(19, self.externalWait)
+        writer.plain(18, self.parkedReason)
+        writer.optional(17, self.escalation)
+        writer.repeated(16, self.links)
+        writer.repeated(15, self.fields)
+        writer.repeated(14, self.tags)
+        writer.optional(13, self.priority)
+        writer.plain(12, self.team)
+        writer.plain(11, self.queue)
+        writer.plain(10, self.owner)
+        writer.plain(9, self.updatedAt)
+        writer.plain(8, self.createdAt)
+        writer.repeated(7, self.channelInfo)
+        writer.optional(6, self.channel)
+        writer.unlessEmpty(5, self.requester)
+        writer.plain(4, self.title)
+        writer.optional(3, self.status)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.status = try reader.known(3)
+        self.title = try reader.plain(4)
+        if let value: Requester = try reader.optional(5) { self.requester = value }
+        self.channel = try reader.known(6)
+        self.channelInfo = try reader.repeated(7)
+        self.createdAt = try reader.plain(8)
+        self.updatedAt = try reader.plain(9)
+        self.owner = try reader.plain(10)
+        self.queue = try reader.plain(11)
+        self.team = try reader.plain(12)
+        self.priority = try reader.known(13)
+        self.tags = try reader.repeated(14)
+        self.fields = try reader.repeated(15)
+        self.links = try reader.repeated(16)
+        self.escalation = try reader.known(17)
+        self.parkedReason = try reader.plain(18)
+        self.externalWait = try reader.optional(19)
+        self.resolvedAt = try reader.plain(20)
+        self.dueAt = try reader.plain(21)
+        self.closedAt = try reader.plain(22)
+        self.archivedAt = try reader.plain(23)
+        self.reopenCount = try reader.plain(24)
+        self.survey = try reader.optional(25)
+        self.entryCount = try reader.plain(26)
+        self.firstResponseAt = try reader.plain(27)
+        self.deliveries = try reader.repeated(28)
+        self.lastMessage = try reader.optional(29)
+        self.actions = try reader.repeated(30)
+        self.answersTo = try reader.plain(31)
+        self.answerDue = try reader.plain(32)
+        self.solutionDue = try reader.plain(33)
+        self.queuedAt = try reader.plain(40)
+        self.draft = try reader.optional(41)
+        self.turn = try reader.plain(42)
+        self.isOutline = try reader.plain(43)
+        self.copies = try reader.repeated(44)
+        self.noWay = try reader.plain(45)
+        self.unread = try reader.plain(46)
+        self.noAnswer = try reader.plain(50)
+        self.silenceSolves = try reader.plain(51)
+        self.mayBeOver = try reader.plain(52)
+        self.messageIsOptional = try reader.plain(53)
+        self.helpCalls = try reader.repeated(54)
+        self.senders = try reader.allKnown(55)
+        self.review = try reader.optional(56)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review"] }
+}
+
+/// An automatic alert that asks supervisors to help with a case.
+public struct PBHelpCall: Hashable, Sendable, CallMessage {
+    /// The reason for the alert.
+    public var reason: HelpReason?
+    /// The time at which the alert was raised.
+    public var since: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.since)
+        writer.optional(1, self.reason)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.reason = try reader.known(1)
+        self.since = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "since"] }
+}
+
+/// An AI agent's draft of an answer.
+public struct PBDraft: Hashable, Sendable, CallMessage {
+    /// The suggested reply.
+    public var text: String = ""
+    /// The principal who wrote the draft.
+    public var by: String = ""
+    /// The time at which the draft was written.
+    public var at: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.at)
+        writer.plain(2, self.by)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.by = try reader.plain(2)
+        self.at = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "by", 3: "at"] }
+}
+
+/// The last public message of a case.
+public struct PBLastMessage: Hashable, Sendable, CallMessage {
+    /// The start of the message, as one line of at most 160 bytes.
+    public var text: String = ""
+    /// The author, usually as a principal name. A third party appears by mail address, and staff in a
+    /// chat appear by chat name. Empty if staff recorded the message on the customer's behalf.
+    public var from: String = ""
+    /// True if the message counts as coming from the customer rather than from staff.
+    public var customers: Bool = false
+    /// The time of the message.
+    public var at: Int64 = 0
+    /// The display name of a member of staff; empty for customers.
+    public var fromName: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.fromName)
+        writer.plain(4, self.at)
+        writer.plain(3, self.customers)
+        writer.plain(2, self.from)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.from = try reader.plain(2)
+        self.customers = try reader.plain(3)
+        self.at = try reader.plain(4)
+        self.fromName = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "from", 3: "customers", 4: "at", 5: "from_name"] }
+}
+
+/// A mail to the customer that has not been delivered yet.
+public struct PBDelivery: Hashable, Sendable, CallMessage {
+    /// The number of the history entry being mailed.
+    public var number: UInt64 = 0
+    /// The number of delivery attempts so far.
+    public var tries: UInt32 = 0
+    /// The time of the next attempt.
+    public var nextAt: Int64 = 0
+    /// The reason why the last attempt failed. Empty before the first attempt and while an attempt is
+    /// in flight.
+    public var problem: String = ""
+    /// The case that the mail belongs to.
+    public var caseID: String = ""
+    /// When the text was written.
+    public var since: Int64 = 0
+    /// 0 for the mail to the customer. Otherwise the recipient's position in the CC list, starting at
+    /// 1.
+    public var copy: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.copy)
+        writer.plain(6, self.since)
+        writer.plain(5, self.caseID)
+        writer.plain(4, self.problem)
+        writer.plain(3, self.nextAt)
+        writer.plain(2, self.tries)
+        writer.plain(1, self.number)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.tries = try reader.plain(2)
+        self.nextAt = try reader.plain(3)
+        self.problem = try reader.plain(4)
+        self.caseID = try reader.plain(5)
+        self.since = try reader.plain(6)
+        self.copy = try reader.plain(7)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "tries", 3: "next_at", 4: "problem", 5: "case_id", 6: "since", 7: "copy"] }
+}
+
+/// One item of a case's history.
+public struct PBEntry: Hashable, Sendable, CallMessage {
+    /// The entry's number within the case, starting at 1. A requester sees gaps where entries are
+    /// hidden.
+    public var number: UInt64 = 0
+    /// The case version that created the entry.
+    public var version: UInt64 = 0
+    /// The kind of entry.
+    public var kind: PBEntryKind?
+    /// The time of the entry, by the shard's clock.
+    public var at: Int64 = 0
+    /// The principal who performed the action.
+    public var actor: String = ""
+    /// The actor's role.
+    public var role: Role?
+    /// The casectl name of the action that changed the case's status. Empty if the status did not
+    /// change.
+    public var action: String = ""
+    /// True if only staff may read the entry.
+    public var staffOnly: Bool = false
+    /// The message text, or the reason for the action.
+    public var text: String = ""
+    /// The field, tag or link that changed, or empty.
+    public var field: String = ""
+    /// The old value. A status is given by name.
+    public var from: String = ""
+    /// The new value.
+    public var to: String = ""
+    /// The files attached to the message.
+    public var attachments: [Attachment] = []
+    /// Details of the mail, chat or call in which the message arrived, such as its channel and
+    /// Message-ID.
+    public var interaction: [NamedValue] = []
+    /// The raw message can be fetched with GetRaw.
+    public var hasRaw: Bool = false
+    /// The actor's display name, if the actor is a staff member who has one.
+    public var actorName: String = ""
+    /// If the actor signed in through a link in a mail, this is the address that the mail was sent to.
+    /// Otherwise empty. It does not prove the actor's identity, because mail can be forwarded.
+    public var linkSentTo: String = ""
+    /// The individual lines of a chat. `text` holds the same chat as a transcript.
+    public var chat: [PBChatLine] = []
+    /// The text as HTML that is safe to embed. Empty for a plain-text message. Instead of `src`, each
+    /// `img` element has `data-file` (an index into `attachments`) or `data-src` (a remote URL).
+    public var html: String = ""
+    /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
+    public var arrivedAt: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(28, self.arrivedAt)
+        writer.plain(27, self.html)
+        writer.repeated(26, self.chat)
+        writer.plain(25, self.linkSentTo)
+        writer.plain(16, self.actorName)
+        writer.plain(15, self.hasRaw)
+        writer.repeated(14, self.interaction)
+        writer.repeated(13, self.attachments)
+        writer.plain(12, self.to)
+        writer.plain(11, self.from)
+        writer.plain(10, self.field)
+        writer.plain(9, self.text)
+        writer.plain(8, self.staffOnly)
+        writer.plain(7, self.action)
+        writer.optional(6, self.role)
+        writer.plain(5, self.actor)
+        writer.plain(4, self.at)
+        writer.optional(3, self.kind)
+        writer.plain(2, self.version)
+        writer.plain(1, self.number)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.kind = try reader.known(3)
+        self.at = try reader.plain(4)
+        self.actor = try reader.plain(5)
+        self.role = try reader.known(6)
+        self.action = try reader.plain(7)
+        self.staffOnly = try reader.plain(8)
+        self.text = try reader.plain(9)
+        self.field = try reader.plain(10)
+        self.from = try reader.plain(11)
+        self.to = try reader.plain(12)
+        self.attachments = try reader.repeated(13)
+        self.interaction = try reader.repeated(14)
+        self.hasRaw = try reader.plain(15)
+        self.actorName = try reader.plain(16)
+        self.linkSentTo = try reader.plain(25)
+        self.chat = try reader.repeated(26)
+        self.html = try reader.plain(27)
+        self.arrivedAt = try reader.plain(28)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at"] }
+}
+
+/// A line of a chat.
+public struct PBChatLine: Hashable, Sendable, CallMessage {
+    /// The time of the line.
+    public var at: Int64 = 0
+    /// The speaker's name in the chat.
+    public var name: String = ""
+    /// The speaker's role: ROLE_REQUESTER, ROLE_AGENT, or ROLE_AI_AGENT if the speaker is a program.
+    public var role: Role?
+    /// The text of the line.
+    public var text: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.text)
+        writer.optional(3, self.role)
+        writer.plain(2, self.name)
+        writer.plain(1, self.at)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.at = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.role = try reader.known(3)
+        self.text = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "at", 2: "name", 3: "role", 4: "text"] }
+}
+
+/// The result of an accepted command.
+public struct PBReceipt: Hashable, Sendable, CallMessage {
+    /// The case.
+    public var caseID: String = ""
+    /// The case's version after the command.
+    public var version: UInt64 = 0
+    /// The case's status after the command.
+    public var status: CaseStatus?
+    /// The case's owner after the command. Empty if there is none.
+    public var owner: String = ""
+    /// The time of the command, by the shard's clock.
+    public var at: Int64 = 0
+    /// The key under which this result is stored. The caller provided it, or the server generated it.
+    public var idempotencyKey: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.idempotencyKey)
+        writer.plain(5, self.at)
+        writer.plain(4, self.owner)
+        writer.optional(3, self.status)
+        writer.plain(2, self.version)
+        writer.plain(1, self.caseID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.status = try reader.known(3)
+        self.owner = try reader.plain(4)
+        self.at = try reader.plain(5)
+        self.idempotencyKey = try reader.plain(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key"] }
+}
+
+/// Details of a failed call. The server sends them in the gRPC trailer `casecluster-error-bin`, in
+/// addition to grpc-status and grpc-message.
+public struct PBErrorDetail: Hashable, Sendable, CallMessage {
+    /// A stable error identifier, such as wrong-status, stale-version, key-reused or not-leader.
+    public var kind: String = ""
+    /// The field or action that the error refers to, or empty.
+    public var field: String = ""
+    /// The case's current version. Set if `kind` is stale-version.
+    public var currentVersion: UInt64 = 0
+    /// True if the command may still take effect. Retry with the same idempotency key.
+    public var outcomeUnknown: Bool = false
+    /// True if the refusal is committed and stored, so that the same request gets the same refusal.
+    public var refused: Bool = false
+    /// The leader's address, if `kind` is not-leader and the leader is known.
+    public var leader: String = ""
+    /// The suggested delay before a retry, in milliseconds. 0 if there is no suggestion.
+    public var retryAfterMs: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.retryAfterMs)
+        writer.plain(6, self.leader)
+        writer.plain(5, self.refused)
+        writer.plain(4, self.outcomeUnknown)
+        writer.plain(3, self.currentVersion)
+        writer.plain(2, self.field)
+        writer.plain(1, self.kind)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.kind = try reader.plain(1)
+        self.field = try reader.plain(2)
+        self.currentVersion = try reader.plain(3)
+        self.outcomeUnknown = try reader.plain(4)
+        self.refused = try reader.plain(5)
+        self.leader = try reader.plain(6)
+        self.retryAfterMs = try reader.plain(7)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "field", 3: "current_version", 4: "outcome_unknown", 5: "refused", 6: "leader", 7: "retry_after_ms"] }
+}

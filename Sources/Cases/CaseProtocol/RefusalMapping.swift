@@ -1,0 +1,197 @@
+import CaseModel
+import Primitives
+
+/// An error as sent to clients: a gRPC status code, a human-readable message and machine-readable
+/// details.
+package struct WireError: Error, Sendable {
+    /// The gRPC status code, as defined by `google.rpc.Code`.
+    package let code: Int
+    /// Describes the cause. Never contains case content.
+    package let message: String
+    /// The details, which are sent in the trailer `casecluster-error-bin`.
+    package let detail: PBErrorDetail
+
+    package init(code: Int, message: String, detail: PBErrorDetail) {
+        self.code = code
+        self.message = message
+        self.detail = detail
+    }
+
+    /// Creates an error of the given kind, optionally naming a request field.
+    package init(
+        code: Int,
+        kind: ErrorKind,
+        field: String = "",
+        message: String,
+        retryAfterMilliseconds: UInt32 = 0,
+        outcomeUnknown: Bool = false
+    ) {
+        self.code = code
+        self.message = message
+        detail = PBErrorDetail.with {
+            $0.kind = kind.rawValue
+            $0.field = field
+            $0.retryAfterMs = retryAfterMilliseconds
+            $0.outcomeUnknown = outcomeUnknown
+        }
+    }
+
+    /// The name of the gRPC trailer that carries `detail`.
+    package static let trailer = "casecluster-error-bin"
+
+    /// The gRPC status codes that CaseCluster uses.
+    package enum Code {
+        /// The request is invalid regardless of the current state.
+        package static let invalidArgument = 3
+        /// The case does not exist, or the caller may not see it.
+        package static let notFound = 5
+        /// The idempotency key was already used with different content.
+        package static let alreadyExists = 6
+        /// The caller's role does not permit the operation.
+        package static let permissionDenied = 7
+        /// A limit was exceeded. The caller should retry later.
+        package static let resourceExhausted = 8
+        /// The case's state does not allow the operation.
+        package static let failedPrecondition = 9
+        /// The request was based on an outdated version.
+        package static let aborted = 10
+        /// The requested feed position is too old.
+        package static let outOfRange = 11
+        /// The cluster can't serve the request right now. The caller should retry with the same
+        /// idempotency key.
+        package static let unavailable = 14
+        /// The token is missing or invalid.
+        package static let unauthenticated = 16
+    }
+}
+
+extension WireError {
+    package init(_ fault: RequestError) {
+        self.init(
+            code: Code.invalidArgument,
+            kind: .invalidRequest,
+            field: fault.field,
+            message: fault.description
+        )
+    }
+
+    /// Creates the error for an invalid request field.
+    package static func invalid(_ field: String, _ reason: String) -> WireError {
+        WireError(RequestError(field, reason))
+    }
+
+    /// Creates the error for a command that a business rule refused. Most refusals are final and
+    /// are stored under the idempotency key. For a temporary refusal, the error includes a retry
+    /// delay.
+    package init(_ refusal: CaseRefusal) {
+        let (code, kind, field, message) = Self.describe(refusal)
+        self.code = code
+        self.message = message
+        detail = PBErrorDetail.with {
+            $0.kind = kind.rawValue
+            $0.field = field
+            if refusal.isRemembered { $0.refused = true } else { $0.retryAfterMs = 1_000 }
+            if case .staleVersion(let current) = refusal { $0.currentVersion = current }
+        }
+    }
+
+    private typealias Description = (code: Int, kind: ErrorKind, field: String, message: String)
+
+    private static func describe(_ refusal: CaseRefusal) -> Description {
+        switch refusal {
+        case .notFound: (Code.notFound, .notFound, "case_id", "no such case")
+        case .wrongStatus(let action, let status):
+            (
+                Code.failedPrecondition, .wrongStatus, action.label,
+                "\(action.label) is not possible in status \(status.label)"
+            )
+        case .wrongRole(let action, let role):
+            (
+                Code.permissionDenied, .wrongRole, action.label,
+                "\(action.label) is not allowed for the role \(role.label) here"
+            )
+        case .notByLink(let action):
+            (
+                Code.permissionDenied, .notByLink, action.label,
+                """
+                \(action.label) is not possible by the link in a mail, which only lets you read, \
+                answer and rate its case: sign in, or ask the centre
+                """
+            )
+        case .notOwner(let action):
+            (
+                Code.permissionDenied, .notOwner, action.label,
+                "\(action.label) is only for the case's owner"
+            )
+        case .notRequester:
+            (Code.permissionDenied, .notRequester, "", "this is another requester's case")
+        case .wrongTeam(let team):
+            (Code.permissionDenied, .wrongTeam, "", "the case belongs to team \(team)")
+        case .missing(let field):
+            (Code.invalidArgument, .missing, field, "\(field): is required")
+        case .invalid(let field, let reason):
+            (Code.invalidArgument, .invalid, field, "\(field): \(reason)")
+        case .tooLong(let field, let limit):
+            (Code.invalidArgument, .tooLong, field, "\(field): more than \(limit)")
+        case .staleVersion(let current):
+            (
+                Code.aborted, .staleVersion, "expected_version",
+                "the case is at version \(current) by now: read it and decide again"
+            )
+        case .unsuitableAgent(let id, let reason):
+            (Code.failedPrecondition, .unsuitableAgent, "agent", "\(id): \(reason)")
+        case .needsSupervisor:
+            (
+                Code.permissionDenied, .needsSupervisor, "",
+                """
+                the case was escalated to a supervisor: only supervisors answer, take, close or \
+                move it
+                """
+            )
+        case .overLimit(let agent, let maximum):
+            (
+                Code.failedPrecondition, .overLimit, "agent",
+                "\(agent) has \(maximum) cases, which is the maximum"
+            )
+        case .notDue(let dueAt):
+            (Code.failedPrecondition, .notDue, "", "not before \(dueAt)")
+        case .alreadyDone(let action):
+            (
+                Code.failedPrecondition, .alreadyDone, action.label,
+                "\(action.label) was already done and can be done only once"
+            )
+        case .keyReused:
+            (
+                Code.alreadyExists, .keyReused, "idempotency_key",
+                "the idempotency key was used with other content: use a new key"
+            )
+        case .queueClosed(let queue):
+            (
+                Code.unavailable, .queueClosed, "queue",
+                "queue \(queue) is being removed: try again in a moment"
+            )
+        case .ownerAtWork(let owner):
+            (
+                Code.failedPrecondition, .ownerAtWork, "",
+                "\(owner) has the case and is at work: ask them, or a supervisor"
+            )
+        case .draftsOnly(let queue):
+            (
+                Code.permissionDenied, .draftsOnly, "",
+                "AI agents write drafts in queue \(queue), and people send them: see queue set --ai-sends-unseen"
+            )
+        case .noWay(let action):
+            (
+                Code.failedPrecondition, .noWay, action.label,
+                "nobody would read it: add the customer's mail address, or call them"
+            )
+        case .needsVersion(let version):
+            (
+                Code.failedPrecondition, .version, "",
+                "this needs cluster version \(version): an admin raises it with casectl cluster upgrade"
+            )
+        case .staleEpoch:
+            (Code.unavailable, .staleEpoch, "", "the coordinator changed just now: try again")
+        }
+    }
+}

@@ -1,0 +1,64 @@
+import CaseModel
+import Primitives
+
+extension CaseOutline {
+
+    /// Returns whether the actor may see the case that this summary describes.
+    package func isVisible(to actor: Actor, as id: CaseID) -> Bool {
+        CaseMachine.maySee(
+            actor,
+            id,
+            status: status,
+            isWithdrawn: isWithdrawn,
+            requester: requester,
+            owner: owner,
+            queue: queue,
+            team: team,
+            handedUpTo: escalationTarget,
+            alsoFor: alsoFor,
+            movedBy: movedBy
+        )
+    }
+}
+
+extension FeedItem {
+    /// Creates the item from the `head` and `names` columns of a row in `changes`.
+    init(_ head: AuditEntry, _ names: CustomerNames, position: UInt64) {
+        self.init(
+            position: position,
+            at: head.at,
+            caseID: head.caseID,
+            version: head.version,
+            action: head.action,
+            by: head.role == .requester ? names.actor ?? PrincipalID("") : head.actor,
+            role: head.role,
+            firstEntry: head.firstEntry,
+            entryCount: head.entryCount,
+            publicEntryCount: head.publicEntryCount,
+            before: head.before,
+            after: head.after,
+            dueAt: head.dueAt
+        )
+        before?.requester = names.former ?? names.requester
+        after.requester = names.requester
+    }
+
+    /// Returns whether the actor sees this feed item as a change, as a removal, or not at all.
+    package func view(for actor: Actor) -> FeedView {
+        if after.isVisible(to: actor, as: caseID) {
+            return actor.role == .requester && publicEntryCount == 0 ? .hidden : .changed
+        }
+        if let before, before.isVisible(to: actor, as: caseID) { return .gone }
+        return .hidden
+    }
+}
+
+/// Says whether a user sees a feed item as a change, as a removal, or not at all.
+package enum FeedView: Hashable, Sendable {
+    /// The case changed and is visible to the actor.
+    case changed
+    /// The actor can no longer see the case, so the client should drop it.
+    case gone
+    /// The item is not sent to the actor.
+    case hidden
+}

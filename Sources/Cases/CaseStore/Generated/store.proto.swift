@@ -1,0 +1,809 @@
+// Written by Protocol/generate from casecluster/node/store.proto. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// The sort order of a case list.
+package enum CaseSort: UInt8, ProtoEnumeration {
+    package typealias RawValue = UInt8
+
+    /// The oldest first.
+    case created = 1
+    /// The newest first.
+    case createdDescending = 2
+    /// Least recently changed first.
+    case updated = 3
+    /// Most recently changed first.
+    case updatedDescending = 4
+    /// The order in which a queue is served: by priority, then `CaseRecord.turn`, then waiting time.
+    /// Lists only waiting cases.
+    case queue = 5
+    /// Earliest service-level deadline first. Lists only cases with a running service-level clock.
+    case due = 6
+    /// Active cases, newest first, followed by ended cases, most recently ended first.
+    case liveFirst = 7
+
+    package var label: String {
+        switch self {
+        case .created: "created"
+        case .createdDescending: "created-descending"
+        case .updated: "updated"
+        case .updatedDescending: "updated-descending"
+        case .queue: "queue"
+        case .due: "due"
+        case .liveFirst: "live-first"
+        }
+    }
+}
+
+/// The filter and sort order of a case list.
+package struct CaseQuery: Hashable, Sendable, ProtoMessage {
+    /// The caller. The list holds only cases that the caller may see, and is redacted for a requester.
+    /// Nil for the node's internal queries.
+    package var scope: Actor?
+    /// The statuses to match. Empty matches all except deleted.
+    package var statuses: [CaseStatus]
+    package var queue: QueueID?
+    /// Matches only cases of this team.
+    package var team: TeamID?
+    /// Matches only cases with this owner.
+    package var owner: PrincipalID?
+    /// The requesters to match. Empty matches all.
+    package var requesters: [PrincipalID]
+    /// The priorities to match. Empty matches all.
+    package var priorities: [Priority]
+    /// Matches only cases that are in one of these queues and have an active alert to supervisors. Nil
+    /// disables the filter.
+    package var needsHelpIn: QueueList?
+    /// Matches only cases whose first contact arrived through this channel.
+    package var channel: Channel?
+    package var tag: String?
+    /// Matches only cases in which the customer left a comment when closing the case, and staff have
+    /// not read it.
+    package var isUnread: Bool
+    /// Matches cases that have all of these words in the title or in the customer's name, address or
+    /// phone number.
+    package var words: CaseWords?
+    /// Matches only cases whose customer may need no further help. See `CaseRecord.mayBeOver`.
+    package var mayBeOver: Bool
+    /// Matches only cases changed at or after this time.
+    package var updatedSince: Timestamp?
+    /// Also returns cases that `scope` may not see. The calling code must redact them.
+    package var includesOthers: Bool
+    /// The sort order.
+    package var sort: CaseSort
+    /// The last sort key of the previous page. The list continues after it.
+    package var after: CaseSortKey?
+    /// The page size, clamped to 1...`StoreLimits.readPageMax`.
+    package var limit: Int
+
+    package init(
+        scope: Actor?,
+        statuses: [CaseStatus] = [],
+        queue: QueueID? = nil,
+        team: TeamID? = nil,
+        owner: PrincipalID? = nil,
+        requesters: [PrincipalID] = [],
+        priorities: [Priority] = [],
+        needsHelpIn: QueueList? = nil,
+        channel: Channel? = nil,
+        tag: String? = nil,
+        isUnread: Bool = false,
+        words: CaseWords? = nil,
+        mayBeOver: Bool = false,
+        updatedSince: Timestamp? = nil,
+        includesOthers: Bool = false,
+        sort: CaseSort = CaseSort.created,
+        after: CaseSortKey? = nil,
+        limit: Int = 100
+    ) {
+        self.scope = scope
+        self.statuses = statuses
+        self.queue = queue
+        self.team = team
+        self.owner = owner
+        self.requesters = requesters
+        self.priorities = priorities
+        self.needsHelpIn = needsHelpIn
+        self.channel = channel
+        self.tag = tag
+        self.isUnread = isUnread
+        self.words = words
+        self.mayBeOver = mayBeOver
+        self.updatedSince = updatedSince
+        self.includesOthers = includesOthers
+        self.sort = sort
+        self.after = after
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(18, self.limit)
+        writer.optional(17, self.after)
+        writer.plain(16, self.sort)
+        writer.plain(15, self.includesOthers)
+        writer.optional(14, self.updatedSince)
+        writer.plain(13, self.mayBeOver)
+        writer.optional(12, self.words)
+        writer.plain(11, self.isUnread)
+        writer.optional(10, self.tag)
+        writer.optional(9, self.channel)
+        writer.optional(8, self.needsHelpIn)
+        writer.repeated(7, self.priorities)
+        writer.repeated(6, self.requesters)
+        writer.optional(5, self.owner)
+        writer.optional(4, self.team)
+        writer.optional(3, self.queue)
+        writer.repeated(2, self.statuses)
+        writer.optional(1, self.scope)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.scope = try reader.optional(1)
+        self.statuses = try reader.repeated(2)
+        self.queue = try reader.optional(3)
+        self.team = try reader.optional(4)
+        self.owner = try reader.optional(5)
+        self.requesters = try reader.repeated(6)
+        self.priorities = try reader.repeated(7)
+        self.needsHelpIn = try reader.optional(8)
+        self.channel = try reader.optional(9)
+        self.tag = try reader.optional(10)
+        self.isUnread = try reader.plain(11)
+        self.words = try reader.optional(12)
+        self.mayBeOver = try reader.plain(13)
+        self.updatedSince = try reader.optional(14)
+        self.includesOthers = try reader.plain(15)
+        self.sort = try reader.plain(16)
+        self.after = try reader.optional(17)
+        self.limit = try reader.plain(18)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.scope == right.scope else { return false }
+        guard left.statuses == right.statuses else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.team == right.team else { return false }
+        guard left.owner == right.owner else { return false }
+        guard left.requesters == right.requesters else { return false }
+        guard left.priorities == right.priorities else { return false }
+        guard left.needsHelpIn == right.needsHelpIn else { return false }
+        guard left.channel == right.channel else { return false }
+        guard left.tag.hasSameBytes(as: right.tag) else { return false }
+        guard left.isUnread == right.isUnread else { return false }
+        guard left.words == right.words else { return false }
+        guard left.mayBeOver == right.mayBeOver else { return false }
+        guard left.updatedSince == right.updatedSince else { return false }
+        guard left.includesOthers == right.includesOthers else { return false }
+        guard left.sort == right.sort else { return false }
+        guard left.after == right.after else { return false }
+        guard left.limit == right.limit else { return false }
+        return true
+    }
+}
+
+/// A case's position in a sorted list. It is used in page tokens and to merge the results of several
+/// shards.
+///
+/// Keys ascend in every sort order, because descending components are stored negated.
+package struct CaseSortKey: Hashable, Sendable, ProtoMessage {
+    /// The key's components, most significant first.
+    package var parts: [Int64]
+
+    package init(
+        _ parts: [Int64] = []
+    ) {
+        self.parts = parts
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.parts)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.parts = try reader.repeated(1)
+    }
+}
+
+/// One page of a list.
+package struct CasePage: Hashable, Sendable, ProtoMessage {
+    /// The cases, in the query's sort order.
+    package var records: [CaseRecord]
+    /// The key at which the next page continues, or nil at the end. Even a partial page may have a
+    /// next page.
+    package var next: CaseSortKey?
+
+    package init(
+        records: [CaseRecord] = [],
+        next: CaseSortKey? = nil
+    ) {
+        self.records = records
+        self.next = next
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(2, self.next)
+        writer.repeated(1, self.records)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.records = try reader.repeated(1)
+        self.next = try reader.optional(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.records { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+}
+
+/// The state of an idempotency key.
+package enum KeyLookup: Hashable, Sendable, ProtoMessage {
+    /// The key is unused or has expired.
+    case unknown
+    /// The key was used for the same request. Holds the original result.
+    case remembered(ShardResult)
+    /// The key was used for a different request.
+    case otherContent
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .unknown: 1
+        case .remembered: 2
+        case .otherContent: 3
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .unknown:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .remembered(let value2):
+            writer.put(2, value2)
+        case .otherContent:
+            let end = writer.count
+            writer.nest(3, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .unknown
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            self = .remembered(try reader.take())
+        case 3:
+            let outer = try reader.enter()
+            self = .otherContent
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .unknown:
+            break
+        case .remembered(let value2):
+            needed = max(needed, value2.versionNeeded)
+        case .otherContent:
+            break
+        }
+        return needed
+    }
+}
+
+/// Notifies watchers of one accepted command. It carries no content; watchers separately read the
+/// content that they may see.
+package struct FeedItem: Hashable, Sendable, ProtoMessage {
+    /// The item's position in the shard's feed. Positions are consecutive.
+    package var position: UInt64
+    /// The time of the command, by the shard's clock.
+    package var at: Timestamp
+    package var caseID: CaseID
+    /// The case's version after the command.
+    package var version: UInt64
+    package var action: ActionName
+    package var by: PrincipalID
+    package var role: Role
+    /// The number of the first history entry that the command created.
+    package var firstEntry: UInt64
+    /// The number of history entries that the command created.
+    package var entryCount: UInt32
+    /// The number of created entries that a requester may read.
+    package var publicEntryCount: UInt32
+    /// The case's previous status, owner and other outline fields, if the command changed any of them.
+    /// Nil if the command created the case.
+    package var before: CaseOutline?
+    package var after: CaseOutline
+    /// The time at which the coordinator must next act on the case, as of this command.
+    package var dueAt: Timestamp?
+
+    package init(
+        position: UInt64 = 0,
+        at: Timestamp,
+        caseID: CaseID,
+        version: UInt64 = 0,
+        action: ActionName,
+        by: PrincipalID,
+        role: Role,
+        firstEntry: UInt64 = 0,
+        entryCount: UInt32 = 0,
+        publicEntryCount: UInt32 = 0,
+        before: CaseOutline? = nil,
+        after: CaseOutline,
+        dueAt: Timestamp? = nil
+    ) {
+        self.position = position
+        self.at = at
+        self.caseID = caseID
+        self.version = version
+        self.action = action
+        self.by = by
+        self.role = role
+        self.firstEntry = firstEntry
+        self.entryCount = entryCount
+        self.publicEntryCount = publicEntryCount
+        self.before = before
+        self.after = after
+        self.dueAt = dueAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(13, self.dueAt)
+        writer.plain(12, self.after)
+        writer.optional(11, self.before)
+        writer.plain(10, self.publicEntryCount)
+        writer.plain(9, self.entryCount)
+        writer.plain(8, self.firstEntry)
+        writer.plain(7, self.role)
+        writer.plain(6, self.by)
+        writer.plain(5, self.action)
+        writer.plain(4, self.version)
+        writer.plain(3, self.caseID)
+        writer.plain(2, self.at)
+        writer.plain(1, self.position)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.position = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.caseID = try reader.plain(3)
+        self.version = try reader.plain(4)
+        self.action = try reader.plain(5)
+        self.by = try reader.plain(6)
+        self.role = try reader.plain(7)
+        self.firstEntry = try reader.plain(8)
+        self.entryCount = try reader.plain(9)
+        self.publicEntryCount = try reader.plain(10)
+        self.before = try reader.optional(11)
+        self.after = try reader.plain(12)
+        self.dueAt = try reader.optional(13)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.action.versionNeeded)
+        return needed
+    }
+}
+
+/// A page of the feed, or the reason why it cannot be read.
+package enum FeedPage: Hashable, Sendable, ProtoMessage {
+    /// Items in position order, or none at the end of the feed. Continue after the last item's
+    /// position.
+    case items([FeedItem])
+    /// The position is no longer retained. Reload the lists, then follow the feed from `last`.
+    case tooOld(last: UInt64)
+    /// The position is ahead of this replica's feed, because the replica lags or a backup was
+    /// restored.
+    case ahead(last: UInt64)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .items: 1
+        case .tooOld: 2
+        case .ahead: 3
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .items(let value1):
+            let end = writer.count
+            writer.repeated(1, value1)
+            writer.nest(1, since: end)
+        case .tooOld(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .ahead(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(3, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .items(try reader.repeated(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .tooOld(last: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .ahead(last: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .items(let value1):
+            for item in value1 { needed = max(needed, item.versionNeeded) }
+        case .tooOld(_):
+            break
+        case .ahead(_):
+            break
+        }
+        return needed
+    }
+}
+
+/// Selects statistics and the dimensions to group them by.
+package struct FigureQuery: Hashable, Sendable, ProtoMessage {
+    /// A dimension that statistics are grouped by, in addition to time.
+    package enum Part: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        /// The case's queue.
+        case queue = 1
+        /// The queue's team.
+        case team = 2
+        /// The agent who answered, or owned the case.
+        case agent = 3
+        /// The channel of the case's first contact.
+        case channel = 4
+
+        package var label: String {
+            switch self {
+            case .queue: "queue"
+            case .team: "team"
+            case .agent: "agent"
+            case .channel: "channel"
+            }
+        }
+    }
+
+    /// The start of each period in ascending order, followed by the end of the last period. The unit
+    /// is quarter hours since 1970.
+    package var bounds: [Int64]
+    package var parts: [FigureQuery.Part]
+
+    package init(
+        bounds: [Int64] = [],
+        parts: [FigureQuery.Part] = []
+    ) {
+        self.bounds = bounds
+        self.parts = parts
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.parts)
+        writer.repeated(1, self.bounds)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.bounds = try reader.repeated(1)
+        self.parts = try reader.repeated(2)
+    }
+}
+
+/// Identifies a row of statistics: one period, and one value for each dimension of the query.
+package struct FigureGroup: Hashable, Sendable, ProtoMessage {
+    /// The zero-based index of the period in the query. One extra index, after the last period,
+    /// identifies the row with the current backlog.
+    package var period: Int
+    /// Nil unless the query groups by queue.
+    package var queue: QueueID?
+    /// Nil unless the query groups by team.
+    package var team: TeamID?
+    /// Nil unless the query groups by agent. Empty for activity that involved no staff member.
+    package var agent: PrincipalID?
+    /// Nil unless the query groups by channel.
+    package var channel: Channel?
+
+    package init(
+        period: Int,
+        queue: QueueID? = nil,
+        team: TeamID? = nil,
+        agent: PrincipalID? = nil,
+        channel: Channel? = nil
+    ) {
+        self.period = period
+        self.queue = queue
+        self.team = team
+        self.agent = agent
+        self.channel = channel
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.channel)
+        writer.optional(4, self.agent)
+        writer.optional(3, self.team)
+        writer.optional(2, self.queue)
+        writer.plain(1, self.period)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.period = try reader.plain(1)
+        self.queue = try reader.optional(2)
+        self.team = try reader.optional(3)
+        self.agent = try reader.optional(4)
+        self.channel = try reader.optional(5)
+    }
+}
+
+/// A queue that is being removed.
+package struct ClosedQueue: Hashable, Sendable, ProtoMessage {
+    package var queue: QueueID
+    /// The time at which the queue reopens.
+    package var until: Timestamp
+
+    package init(
+        queue: QueueID,
+        until: Timestamp
+    ) {
+        self.queue = queue
+        self.until = until
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.until)
+        writer.plain(1, self.queue)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queue = try reader.plain(1)
+        self.until = try reader.plain(2)
+    }
+}
+
+/// The queues for which a shard accepts no cases, in the order in which they were closed.
+package struct ClosedQueues: Hashable, Sendable, ProtoMessage {
+    package var queues: [ClosedQueue]
+
+    package init(
+        queues: [ClosedQueue] = []
+    ) {
+        self.queues = queues
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.queues)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queues = try reader.repeated(1)
+    }
+}
+
+/// A shard's case counts, indexed by the numeric value of the status.
+package struct StatusCounts: Hashable, Sendable, ProtoMessage {
+    package var counts: [UInt64]
+
+    package init(
+        counts: [UInt64] = []
+    ) {
+        self.counts = counts
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.counts)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.counts = try reader.repeated(1)
+    }
+}
+
+/// A list of queues.
+package struct QueueList: Hashable, Sendable, ProtoMessage {
+    package var queues: [QueueID]
+
+    package init(
+        _ queues: [QueueID] = []
+    ) {
+        self.queues = queues
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.queues)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queues = try reader.repeated(1)
+    }
+}
+
+/// A store's schema, and the names of the blocks that hold its rows.
+package struct StoreDump: Hashable, Sendable, ProtoMessage {
+    package struct Table: Hashable, Sendable, ProtoMessage {
+        package var name: String
+        /// The statement that creates the table.
+        package var sql: String
+        package var blocks: [String]
+
+        package init(
+            name: String = "",
+            sql: String = "",
+            blocks: [String] = []
+        ) {
+            self.name = name
+            self.sql = sql
+            self.blocks = blocks
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(3, self.blocks)
+            writer.plain(2, self.sql)
+            writer.plain(1, self.name)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.name = try reader.plain(1)
+            self.sql = try reader.plain(2)
+            self.blocks = try reader.repeated(3)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.name.hasSameBytes(as: right.name) else { return false }
+            guard left.sql.hasSameBytes(as: right.sql) else { return false }
+            guard left.blocks.hasSameBytes(as: right.blocks) else { return false }
+            return true
+        }
+    }
+
+    package var tables: [StoreDump.Table]
+    /// The statements that create the indexes.
+    package var indexes: [String]
+
+    package init(
+        tables: [StoreDump.Table] = [],
+        indexes: [String] = []
+    ) {
+        self.tables = tables
+        self.indexes = indexes
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.indexes)
+        writer.repeated(1, self.tables)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.tables = try reader.repeated(1)
+        self.indexes = try reader.repeated(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.tables == right.tables else { return false }
+        guard left.indexes.hasSameBytes(as: right.indexes) else { return false }
+        return true
+    }
+}
+
+/// Consecutive rows of one table.
+package struct RowBlock: Hashable, Sendable, ProtoMessage {
+    package struct Row: Hashable, Sendable, ProtoMessage {
+        package var values: [StoredValue]
+
+        package init(
+            values: [StoredValue] = []
+        ) {
+            self.values = values
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(1, self.values)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.values = try reader.repeated(1)
+        }
+    }
+
+    package var rows: [RowBlock.Row]
+
+    package init(
+        rows: [RowBlock.Row] = []
+    ) {
+        self.rows = rows
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.rows)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.rows = try reader.repeated(1)
+    }
+}
+
+/// One column of one row.
+package enum StoredValue: Hashable, Sendable, ProtoMessage {
+    case null
+    case integer(Int64)
+    case text(String)
+    case blob([UInt8])
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .null: 1
+        case .integer: 2
+        case .text: 3
+        case .blob: 4
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .null:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .integer(let value2):
+            writer.put(2, value2)
+        case .text(let value3):
+            writer.put(3, value3)
+        case .blob(let value4):
+            writer.put(4, value4)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .null
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            self = .integer(try reader.take())
+        case 3:
+            self = .text(try reader.take())
+        case 4:
+            self = .blob(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.integer(let left2), .integer(let right2)): return left2 == right2
+        case (.text(let left3), .text(let right3)): return left3.hasSameBytes(as: right3)
+        case (.blob(let left4), .blob(let right4)): return left4 == right4
+        default: return true
+        }
+    }
+}

@@ -1,0 +1,83 @@
+import CaseModel
+import Primitives
+
+extension CaseSortKey: Comparable {
+    /// Creates a record's sort key for the given order.
+    package init(of record: CaseRecord, in sort: CaseSort) {
+        let id = Int64(record.id.rawValue)
+        let updatedAt = record.updatedAt.rawValue
+        switch sort {
+        case .created: parts = [id]
+        case .createdDescending: parts = [-id]
+        case .updated: parts = [updatedAt, id]
+        case .updatedDescending: parts = [-updatedAt, -id]
+        case .due: parts = [record.promisedAt?.rawValue ?? .max, id]
+        case .liveFirst: self = CaseSortKey(endedAt: record.closedAt, record.id)
+        case .queue:
+            parts = [
+                -Int64(record.priority.rawValue), -Int64(record.turn),
+                record.queuedAt.rawValue, id,
+            ]
+        }
+    }
+
+    /// Creates a key for the `liveFirst` order. `endedAt` is nil for a case that has not ended.
+    init(endedAt: Timestamp?, _ id: CaseID) {
+        let id = Int64(id.rawValue)
+        parts = endedAt.map { [1, -$0.rawValue, -id] } ?? [0, -id]
+    }
+
+    /// True if this sort key belongs to a case that has ended. Applies only to the `liveFirst`
+    /// order.
+    var isEnded: Bool { parts.first == 1 }
+
+    /// Describes how far a paginated `liveFirst` list has progressed at this key. Such a list
+    /// returns active cases before ended ones.
+    ///
+    /// If `hasEnded` is false, the list has covered the active cases created at or after `since`.
+    /// If true, it has covered all active cases, plus the cases that ended at or after `since`.
+    package var reach: (hasEnded: Bool, since: Timestamp) {
+        guard !isEnded else { return (true, Timestamp(rawValue: -parts[1])) }
+        let id = parts.count > 1 ? CaseID(rawValue: UInt64(bitPattern: -parts[1])) : nil
+        return (false, id?.madeAt ?? .zero)
+    }
+
+    package var brokenInvariant: String? {
+        (1...4).contains(parts.count) ? nil : "a sort key has 1 to 4 parts"
+    }
+
+    /// Compares `parts` lexicographically.
+    package static func < (left: CaseSortKey, right: CaseSortKey) -> Bool {
+        left.parts.lexicographicallyPrecedes(right.parts)
+    }
+}
+
+extension CaseQuery {
+    /// Returns whether a case matches the query, checking only the fields available in
+    /// `CaseOutline`.
+    package func admits(_ outline: CaseOutline) -> Bool {
+        (statuses.isEmpty || statuses.contains(outline.status))
+            && (priorities.isEmpty || priorities.contains(outline.priority))
+            && (requesters.isEmpty || requesters.contains(outline.requester))
+            && (queue == nil || queue == outline.queue) && (team == nil || team == outline.team)
+            && (owner == nil || owner == outline.owner)
+            && (needsHelpIn.map {
+                outline.needsHelpSince != nil && $0.queues.contains(outline.queue)
+            }
+                ?? true)
+    }
+
+    /// True if the search scans the index of all case texts. A search within one customer's few
+    /// cases reads their records instead.
+    var looksThroughTexts: Bool {
+        words != nil && sort == .liveFirst && requesters.isEmpty && scope?.role != .requester
+    }
+
+    /// True if the query's filters use only SQL columns, so that most case records need not be
+    /// decoded. The exceptions are cases that were shared with another team, escalated to another
+    /// team, or withdrawn by their requester.
+    package var isByColumns: Bool {
+        tag == nil && words == nil && !mayBeOver && scope?.onlyCase == nil
+            && scope?.role != .requester
+    }
+}

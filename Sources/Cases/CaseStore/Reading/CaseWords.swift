@@ -1,0 +1,134 @@
+import CaseModel
+import Primitives
+
+/// Search terms. A case matches if every term is a substring of its title or of its customer's
+/// name, address or phone number. It also matches if the search text is its id.
+package struct CaseWords: Hashable, Sendable {
+    /// The search text as typed.
+    package let text: String
+    private let parts: [[UInt8]]
+    /// The digits of the search text without leading zeros, if it is a phone number. Otherwise
+    /// empty.
+    private let number: [UInt8]
+    private let id: CaseID?
+
+    /// True if the search text is a mail address, a phone number or a case id.
+    package var isName: Bool { id != nil || !number.isEmpty || ContactURI.mail(text) != nil }
+
+    /// The search text is treated as a phone number only if it has at least this many digits. Fewer
+    /// digits could be part of an order number.
+    private static let digitsMin = 5
+
+    /// Splits the text into terms at spaces. A phone number may contain spaces, brackets, dashes
+    /// and a country code.
+    package init(_ text: String) {
+        self.text = text
+        parts = text.split(separator: " ").map { TextFold.fold(Array($0.utf8)) }
+        let digits = (PhoneNumber.e164(text) ?? text).utf8.filter(Self.isDigit)
+        let isNumber = digits.count >= Self.digitsMin && !text.contains(where: \.isLetter)
+        number = isNumber ? Array(digits.drop { $0 == UInt8(ascii: "0") }) : []
+        do throws(CaseIDError) { id = try CaseID(parsing: text) } catch { id = nil }
+    }
+
+    /// Returns the searchable text stored in a case's row: title, name, address and phone number,
+    /// one per line.
+    static func text(of record: CaseRecord) -> String {
+        let requester = record.requester
+        let isNamed = !(requester.name + requester.address + requester.phone).isEmpty
+        let name = isNamed ? requester.name : requester.principal.rawValue
+        return "\(record.title)\n\(name)\n\(requester.address)\n\(requester.phone)"
+    }
+
+    func fit(_ record: CaseRecord) -> Bool { fit(record.id, Array(Self.text(of: record).utf8)) }
+
+    /// Returns whether a case matches the search terms. `text` is the case's searchable text, from
+    /// `text(of:)`.
+    func fit(_ id: CaseID, _ text: [UInt8]) -> Bool {
+        if id == self.id { return true }
+        let folded = TextFold.fold(text)
+        return parts.allSatisfy { folded.hasPart($0) } || !number.isEmpty && hasNumber(text)
+    }
+
+    private func hasNumber(_ text: [UInt8]) -> Bool {
+        let phone = text[((text.lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1)...]
+        let digits = Array(phone.filter(Self.isDigit).drop { $0 == UInt8(ascii: "0") })
+        guard digits.count >= Self.digitsMin else { return false }
+        // Also compare the trailing digits, because the stored number or the search term may lack
+        // the country code.
+        return digits.hasPart(number) || number.suffix(digits.count).elementsEqual(digits)
+    }
+
+    private static func isDigit(_ byte: UInt8) -> Bool {
+        (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
+    }
+}
+
+extension [UInt8] {
+    /// Returns whether the array contains `part` as a contiguous sequence.
+    fileprivate func hasPart(_ part: [UInt8]) -> Bool {
+        guard let first = part.first else { return true }
+        return withUnsafeBufferPointer { bytes in
+            var start = 0
+            while start + part.count <= bytes.count {
+                if bytes[start] == first {
+                    var length = 1
+                    while length < part.count, bytes[start + length] == part[length] { length += 1 }
+                    if length == part.count { return true }
+                }
+                start += 1
+            }
+            return false
+        }
+    }
+}
+
+/// Lowercases UTF-8 text and strips accents, because an agent who hears a name on the phone does
+/// not know its exact spelling.
+enum TextFold {
+    static func fold(_ text: [UInt8]) -> [UInt8] {
+        var folded = text
+        var isASCII = true
+        for place in folded.indices {
+            let byte = folded[place]
+            if (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) {
+                folded[place] = byte | 0x20
+            }
+            if byte >= 0x80 { isASCII = false }
+        }
+        guard !isASCII else { return folded }
+        var letters: [UInt8] = []
+        letters.reserveCapacity(folded.count)
+        for scalar in String(decoding: folded, as: UTF8.self).unicodeScalars {
+            switch scalar.value {
+            case ..<0x80: letters.append(UInt8(scalar.value))
+            case 0x300...0x36F: continue  // Skip combining accents.
+            default: letters += plain[scalar] ?? Array(scalar.properties.lowercaseMapping.utf8)
+            }
+        }
+        return letters
+    }
+
+    /// Maps accented and special letters of European languages to ASCII.
+    private static let plain: [Unicode.Scalar: [UInt8]] = {
+        let rows = [
+            "a": "àáâãäåāăąǎ", "ae": "æ", "c": "çćĉċč", "d": "ďđð", "e": "èéêëēĕėęě", "g": "ĝğġģ",
+            "h": "ĥħ", "i": "ìíîïĩīĭįıİ", "j": "ĵ", "k": "ķ", "l": "ĺļľŀł", "n": "ñńņňŋ",
+            "o": "òóôõöøōŏőơ", "oe": "œ", "r": "ŕŗř", "s": "śŝşšș", "ss": "ß", "t": "ţťŧț",
+            "th": "þ", "u": "ùúûüũūŭůűųư", "w": "ŵ", "y": "ýÿŷ", "z": "źżž",
+        ]
+        var plain: [Unicode.Scalar: [UInt8]] = [:]
+        for (letter, variants) in rows {
+            for variant in variants.unicodeScalars {
+                plain[variant] = Array(letter.utf8)
+                let large = variant.properties.uppercaseMapping.unicodeScalars
+                if large.count == 1, let large = large.first { plain[large] = Array(letter.utf8) }
+            }
+        }
+        return plain
+    }()
+}
+
+extension CaseWords: ProtoWrapper {
+    package var rawValue: String { text }
+    package init(rawValue: String) { self.init(rawValue) }
+}

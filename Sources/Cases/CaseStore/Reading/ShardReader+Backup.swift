@@ -1,0 +1,67 @@
+import CaseModel
+import Primitives
+
+extension ShardReader {
+    /// Returns the next page of all case IDs, ascending. It includes archived and erased cases.
+    package func caseIDs(after last: CaseID?) throws(StoreError) -> [CaseID] {
+        try ids(
+            where: "id > ?1",
+            then: "ORDER BY id LIMIT ?2",
+            Int64(last?.rawValue ?? 0),
+            Int64(StoreLimits.readPageMax)
+        )
+    }
+
+    /// Returns the cases that were erased in `period`. The query scans every case whose last update
+    /// is in that period.
+    package func erasedCases(in period: ClosedRange<Timestamp>) throws(StoreError) -> [CaseID] {
+        // An empty requester identifies an erased case. The unary `+` before `requester` and
+        // `status` disables their indexes, so that SQLite uses the index on `updated_at`.
+        try ids(
+            where:
+                "updated_at BETWEEN ?1 AND ?2 AND +requester = '' AND +status = \(CaseStatus.deleted.rawValue)",
+            period.lowerBound.rawValue,
+            period.upperBound.rawValue
+        )
+    }
+
+    private func ids(
+        where condition: String,
+        then order: String = "",
+        _ first: Int64,
+        _ second: Int64
+    ) throws(StoreError) -> [CaseID] {
+        let select = try PreparedStatement(
+            db,
+            "SELECT id FROM cases WHERE \(condition) UNION ALL SELECT id FROM archived WHERE \(condition) \(order)"
+        )
+        defer { select.reset() }
+        select.bind(1, first)
+        select.bind(2, second)
+        var ids: [CaseID] = []
+        while try select.step() { ids.append(try select.caseID(0)) }
+        return ids
+    }
+
+    /// Counts the work that is paused after a restore. `waiting` counts unsent mails created up to
+    /// `latest`, and `new` counts later ones. `timers` counts the timers that would be postponed if
+    /// the cluster resumed service at `now`.
+    package func held(
+        latest: Timestamp,
+        now: Timestamp
+    ) throws(StoreError) -> (waiting: UInt64, new: UInt64, timers: UInt64) {
+        let select = try PreparedStatement(
+            db,
+            """
+            SELECT sum(since <= ?1), sum(since > ?1),
+                (SELECT count(*) FROM timers WHERE at <= ?2 AND (1 << kind) & ?3)
+            FROM deliveries
+            """
+        )
+        defer { select.reset() }
+        select.bind(1, latest)
+        select.bind(2, now)
+        select.bind(3, TimerTable.Hold.afterRestore(through: now).mask)
+        return try select.step() ? (select.bits(0), select.bits(1), select.bits(2)) : (0, 0, 0)
+    }
+}

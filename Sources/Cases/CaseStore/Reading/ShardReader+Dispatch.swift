@@ -1,0 +1,115 @@
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// The reads that the dispatcher needs to assign cases. The dispatcher first scans all cases that
+/// are waiting or in progress, then follows the change feed.
+extension ShardReader {
+    /// The maximum number of cases or feed items per page.
+    private static let dispatchPageMax = 500
+
+    /// Returns the page after the given cursor.
+    package func dispatch(from place: DispatchPlace) throws(StoreError) -> DispatchPage {
+        switch place {
+        case .start: try dispatch(after: nil, feed: try state().feedPosition)
+        case .cases(let id, let position): try dispatch(after: id, feed: position)
+        case .feed(let position): try dispatch(afterItem: position)
+        }
+    }
+
+    private func dispatch(after id: CaseID?, feed: UInt64) throws(StoreError) -> DispatchPage {
+        let records = try dispatchable(after: id, limit: Self.dispatchPageMax)
+        let cases = records.map { DispatchCase($0) }
+        guard records.count == Self.dispatchPageMax, let last = records.last else {
+            // The scan is complete. Continue with the change feed, to pick up changes made during
+            // the scan.
+            let isLast = try state().feedPosition == feed
+            return DispatchPage(cases: cases, next: .feed(through: feed), isLast: isLast)
+        }
+        let next = DispatchPlace.cases(through: last.id, feed: feed)
+        return DispatchPage(cases: cases, next: next, isLast: false)
+    }
+
+    private func dispatch(afterItem position: UInt64) throws(StoreError) -> DispatchPage {
+        let state = try state()
+        guard (state.feedFloor...state.feedPosition).contains(position) else {
+            return DispatchPage(next: .start)
+        }
+        let end = min(position + UInt64(Self.dispatchPageMax), state.feedPosition)
+        let select = try PreparedStatement(
+            db,
+            "SELECT head FROM changes WHERE position > ? AND position <= ? AND moves = 1 ORDER BY position"
+        )
+        defer { select.reset() }
+        select.bind(1, position)
+        select.bind(2, end)
+        var cases: [DispatchCase] = []
+        while try select.step() {
+            cases.append(DispatchCase(try select.value(0, as: AuditEntry.self)))
+        }
+        return DispatchPage(
+            cases: cases,
+            next: .feed(through: end),
+            isLast: end - position < Self.dispatchPageMax
+        )
+    }
+
+    private func dispatchable(after: CaseID?, limit: Int) throws(StoreError) -> [CaseRecord] {
+        let select = try PreparedStatement(
+            db,
+            "SELECT record FROM cases WHERE id > ? AND status <= 4 ORDER BY id LIMIT ?"
+        )
+        defer { select.reset() }
+        select.bind(1, after.map { Int64($0.rawValue) } ?? -1)
+        select.bind(2, Int64(Self.page(limit)))
+        var found: [CaseRecord] = []
+        while try select.step() { found.append(try select.value(0)) }
+        return found
+    }
+}
+
+extension FeedItem {
+    /// True if the case was created, or changed in a way that affects its assignment.
+    package var movesCase: Bool { before != nil || version == 1 }
+}
+
+extension DispatchCase {
+    fileprivate init(_ record: CaseRecord) {
+        self.init(
+            id: record.id,
+            status: record.status,
+            owner: record.owner,
+            queue: record.queue,
+            team: record.team,
+            priority: record.priority,
+            queuedAt: record.queuedAt,
+            returnedFrom: record.returnedFrom,
+            needsHelp: record.needsHelpSince != nil,
+            isRinging: record.isRinging,
+            escalationTarget: record.escalation?.target,
+            declinedBy: record.declinedBy
+        )
+    }
+
+    fileprivate init(_ item: AuditEntry) {
+        // An expired offer does not count as declined, so the same agent may be offered the case
+        // again later.
+        let (owner, isMissed) = (item.before?.owner, item.role == .system)
+        let isBack = item.action == .decline
+        self.init(
+            id: item.caseID,
+            status: item.after.status,
+            owner: item.after.owner,
+            queue: item.after.queue,
+            team: item.after.team,
+            priority: item.after.priority,
+            queuedAt: item.after.queuedAt,
+            returnedFrom: item.after.returnedFrom,
+            needsHelp: item.after.needsHelpSince != nil,
+            isRinging: item.after.isRinging,
+            escalationTarget: item.after.escalationTarget,
+            declinedBy: isBack && !isMissed ? owner : nil,
+            missedBy: isBack && isMissed ? owner : nil
+        )
+    }
+}

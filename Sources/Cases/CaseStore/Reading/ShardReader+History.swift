@@ -1,0 +1,156 @@
+import CaseModel
+import Primitives
+
+/// Reads a case's history and audit chain from the `changes` table.
+extension ShardReader {
+    /// Returns a page of a case's history entries in ascending order.
+    ///
+    /// `after` is the number of the last entry already read, or 0 for the first page. `limit` is
+    /// clamped to 1...`StoreLimits.readPageMax`. `StoreLimits.readPageBytesMax` can cut a page
+    /// short, so keep reading until a page is empty. For a requester, pass false as `includeStaff`,
+    /// so that staff-only text (the `staff` column) and entries from before their time are not
+    /// read.
+    package func entries(
+        of id: CaseID,
+        after: UInt64 = 0,
+        limit: Int,
+        includeStaff: Bool
+    ) throws(StoreError) -> [HistoryEntry] {
+        let after = includeStaff ? after : max(after, try publicAfter(id))
+        let select = try PreparedStatement(
+            db,
+            """
+            SELECT head, names, public, \(includeStaff ? "staff" : "x''") FROM changes
+            WHERE case_id = ? AND last_entry > ? ORDER BY last_entry
+            """
+        )
+        defer { select.reset() }
+        select.bind(1, id)
+        select.bind(2, Int64(clamping: after))
+        var (found, bytes): ([HistoryEntry], Int) = ([], 0)
+        while found.count < Self.page(limit), try select.step() {
+            let size = select.byteCount(2) + select.byteCount(3)
+            guard size > 0 else { continue }
+            bytes += size
+            guard bytes <= StoreLimits.readPageBytesMax || found.isEmpty else { break }
+            found += try HistoryEntry.all(
+                select.value(0),
+                select.value(1),
+                shown: select.value(2),
+                inside: select.value(3)
+            ).filter { $0.number > after }
+        }
+        return Array(found.prefix(Self.page(limit)))
+    }
+
+    /// Returns the number of the last entry that is hidden from the case's present customer; see
+    /// `CaseRecord.publicAfter`. Records from before cluster version 5 do not store that number, so
+    /// it is read from their history.
+    private func publicAfter(_ id: CaseID) throws(StoreError) -> UInt64 {
+        guard let record = try record(id) else { return 0 }
+        guard record.publicAfter == 0 else { return record.publicAfter }
+        let select = try PreparedStatement(
+            db,
+            "SELECT head, names FROM changes WHERE case_id = ? ORDER BY last_entry"
+        )
+        defer { select.reset() }
+        select.bind(1, id)
+        var hidden: UInt64 = 0
+        while try select.step() {
+            let (head, names): (AuditEntry, CustomerNames) = try (select.value(0), select.value(1))
+            if head.version == 1, head.role.isStaff { hidden = 1 }
+            if names.former != nil { hidden = head.firstEntry + UInt64(head.entryCount) - 1 }
+            if names.requester == record.requester.principal { break }
+        }
+        return hidden
+    }
+
+    /// Returns an entry's raw message. Nil if there is none, it was erased, or it is staff-only and
+    /// `includeStaff` is false.
+    package func raw(
+        of id: CaseID,
+        entry number: UInt64,
+        includeStaff: Bool
+    ) throws(StoreError) -> [UInt8]? {
+        guard number > 0 else { return nil }
+        let page = try entries(of: id, after: number - 1, limit: 1, includeStaff: includeStaff)
+        guard let entry = page.first, entry.number == number, let digest = entry.rawDigest else {
+            return nil
+        }
+        return try raw(digest, of: id)
+    }
+
+    private func raw(_ digest: SHA256Digest, of id: CaseID) throws(StoreError) -> [UInt8]? {
+        let select = try PreparedStatement(
+            db,
+            "SELECT message FROM raw WHERE case_id = ? AND digest = ?"
+        )
+        defer { select.reset() }
+        select.bind(1, id)
+        select.bind(2, digest.bytes)
+        return try select.step() ? select.bytes(0) : nil
+    }
+
+    /// A case's audit entries from version 1.
+    package func audit(of id: CaseID) throws(StoreError) -> [AuditEntry] {
+        try translating { try heads(of: id).map { try AuditEntry(decoding: $0) } }
+    }
+
+    private func heads(of id: CaseID) throws(StoreError) -> [[UInt8]] {
+        let select = try PreparedStatement(
+            db,
+            "SELECT head FROM changes WHERE case_id = ? ORDER BY last_entry"
+        )
+        defer { select.reset() }
+        select.bind(1, id)
+        var heads: [[UInt8]] = []
+        while try select.step() { heads.append(select.bytes(0)) }
+        return heads
+    }
+
+    /// Verifies a case's whole audit chain. Also verifies the stored contents and raw messages,
+    /// unless they were erased.
+    /// - Returns: nil if the shard has no such case.
+    package func verify(_ id: CaseID) throws(StoreError) -> AuditVerdict? {
+        guard let record = try record(id) else { return nil }
+        let select = try PreparedStatement(
+            db,
+            "SELECT names, salt, public, staff FROM changes WHERE case_id = ? ORDER BY last_entry"
+        )
+        defer { select.reset() }
+        select.bind(1, id)
+        let verdict = try AuditChain.verify(heads(of: id), head: record.auditHead) {
+            _ throws(StoreError) in
+            var row = ChangeRow()
+            guard try select.step() else { return row }
+            (row.names, row.salt) = (select.bytes(0), select.bytes(1))
+            (row.publicContents, row.staffContents) = (select.bytes(2), select.bytes(3))
+            // Erasing a case empties its rows, so return nil to skip the content check. If the case
+            // was not erased, an empty row must be checked like any other.
+            let isEmpty =
+                row.salt.isEmpty && row.publicContents.isEmpty && row.staffContents.isEmpty
+            return isEmpty && record.isErased ? nil : row
+        }
+        guard case .intact = verdict, let version = try firstChangedRaw(of: id) else {
+            return verdict
+        }
+        return .broken(version: version, fault: .changedContent)
+    }
+
+    /// Returns the first version of a case whose raw message is missing or does not match its
+    /// digest.
+    private func firstChangedRaw(of id: CaseID) throws(StoreError) -> UInt64? {
+        var after: UInt64 = 0
+        while true {
+            let page = try entries(of: id, after: after, limit: .max, includeStaff: true)
+            guard let last = page.last else { return nil }
+            for entry in page {
+                guard let digest = entry.rawDigest else { continue }
+                if try raw(digest, of: id).map({ SHA256Digest(hashing: $0) }) != digest {
+                    return entry.version
+                }
+            }
+            after = last.number
+        }
+    }
+}

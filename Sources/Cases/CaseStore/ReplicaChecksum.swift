@@ -1,0 +1,61 @@
+import GRDB
+import GRDBSQLite
+import Primitives
+
+/// A SHA-256 checksum of all rows of all tables in key order. Replicas that applied the same log
+/// have the same checksum, regardless of page layout, batching, restarts and snapshots.
+///
+/// To bound memory, rows are hashed in blocks, each chained to the previous digest. Block
+/// boundaries depend only on the rows.
+struct ReplicaChecksum {
+    private static let blockBytes = 64 * 1_024
+    private var digest = SHA256Digest.zero
+    private var block = ByteWriter(reserving: blockBytes)
+
+    static func compute(
+        _ db: Database,
+        tables: [(name: String, key: String)]
+    ) throws(StoreError) -> SHA256Digest {
+        var checksum = ReplicaChecksum()
+        // A store of an older version lacks the tables of later migrations.
+        for table in tables where try translating({ try db.tableExists(table.name) }) {
+            try checksum.add(table.name, orderedBy: table.key, in: db)
+        }
+        checksum.flush()
+        return checksum.digest
+    }
+
+    private mutating func add(
+        _ table: String,
+        orderedBy key: String,
+        in db: Database
+    ) throws(StoreError) {
+        block.write(table)
+        let select = try PreparedStatement(
+            uncached: "SELECT * FROM \(table) ORDER BY \(key)",
+            in: db
+        )
+        defer { select.reset() }
+        while try select.step() {
+            for column in 0..<select.columnCount { add(select, column) }
+            if block.bytes.count >= Self.blockBytes { flush() }
+        }
+    }
+
+    /// Adds the column's type before its value, so that NULL, an empty string and an empty blob
+    /// hash differently.
+    private mutating func add(_ select: PreparedStatement, _ column: Int32) {
+        let type = select.type(column)
+        block.write(byte: UInt8(truncatingIfNeeded: type))
+        switch type {
+        case SQLITE_INTEGER: block.write(select.integer(column))
+        case SQLITE_NULL: break
+        default: block.write(select.bytes(column))
+        }
+    }
+
+    private mutating func flush() {
+        digest = SHA256Digest(hashing: digest.bytes + block.bytes)
+        block = ByteWriter(reserving: Self.blockBytes)
+    }
+}

@@ -1,0 +1,243 @@
+import Primitives
+
+/// The tables of a shard's file. `Protocol/Specs/store.md` explains each.
+///
+/// Keys are increasing integers, so rows are appended to the end of the B-tree and only small index
+/// entries are inserted in the middle. There are no foreign keys, triggers or generated columns:
+/// `apply` writes every row explicitly, so that the result does not depend on the SQLite version.
+enum ShardSchema {
+    /// "CaSh" in ASCII.
+    static let applicationID: Int64 = 0x4361_5368
+    static let version: Int64 = 9
+
+    static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
+
+    /// The columns of `cases` and `archived`.
+    private static let caseColumns = """
+        id INTEGER PRIMARY KEY,
+        status INTEGER NOT NULL,
+        priority INTEGER NOT NULL,
+        channel INTEGER NOT NULL,
+        queue TEXT NOT NULL,
+        team TEXT NOT NULL,
+        owner TEXT,
+        requester TEXT NOT NULL,
+        updated_at INTEGER NOT NULL,
+        unread INTEGER NOT NULL,
+        turn INTEGER NOT NULL,
+        queued_at INTEGER NOT NULL,
+        closed_at INTEGER,
+        shared INTEGER NOT NULL,
+        promised_at INTEGER,
+        words TEXT NOT NULL,
+        record BLOB NOT NULL
+        """
+
+    /// The schema migrations of each cluster version. They only add to the schema, and never change
+    /// after release.
+    ///
+    /// A shard runs them when it applies the log entry that raises its version. Running them when
+    /// the file is opened would prevent downgrades and make replicas differ.
+    static let migrations: [(version: ClusterVersion, sql: String)] = [
+        // When a queue moves to another team, its cases are updated in batches. Without this index,
+        // each batch would scan all of the shard's cases.
+        (
+            2,
+            """
+            CREATE INDEX cases_of_queue ON cases (queue, team, id)
+                WHERE status BETWEEN 1 AND 7 OR status = 10 AND requester <> ''
+            """
+        ),
+        (
+            3,
+            """
+            CREATE TABLE chunks (
+                file BLOB NOT NULL, number INTEGER NOT NULL, bytes BLOB NOT NULL,
+                UNIQUE (file, number)
+            );
+            CREATE TABLE file_uses (
+                case_id INTEGER NOT NULL, file BLOB NOT NULL, at INTEGER NOT NULL,
+                PRIMARY KEY (case_id, file)
+            ) WITHOUT ROWID;
+            CREATE INDEX file_uses_of_file ON file_uses (file)
+            """
+        ),
+        // Erased cases keep their rows. Without this index, each batch of the nightly erasure would
+        // scan all of them.
+        (
+            4,
+            "CREATE INDEX archived_kept ON archived (closed_at, id) WHERE status = 9 AND closed_at IS NOT NULL"
+        ),
+        (
+            5,
+            """
+            CREATE TABLE uploads (
+                case_id INTEGER NOT NULL, holder BLOB NOT NULL, file BLOB NOT NULL,
+                bytes INTEGER NOT NULL, at INTEGER NOT NULL, customers INTEGER NOT NULL,
+                attached INTEGER NOT NULL,
+                PRIMARY KEY (case_id, holder, file)
+            ) WITHOUT ROWID;
+            CREATE INDEX uploads_unattached ON uploads (file) WHERE attached = 0
+            """
+        ),
+    ]
+
+    /// The tables of the first version.
+    static let sql = """
+        CREATE TABLE meta (
+            id INTEGER PRIMARY KEY CHECK (id = 1),
+            shard INTEGER NOT NULL,
+            applied_index INTEGER NOT NULL,
+            applied_term INTEGER NOT NULL,
+            shard_time INTEGER NOT NULL,
+            last_case_id INTEGER,
+            epoch_incarnation INTEGER NOT NULL,
+            epoch_term INTEGER NOT NULL,
+            night INTEGER NOT NULL,
+            night_boundary INTEGER NOT NULL,
+            cluster_version INTEGER NOT NULL,
+            feed_position INTEGER NOT NULL,
+            feed_floor INTEGER NOT NULL,
+            counts BLOB NOT NULL,
+            configuration BLOB NOT NULL,
+            retention BLOB,
+            closed_queues BLOB NOT NULL,
+            reservations_ended INTEGER NOT NULL,
+            erased_index INTEGER NOT NULL
+        );
+        CREATE TABLE cases (\(caseColumns));
+        CREATE INDEX cases_promised ON cases (promised_at, id) WHERE promised_at IS NOT NULL;
+        CREATE INDEX cases_updated ON cases (updated_at, id);
+        CREATE INDEX cases_waiting ON cases (queue, priority DESC, turn DESC, queued_at, id)
+            WHERE status IN (1, 2);
+        CREATE INDEX cases_in_turn ON cases (
+            priority DESC, turn DESC, queued_at, id, team, owner, shared
+        ) WHERE status IN (1, 2);
+        CREATE INDEX cases_elsewhere ON cases (status, queue, team, owner)
+            WHERE status IN (2, 3) OR shared = 1;
+        CREATE INDEX cases_needing_help ON cases (queue, id) WHERE turn = 4;
+        CREATE INDEX cases_closed ON cases (closed_at, id) WHERE status = 8;
+        CREATE INDEX cases_owned ON cases (owner, status, id, team) WHERE owner IS NOT NULL;
+        CREATE INDEX cases_unread ON cases (owner, id) WHERE unread = 1;
+        CREATE INDEX cases_requested ON cases (requester, id);
+        CREATE INDEX cases_words ON cases (closed_at, id, words);
+        CREATE TABLE timers (
+            at INTEGER NOT NULL,
+            case_id INTEGER NOT NULL,
+            kind INTEGER NOT NULL,
+            PRIMARY KEY (at, case_id, kind)
+        ) WITHOUT ROWID;
+        CREATE TABLE deliveries (
+            case_id INTEGER NOT NULL,
+            number INTEGER NOT NULL,
+            copy INTEGER NOT NULL,
+            next_at INTEGER NOT NULL,
+            since INTEGER NOT NULL,
+            tries INTEGER NOT NULL,
+            awaited INTEGER NOT NULL,
+            problem TEXT NOT NULL,
+            PRIMARY KEY (case_id, number, copy)
+        ) WITHOUT ROWID;
+        CREATE INDEX deliveries_next ON deliveries (next_at);
+        CREATE TABLE automatic (
+            address TEXT PRIMARY KEY,
+            hour INTEGER NOT NULL,
+            count INTEGER NOT NULL
+        ) WITHOUT ROWID;
+        CREATE INDEX automatic_hour ON automatic (hour);
+        CREATE TABLE refused (
+            seq INTEGER PRIMARY KEY,
+            at INTEGER NOT NULL,
+            key TEXT NOT NULL,
+            mail BLOB NOT NULL
+        );
+        CREATE TABLE tallies (
+            queue TEXT NOT NULL,
+            team TEXT NOT NULL,
+            status INTEGER NOT NULL,
+            count INTEGER NOT NULL,
+            PRIMARY KEY (queue, team, status)
+        ) WITHOUT ROWID;
+        CREATE TABLE service (
+            id INTEGER PRIMARY KEY CHECK (id = 1),
+            version INTEGER NOT NULL,
+            queues BLOB NOT NULL
+        );
+        CREATE TABLE figures (
+            quarter INTEGER NOT NULL,
+            queue TEXT NOT NULL,
+            team TEXT NOT NULL,
+            agent TEXT NOT NULL,
+            channel INTEGER NOT NULL,
+            figures BLOB NOT NULL,
+            PRIMARY KEY (quarter, queue, team, agent, channel)
+        ) WITHOUT ROWID;
+        CREATE TABLE archived (\(caseColumns));
+        CREATE INDEX archived_unread ON archived (owner, id) WHERE unread = 1;
+        CREATE INDEX archived_updated ON archived (updated_at, id);
+        CREATE INDEX archived_requested ON archived (requester, id);
+        CREATE INDEX archived_words ON archived (closed_at, id, words);
+        CREATE TABLE changes (
+            position INTEGER PRIMARY KEY,
+            at INTEGER NOT NULL,
+            case_id INTEGER NOT NULL,
+            last_entry INTEGER NOT NULL,
+            moves INTEGER NOT NULL,
+            head BLOB NOT NULL,
+            names BLOB NOT NULL,
+            salt BLOB NOT NULL,
+            public BLOB NOT NULL,
+            staff BLOB NOT NULL
+        );
+        CREATE INDEX changes_of_case ON changes (case_id, last_entry);
+        CREATE TABLE raw (
+            case_id INTEGER NOT NULL,
+            digest BLOB NOT NULL,
+            message BLOB NOT NULL,
+            UNIQUE (case_id, digest)
+        );
+        CREATE TABLE keys (
+            seq INTEGER PRIMARY KEY,
+            prefix INTEGER NOT NULL,
+            at INTEGER NOT NULL,
+            digest BLOB NOT NULL,
+            request_hash BLOB NOT NULL,
+            result BLOB NOT NULL
+        );
+        CREATE INDEX keys_prefix ON keys (prefix);
+        CREATE TABLE contact_keys (
+            seq INTEGER PRIMARY KEY,
+            prefix INTEGER NOT NULL,
+            at INTEGER NOT NULL,
+            digest BLOB NOT NULL,
+            request_hash BLOB NOT NULL,
+            result BLOB NOT NULL
+        );
+        CREATE INDEX contact_keys_prefix ON contact_keys (prefix);
+        CREATE TABLE claims (
+            seq INTEGER PRIMARY KEY,
+            prefix INTEGER NOT NULL,
+            at INTEGER NOT NULL,
+            digest BLOB NOT NULL,
+            content_hash BLOB NOT NULL,
+            case_id INTEGER
+        );
+        CREATE INDEX claims_prefix ON claims (prefix);
+        CREATE TABLE gone (
+            principal TEXT PRIMARY KEY
+        ) WITHOUT ROWID;
+        """
+
+    /// The tables in the order in which a checksum visits them, each with the key that orders its rows.
+    static let tables: [(name: String, key: String)] = [
+        ("meta", "id"), ("cases", "id"), ("archived", "id"), ("changes", "position"),
+        ("raw", "case_id, digest"), ("keys", "seq"), ("contact_keys", "seq"),
+        ("claims", "seq"), ("gone", "principal"),
+        ("timers", "at, case_id, kind"), ("deliveries", "case_id, number, copy"),
+        ("automatic", "address"), ("refused", "seq"), ("tallies", "queue, team, status"),
+        ("service", "id"),
+        ("figures", "quarter, queue, team, agent, channel"),
+        ("chunks", "file, number"), ("file_uses", "case_id, file"),
+        ("uploads", "case_id, holder, file"),
+    ]
+}

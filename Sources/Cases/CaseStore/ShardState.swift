@@ -1,0 +1,171 @@
+import CaseModel
+import GRDB
+import Primitives
+
+/// A shard's metadata. It is stored in one row, in the same transaction as each batch.
+///
+/// Invariants: the applied index, the time, the epoch, the last id and the feed position never
+/// decrease. The counts add up to the total number of cases.
+package struct ShardState: Hashable, Sendable {
+    /// The index of the last log entry applied to the tables.
+    package internal(set) var appliedIndex = LogIndex.zero
+    /// The term of the last applied entry.
+    package internal(set) var appliedTerm = Term.zero
+    /// The shard's replicated time.
+    package internal(set) var shardTime = Timestamp.zero
+    /// The most recently assigned case id.
+    package internal(set) var lastCaseID: CaseID?
+    /// The highest coordinator epoch that the shard has seen.
+    package internal(set) var epoch = Epoch(incarnation: 0, term: .zero)
+    /// The coordinator reserves an agent's capacity before it assigns a case. The current
+    /// coordinator's reservations up to and including this number are cancelled.
+    package internal(set) var reservationsEnded: UInt64 = 0
+    /// The number of the most recently started nightly run, or 0 if none has started.
+    package internal(set) var night: UInt64 = 0
+    /// The cutoff time of the last nightly run, which archives cases closed before this time.
+    package internal(set) var nightBoundary = Timestamp.zero
+    /// The version of formats and rules that the shard follows.
+    package internal(set) var version = ClusterVersion.first
+    /// The position of the newest feed item. Positions start at 1.
+    package internal(set) var feedPosition: UInt64 = 0
+    /// The position of the newest expired feed item, or 0 if none has expired.
+    package internal(set) var feedFloor: UInt64 = 0
+    /// The number of cases per status, including archived and deleted, indexed by
+    /// `status.rawValue`.
+    package internal(set) var counts = [UInt64](
+        repeating: 0,
+        count: CaseStatus.allCases.count + 1
+    )
+    /// How long idempotency keys and feed items are kept. The shard learns this setting from case
+    /// commands, so it is nil until the first such command is applied.
+    package internal(set) var retention: Retention?
+    /// The queues that temporarily accept no cases, in the order in which they were closed.
+    package internal(set) var closedQueues: [ClosedQueue] = []
+    /// The time of the next mail delivery attempt, or nil if no mail is waiting. Derived from the
+    /// `deliveries` table, not stored.
+    package internal(set) var nextDeliveryAt: Timestamp?
+    /// The group's membership as of the applied index, as the replica encodes it; empty before the first change.
+    package internal(set) var configuration: [UInt8] = []
+    /// The index of the last log entry that erased data from the store. The log still holds that
+    /// data, so it must be compacted up to this index.
+    package internal(set) var erasedIndex = LogIndex.zero
+    /// The service targets of each queue, copied from the directory at `serviceVersion`. Stored in
+    /// a separate table.
+    package internal(set) var service: [QueueID: QueueService] = [:]
+    /// The directory version from which `service` was copied.
+    package internal(set) var serviceVersion: UInt64 = 0
+
+    /// Returns the number of cases with the given status.
+    package func count(_ status: CaseStatus) -> UInt64 { counts[Int(status.rawValue)] }
+
+    /// Updates the counts for a status change. `old` is nil for a new case.
+    mutating func recount(from old: CaseStatus?, to new: CaseStatus) {
+        if let old {
+            assert(counts[Int(old.rawValue)] > 0, "a case left a status that had none")
+            counts[Int(old.rawValue)] -= 1
+        }
+        counts[Int(new.rawValue)] += 1
+    }
+
+}
+
+/// Reads and writes the row of `ShardState`.
+struct StateTable {
+    private static let columns = """
+        shard, applied_index, applied_term, shard_time, last_case_id, epoch_incarnation, \
+        epoch_term, night, night_boundary, cluster_version, feed_position, feed_floor, counts, \
+        configuration, retention, closed_queues, reservations_ended, erased_index
+        """
+    static let selectSQL = "SELECT \(columns) FROM meta WHERE id = 1"
+    private let replace: PreparedStatement
+
+    init(_ db: Database) throws(StoreError) {
+        replace = try PreparedStatement(
+            db,
+            """
+            INSERT OR REPLACE INTO meta (id, \(Self.columns))
+            VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            """
+        )
+    }
+
+    func save(_ state: ShardState, shard: ShardID) throws(StoreError) {
+        replace.bind(1, UInt64(shard.rawValue))
+        replace.bind(2, state.appliedIndex.rawValue)
+        replace.bind(3, state.appliedTerm.rawValue)
+        replace.bind(4, state.shardTime)
+        replace.bind(5, state.lastCaseID.map { Int64($0.rawValue) })
+        replace.bind(6, state.epoch.incarnation)
+        replace.bind(7, state.epoch.term.rawValue)
+        replace.bind(8, state.night)
+        replace.bind(9, state.nightBoundary)
+        replace.bind(10, UInt64(state.version.rawValue))
+        replace.bind(11, state.feedPosition)
+        replace.bind(12, state.feedFloor)
+        replace.bind(13, StatusCounts(counts: state.counts).encodedBytes)
+        replace.bind(14, state.configuration)
+        replace.bind(15, optional: state.retention?.encodedBytes)
+        replace.bind(16, ClosedQueues(queues: state.closedQueues).encodedBytes)
+        replace.bind(17, state.reservationsEnded)
+        replace.bind(18, state.erasedIndex.rawValue)
+        try replace.run()
+    }
+
+    /// Loads the state. Returns nil if the file was just created.
+    static func load(_ db: Database) throws(StoreError) -> (shard: ShardID, state: ShardState)? {
+        let select = try PreparedStatement(db, selectSQL)
+        defer { select.reset() }
+        guard try select.step() else { return nil }
+        guard let shard = UInt16(exactly: select.integer(0)) else {
+            throw .corrupt(detail: "the shard's number is out of range")
+        }
+        var state = ShardState()
+        state.appliedIndex = LogIndex(select.bits(1))
+        state.appliedTerm = Term(select.bits(2))
+        state.shardTime = select.instant(3)
+        state.lastCaseID = select.isNull(4) ? nil : try select.caseID(4)
+        state.epoch = Epoch(incarnation: select.bits(5), term: Term(select.bits(6)))
+        state.night = select.bits(7)
+        state.nightBoundary = select.instant(8)
+        state.version = ClusterVersion(rawValue: UInt32(clamping: select.bits(9)))
+        state.feedPosition = select.bits(10)
+        state.feedFloor = select.bits(11)
+        state.counts = try select.value(12, as: StatusCounts.self).counts
+        guard state.counts.count == CaseStatus.allCases.count + 1 else {
+            throw .corrupt(detail: "the counts are of another number of statuses")
+        }
+        state.configuration = select.bytes(13)
+        state.retention = select.isNull(14) ? nil : try select.value(14)
+        state.reservationsEnded = select.bits(16)
+        state.erasedIndex = LogIndex(select.bits(17))
+        state.closedQueues = try select.value(15, as: ClosedQueues.self).queues
+        try ServiceTable.load(into: &state, db)
+        return (ShardID(shard), state)
+    }
+}
+
+/// Reads and writes the row that holds the queues' service targets.
+struct ServiceTable {
+    private let replace: PreparedStatement
+
+    init(_ db: Database) throws(StoreError) {
+        replace = try PreparedStatement(
+            db,
+            "INSERT OR REPLACE INTO service (id, version, queues) VALUES (1, ?, ?)"
+        )
+    }
+
+    func save(_ state: ShardState) throws(StoreError) {
+        replace.bind(1, state.serviceVersion)
+        replace.bind(2, QueueServices(state.service).encodedBytes)
+        try replace.run()
+    }
+
+    static func load(into state: inout ShardState, _ db: Database) throws(StoreError) {
+        let select = try PreparedStatement(db, "SELECT version, queues FROM service WHERE id = 1")
+        defer { select.reset() }
+        guard try select.step() else { return }
+        state.serviceVersion = select.bits(0)
+        state.service = try select.value(1, as: QueueServices.self).byQueue
+    }
+}

@@ -1,0 +1,250 @@
+import CaseModel
+import GRDB
+import GRDBSQLite
+import Primitives
+import RaftCore
+import Synchronization
+
+/// One shard's state: an SQLite file to which a replicated log is applied.
+///
+/// A batch and its applied index are written in one transaction. The same log produces the same
+/// rows on every replica, and no entry is applied twice. After a crash the file may be behind the
+/// log, but never ahead; it catches up by replaying the log after `appliedIndex`.
+///
+/// Call `apply` from one thread at a time. All other methods are safe on any thread. They block on
+/// file I/O, so never call them on an event loop.
+package final class ShardStore: Sendable {
+    package let shard: ShardID
+    let file: DatabaseFile
+    private let published: Mutex<ShardState>
+    private let writer: WriterBox
+    private let retention: StoreRetention
+
+    /// Opens or creates the shard's file.
+    /// - Throws: `.foreignFile`, `.wrongShard` or `.otherFormat`, leaving the file unchanged, or an
+    ///   I/O error.
+    package convenience init(
+        at location: StoreLocation,
+        shard: ShardID,
+        configuration: StoreConfiguration = StoreConfiguration()
+    ) throws(StoreError) {
+        try self.init(
+            at: location,
+            shard: shard,
+            configuration: configuration,
+            retention: StoreRetention()
+        )
+    }
+
+    init(
+        at location: StoreLocation,
+        shard: ShardID,
+        configuration: StoreConfiguration,
+        retention: StoreRetention
+    ) throws(StoreError) {
+        self.shard = shard
+        self.retention = retention
+        file = try DatabaseFile(
+            location,
+            format: ShardSchema.format,
+            configuration: configuration
+        )
+        let state = try Self.loadState(file, shard: shard)
+        try StoreError.require(state.version, known: configuration.versionKnown)
+        published = Mutex(state)
+        writer = WriterBox()
+        try file.onWriter { db throws(StoreError) in
+            let open = try ShardWriter(
+                db,
+                shard: shard,
+                state: state,
+                retention: retention,
+                versionKnown: configuration.versionKnown
+            )
+            writer.writer = open
+            published.withLock { $0 = open.memory.state }
+        }
+    }
+
+    private static func loadState(
+        _ file: DatabaseFile,
+        shard: ShardID
+    ) throws(StoreError) -> ShardState {
+        try file.write { db throws(StoreError) in
+            guard let (found, state) = try StateTable.load(db) else {
+                try StateTable(db).save(ShardState(), shard: shard)
+                return ShardState()
+            }
+            guard found == shard else { throw .wrongShard(expected: shard, found: found) }
+            return state
+        }
+    }
+
+    package var location: StoreLocation { file.location }
+
+    /// Opens a new store at the same location with the same settings. This store must already be
+    /// closed.
+    package func reopened() throws(StoreError) -> ShardStore {
+        try ShardStore(
+            at: location,
+            shard: shard,
+            configuration: file.configuration,
+            retention: retention
+        )
+    }
+
+    /// The shard's metadata as of the last committed batch.
+    package var state: ShardState { published.withLock { $0 } }
+    /// The index of the last log entry applied to the tables.
+    package var appliedIndex: LogIndex { published.withLock { $0.appliedIndex } }
+    /// The term of the last applied entry.
+    package var appliedTerm: Term { published.withLock { $0.appliedTerm } }
+    /// The shard's replicated time. A leader never gives a command an earlier timestamp.
+    package var shardTime: Timestamp { published.withLock { $0.shardTime } }
+    /// The most recently assigned case id.
+    package var lastCaseID: CaseID? { published.withLock { $0.lastCaseID } }
+
+    /// Applies a batch in one transaction.
+    ///
+    /// - Parameter batch: committed and locally durable entries, in order. Entries at or below
+    ///   `appliedIndex` are skipped; the rest must follow without a gap.
+    /// - Returns: one result per entry, in order. A refusal is a result, not an error.
+    /// - Throws: `.diskFull` if the disk is full; nothing changed, so free space and retry. After
+    ///   any other error, stop the replica.
+    package func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
+        let results = try extend(batch)
+        try commit()
+        return results
+    }
+
+    /// Applies a batch in a transaction that stays open until `commit`, so that pages changed by
+    /// several batches are written once. Readers and `state` see the changes only after the commit.
+    /// The results are already final, because replaying the log after a crash reproduces them.
+    ///
+    /// - Parameter batch: the entries that follow those in the open transaction; see `apply`.
+    /// - Returns: one result per entry, in order.
+    /// - Throws: the same errors as `apply`. The whole transaction is rolled back, and the caller
+    ///   must apply all its batches again.
+    package func extend(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
+        guard !batch.isEmpty else { return [] }
+        return try file.extend {
+            writer.undo()
+        } _: { _ throws(StoreError) in
+            guard let open = writer.writer else { throw .stopped }
+            if writer.before == nil {
+                writer.before = open.memory
+                open.memory.hasErased = false
+                open.memory.hasFiles = false
+            }
+            return try open.apply(batch)
+        }
+    }
+
+    /// Commits the batches applied by `extend`, if any.
+    /// - Returns: true if data was erased. Feed items read earlier may then contain erased customer
+    ///   names.
+    /// - Throws: the same errors as `extend`.
+    @discardableResult
+    package func commit() throws(StoreError) -> Bool {
+        let memory = try file.commit {
+            writer.undo()
+        } _: { _ throws(StoreError) -> ShardWriter.Memory? in
+            guard let open = writer.writer else { throw .stopped }
+            guard let before = writer.before else { return nil }
+            try open.writeKeptBack(since: before)
+            return open.memory
+        }
+        guard let memory else { return false }
+        writer.before = nil
+        // Remove leftovers of the erased data before publishing the new state. Otherwise a
+        // checkpoint could report the erasure as complete while the file still holds the data.
+        if memory.state.erasedIndex > state.erasedIndex {
+            try file.rewrite(bytesMax: StoreLimits.rewriteBytesMax)
+        }
+        published.withLock { $0 = memory.state }
+        // Release SQLite's page cache after writing files or large mails. The writer never reads
+        // their pages again, so they would waste memory in every shard.
+        if memory.hasFiles {
+            try file.onWriter { db throws(StoreError) in
+                _ = sqlite3_db_release_memory(db.sqliteConnection)
+            }
+        }
+        if memory.hasErased { file.wantsEmptyLog.withLock { $0 = true } }
+        return memory.hasErased
+    }
+
+    /// True if a checkpoint is waiting for the write lock. The caller should commit its open
+    /// transaction.
+    package var isCommitWanted: Bool { file.wantsTurn.load(ordering: .relaxed) }
+
+    /// Runs reads on one snapshot of the file. `body` must not block. An open snapshot prevents
+    /// reuse of the WAL, so the read is interrupted after the configured timeout.
+    package func read<Value>(
+        _ body: (ShardReader) throws(StoreError) -> Value
+    ) throws(StoreError) -> Value {
+        try file.read { db throws(StoreError) in try body(ShardReader(db: db)) }
+    }
+
+    /// Makes the applied entries durable in the database file, so that the replicated log can be
+    /// compacted. Does not block `apply`.
+    /// - Throws: errors after which the node must stop. A failed sync is never retried.
+    package func checkpoint() throws(StoreError) -> CheckpointOutcome {
+        // Read `appliedIndex` before the checkpoint starts, because entries applied during the
+        // checkpoint may not become durable.
+        try file.checkpoint(durableIndex: appliedIndex)
+    }
+
+    /// SHA-256 over all rows, to compare replicas at the same applied index. Reads everything.
+    package func replicaChecksum() throws(StoreError) -> SHA256Digest {
+        try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in
+            try ReplicaChecksum.compute(db, tables: ShardSchema.tables)
+        }
+    }
+
+    /// Closes a store that was restored from a backup. First lowers its nightly run number and
+    /// directory version to the system group's values, if they are higher.
+    ///
+    /// The system group may have been restored to an earlier point. A shard with higher numbers
+    /// would ignore that group's next nightly run and queue changes as outdated.
+    package func close(lastNight: UInt64, directoryVersion: UInt64) throws(StoreError) {
+        try file.write { db throws(StoreError) in
+            try translating {
+                try db.execute(
+                    sql:
+                        "UPDATE meta SET night = min(night, ?); UPDATE service SET version = min(version, ?)",
+                    arguments: [lastNight, directoryVersion]
+                )
+            }
+        }
+        try close()
+    }
+
+    /// Closes the file. Reads and writes fail from now on.
+    package func close() throws(StoreError) {
+        do {
+            try commit()
+        } catch {
+            // Ignore the failed commit. The rolled-back entries are replayed from the Raft log when
+            // the file is next opened.
+        }
+        try file.onWriter { _ throws(StoreError) in writer.writer = nil }
+        try file.close()
+    }
+}
+
+/// Holds the `ShardWriter`, whose prepared statements work only on the database's write connection.
+///
+/// `@unchecked Sendable` is safe: the apply thread is the only user until `close`, which runs after
+/// the last apply.
+private final class WriterBox: @unchecked Sendable {
+    var writer: ShardWriter?
+    /// The writer's in-memory state at the start of the open transaction. Nil if no transaction is
+    /// open.
+    var before: ShardWriter.Memory?
+
+    /// Restores the writer's in-memory state after a rollback.
+    func undo() {
+        if let before { writer?.restore(before) }
+        before = nil
+    }
+}

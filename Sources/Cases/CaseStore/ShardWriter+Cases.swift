@@ -1,0 +1,334 @@
+import CaseModel
+import Primitives
+
+/// Applies case commands, exactly once per idempotency key. Also records the keys of incoming
+/// messages, to detect duplicates.
+extension ShardWriter {
+    /// Executes a command, or returns the stored result if its idempotency key is known. Refusals
+    /// are stored too.
+    func once(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        _ index: LogIndex,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) -> AppliedResult.Outcome {
+        // An incoming mail, chat or call may be delivered again weeks later, so its idempotency key
+        // goes in `contactKeys`, where it never expires. `scope.isContact` detects such a message
+        // when the actor is the customer instead of the intake channel.
+        let isContact = command.actor.role == .intake || scope.isContact
+        let table = isContact ? contactKeys : keys
+        let digest = scope.digest
+        switch try table.lookUp(digest, requestHash: scope.requestHash) {
+        case .remembered(let result): return .answered(result, remembered: true)
+        case .otherContent: return .answered(.refused(.keyReused), remembered: false)
+        case .unknown: break
+        }
+        if case .reserved(let reservation) = command.assignment?.room, !isKept(reservation) {
+            return .answered(.refused(.staleEpoch), remembered: false)
+        }
+        // Do not store this refusal under the idempotency key, so that a retry can succeed after
+        // the file is uploaded again.
+        for file in command.files where try files?.isComplete(file) != true {
+            return .answered(
+                .refused(.invalid(field: "files", reason: "one has expired: upload it again")),
+                remembered: false
+            )
+        }
+        let time = memory.state.shardTime
+        let result: ShardResult
+        switch try carryOut(command, &changes) {
+        case .success(let receipt): result = .accepted(receipt)
+        case .failure(let refusal) where !refusal.isRemembered:
+            return .answered(.refused(refusal), remembered: false)
+        case .failure(let refusal):
+            result = .refused(refusal)
+        }
+        try table.remember(
+            result,
+            digest: digest,
+            requestHash: scope.requestHash,
+            at: time,
+            index: index
+        )
+        if !isContact, memory.oldestKey == nil { memory.oldestKey = time }
+        return .answered(result, remembered: false)
+    }
+
+    /// Returns whether a reservation of an agent's capacity is still valid. It becomes invalid when
+    /// the coordinator ends it, or when the shard hears from a newer coordinator.
+    private func isKept(_ reservation: Reservation) -> Bool {
+        reservation.epoch == memory.state.epoch
+            && reservation.number > memory.state.reservationsEnded
+    }
+
+    /// The cluster version whose rules this shard follows. It is the version recorded in the log,
+    /// even if this program supports a newer one.
+    private var rules: ClusterVersion {
+        #if CASECLUSTER_FAULTS
+        if DeliberateFault.followsNewRuleEarly.isOn { return versionKnown }
+        #endif
+        return memory.state.version
+    }
+
+    /// Runs the command through the state machine and writes the case, its history, the audit entry
+    /// and the feed item.
+    func carryOut(
+        _ command: CaseCommand,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
+        let stored = try command.target.flatMap { id throws(StoreError) in try load(id) }
+        let time = memory.state.shardTime
+        let newID = CaseID.next(after: memory.state.lastCaseID, at: time, in: shard)
+        // A case that was just moved to another queue has no owner. Check its previous owner
+        // instead, who gets the case back if the move is undone.
+        let owner = stored?.record.owner ?? stored?.record.moved?.owner
+        let isOwnerGone = owner.map { memory.gone.contains($0) } ?? false
+        let step = CaseMachine.step(
+            stored?.record,
+            command,
+            at: time,
+            facts: ShardFacts(
+                ownerIsGone: isOwnerGone,
+                candidateIsGone: memory.gone.contains(command.candidate),
+                service: memory.state.service,
+                version: rules
+            ),
+            newID: newID
+        )
+        switch step {
+        case .failure(let refusal): return .failure(refusal)
+        case .success(let step)
+        where (stored?.record.queue != step.record.queue || step.audit.action == .restore)
+            && isClosed(step.record.queue):
+            return .failure(.queueClosed(step.record.queue))
+        case .success(let step):
+            if case .forward(_, _, let entry) = command.action, entry > 0, rules >= 5,
+                try !isForwardable(entry, of: step.record)
+            {
+                return .failure(.invalid(field: "entry", reason: "is internal, or no message"))
+            }
+            if case .split(let entry, let queue) = command.action {
+                // Create the new case before updating the case being split, so that nothing is
+                // written if the creation is refused.
+                let made = try split(entry, of: step.record, command, defaultQueue: queue, &changes)
+                if case .success = made { try write(step, command, over: stored, &changes) }
+                return made
+            }
+            if stored == nil {
+                assert(step.record.id == newID, "a new case has the shard's next id")
+                memory.state.lastCaseID = newID
+            }
+            let isErasure = step.events.contains { if case .erased = $0 { true } else { false } }
+            if isErasure, let stored {
+                memory.hasErased = true
+                try history.erase(stored.record.id)
+                try files?.erase(stored.record.id)
+                try deliveries.removeAll(of: stored.record.id)
+                memory.state.nextDeliveryAt = try deliveries.first()
+            }
+            try write(step, command, over: stored, &changes)
+            return .success(step.receipt)
+        }
+    }
+
+    /// Whether an entry is a message that may leave the help desk. Internal notes never do.
+    private func isForwardable(_ number: UInt64, of record: CaseRecord) throws(StoreError) -> Bool {
+        let found = try ShardReader(db: db)
+            .entries(of: record.id, after: number - 1, limit: 1, includeStaff: true).first
+        return switch found?.event {
+        case .created: found?.role.isStaff == false && record.publicAfter == 0
+        case .commentAdded: true
+        default: false
+        }
+    }
+
+    /// Creates a new case from one message of an existing case.
+    private func split(
+        _ number: UInt64,
+        of record: CaseRecord,
+        _ command: CaseCommand,
+        defaultQueue: QueueFacts,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
+        let reader = ShardReader(db: db)
+        guard
+            let entry = try reader.entries(
+                of: record.id,
+                after: number - 1,
+                limit: 1,
+                includeStaff: true
+            ).first,
+            case .commentAdded(var message, let byThirdParty) = entry.event,
+            byThirdParty ? !message.from.isEmpty : entry.role == .requester
+        else {
+            return .failure(.invalid(field: "entry", reason: "is no later message from outside"))
+        }
+        // A former customer's message must not become a case of the present one.
+        if !byThirdParty, number <= record.publicAfter {
+            let author = entry.by.rawValue
+            message.from = ContactURI.address(in: author) ?? author
+        }
+        message.interaction?.raw =
+            try reader.raw(of: record.id, entry: number, includeStaff: true) ?? []
+        let queue = memory.state.service[record.queue]?.team.map {
+            QueueFacts(id: record.queue, team: $0)
+        }
+        return try carryOut(
+            command.creation(from: message, of: record, in: queue ?? defaultQueue),
+            &changes
+        )
+    }
+
+    // Avoid copying `step` or its record into local variables. Each copy costs about twenty
+    // reference count increments.
+    private func write(
+        _ step: CaseStep,
+        _ command: CaseCommand,
+        over stored: StoredCase?,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) {
+        let before = stored?.record.version ?? 0
+        assert(step.record.version == before + 1, "one version a command")
+        assert(
+            step.record.versionNeeded <= rules
+                && step.events.allSatisfy { $0.versionNeeded <= rules },
+            "no row is newer than its shard"
+        )
+        let count = stored?.record.entryCount ?? 0
+        memory.state.feedPosition += 1
+        try history.append(step, at: memory.state.feedPosition)
+        if memory.oldestFeedItem == nil { memory.oldestFeedItem = step.audit.at }
+        // Record which files the case uses. A new case may have attachments even if the command
+        // lists no files: a split copies them from another case.
+        if !command.files.isEmpty || stored == nil {
+            for file in step.events.flatMap({ $0.interaction?.attachments ?? [] }) {
+                try files?.use(file, in: step.record.id, at: step.audit.at)
+            }
+        }
+        if command.mail != nil {
+            let isAwaited =
+                command.actor.role.isStaff && step.audit.action != .forward
+                || step.audit.action == .noAnswer
+            try sendMails(of: step, isAwaited: isAwaited, after: count)
+        }
+        memory.state.recount(from: stored?.record.status, to: step.record.status)
+        if stored?.record.status != step.record.status || stored?.record.queue != step.record.queue
+            || stored?.record.team != step.record.team
+        {
+            if let old = stored?.record { memory.tallies[TallyKey(old), default: 0] -= 1 }
+            memory.tallies[TallyKey(step.record), default: 0] += 1
+        }
+        for (key, more) in step.figures(after: stored?.record, by: command.actor) {
+            memory.figures[key, default: CaseFigures()].add(more)
+        }
+        let changed = StoredCase(record: step.record, isArchived: stored?.isArchived ?? false)
+        try save(changed, over: stored)
+        changes.append(FeedItem(step.audit, step.names, position: memory.state.feedPosition))
+    }
+
+    /// Removes the customer's names from the change feed after a case is erased. The Raft log still
+    /// holds the names, so this also marks the log for compaction.
+    func forget(_ id: CaseID) throws(StoreError) {
+        guard let stored = try load(id), stored.record.isErased else { return }
+        try history.forgetCustomers(of: id)
+        memory.hasErased = true
+        memory.state.erasedIndex = memory.state.appliedIndex
+    }
+
+    func load(_ id: CaseID) throws(StoreError) -> StoredCase? {
+        if let known = cache.find(id) ?? unwritten.find(id) { return known }
+        return try cases.load(id)
+    }
+
+    func save(_ stored: StoredCase, over old: StoredCase?) throws(StoreError) {
+        // Write timers immediately, although case rows are buffered until the commit. Firing a
+        // timer also changes the timer table, so with buffering the order of the writes would
+        // depend on when the commit happens. Replicas commit at different times, so they would
+        // diverge.
+        try timers.replace(
+            old?.record.timers ?? [],
+            with: stored.record.timers,
+            of: stored.record.id
+        )
+        guard let old else {
+            try cases.insert(stored)
+            return cache.insert(stored)
+        }
+        if stored.record.status == .archived, !stored.isArchived {
+            return try archive(stored)
+        }
+        cache.insert(stored)
+        guard !stored.isArchived else { return try cases.update(stored, over: old) }
+        unwritten.keep(stored, over: old)
+        if unwritten.isFull { try writeCases() }
+    }
+
+    private func archive(_ stored: StoredCase) throws(StoreError) {
+        unwritten.drop(stored.record.id)
+        let archived = StoredCase(record: stored.record, isArchived: true)
+        try cases.archive(archived)
+        cache.insert(archived)
+    }
+
+    /// Registers an incoming message's key, creates a case for the message, and stores the case ID
+    /// under the key. Creates nothing if the key is already registered.
+    func claimAndCreate(
+        _ contact: ContactClaim,
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        _ index: LogIndex,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) -> AppliedResult.Outcome {
+        let channel = scope.principal
+        let isNew = try claims.find(Claim.digest(key: contact.key, channel: channel)) == nil
+        let claimed = try claim(contact.key, channel, contact.contentHash, index)
+        guard isNew, case .claimed = claimed else { return .answered(claimed, remembered: false) }
+        let outcome = try once(command, scope, index, &changes)
+        if case .answered(.accepted(let receipt), _) = outcome {
+            _ = try recordClaim(contact.key, channel, receipt.id)
+        }
+        return outcome
+    }
+
+    /// Registers an incoming message's key, such as its Message-ID, to detect duplicates. If the
+    /// key is already registered, returns the case recorded for it, if any.
+    func claim(
+        _ key: String,
+        _ channel: PrincipalID,
+        _ contentHash: SHA256Digest,
+        _ index: LogIndex
+    ) throws(StoreError) -> ShardResult {
+        guard !key.isEmpty else { return .refused(.missing(field: "key")) }
+        guard key.utf8.count <= StoreLimits.claimKeyBytesMax else {
+            let limit = UInt32(StoreLimits.claimKeyBytesMax)
+            return .refused(.tooLong(field: "key", limit: limit))
+        }
+        let digest = Claim.digest(key: key, channel: channel)
+        if let (_, claim) = try claims.find(digest) {
+            guard claim.contentHash == contentHash else { return .refused(.keyReused) }
+            return .claimed(caseID: claim.caseID)
+        }
+        try claims.insert(
+            digest,
+            contentHash: contentHash,
+            at: memory.state.shardTime,
+            index: index
+        )
+        return .claimed(caseID: nil)
+    }
+
+    /// Records the case that an incoming message was added to. If a case is already recorded, keeps
+    /// that case and returns its ID.
+    func recordClaim(
+        _ key: String,
+        _ channel: PrincipalID,
+        _ caseID: CaseID
+    ) throws(StoreError) -> ShardResult {
+        guard let (seq, claim) = try claims.find(Claim.digest(key: key, channel: channel)) else {
+            return .refused(.notFound)
+        }
+        if let first = claim.caseID { return .claimed(caseID: first) }
+        try claims.record(caseID, seq: seq)
+        return .claimed(caseID: caseID)
+    }
+}

@@ -1,0 +1,133 @@
+import GRDB
+import GRDBSQLite
+import Primitives
+
+// Dumps a store as blocks of rows, and loads it again.
+//
+// Block boundaries depend on the rows' content (content-defined chunking). Unchanged rows therefore
+// produce identical blocks in every dump and on every replica, so a backup stores them only once.
+// SQLite pages could not be deduplicated like this: they differ between replicas, and index updates
+// change pages throughout the file.
+extension StoreDump {
+    /// The average size of a block. Smaller blocks need more upload requests. With larger blocks,
+    /// more unchanged rows are uploaded again when one row changes.
+    private static let blockBytes = 512 << 10
+    /// The size limit of a block. The row that brings a block to this size is its last row.
+    private static let blockBytesMax = 4 << 20
+    /// The number of bytes at the start of a row that determine whether the block ends after that
+    /// row. These bytes include the row's key.
+    private static let keyBytes = 64
+
+    /// Splits the rows of a snapshot file into blocks. `save` must store each block and return its
+    /// name.
+    package init(of location: StoreLocation, save: (RowBlock) throws -> String) throws {
+        self.init()
+        let queue = try DatabaseQueue(path: location.uri)
+        try queue.read { db in
+            let schema =
+                "SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY name"
+            for row in try Row.fetchAll(db, sql: schema) {
+                let (type, name, sql): (String, String, String) = (row[0], row[1], row[2])
+                if type == "table" {
+                    tables.append(
+                        Table(name: name, sql: sql, blocks: try Self.blocks(of: name, db, save))
+                    )
+                } else {
+                    indexes.append(sql)
+                }
+            }
+        }
+        try queue.close()
+    }
+
+    private static func blocks(
+        of table: String,
+        _ db: Database,
+        _ save: (RowBlock) throws -> String
+    ) throws -> [String] {
+        let select = try PreparedStatement(
+            db,
+            "SELECT * FROM \(table.quotedDatabaseIdentifier) NOT INDEXED"
+        )
+        defer { select.reset() }
+        var (names, block, bytes) = ([String](), RowBlock(), 0)
+        while try select.step() {
+            let row = RowBlock.Row(values: try (0..<select.columnCount).map(select.storedValue))
+            let encoded = row.encodedBytes
+            block.rows.append(row)
+            bytes += encoded.count
+            let draw = Int(CRC32C.checksum(encoded.prefix(keyBytes))) % blockBytes
+            guard draw < encoded.count || bytes >= blockBytesMax else { continue }
+            names.append(try save(block))
+            (block, bytes) = (RowBlock(), 0)
+        }
+        return block.rows.isEmpty ? names : names + [try save(block)]
+    }
+
+    /// Creates a store's file from the dump. The file must not exist yet. `fetch` returns the block
+    /// with the given name.
+    package func load(
+        as kind: StoreKind,
+        at location: StoreLocation,
+        fetch: (String) throws -> RowBlock
+    ) throws {
+        let queue = try DatabaseQueue(path: location.uri)
+        try queue.write { db in
+            try db.execute(
+                sql:
+                    "PRAGMA application_id = \(kind.format.applicationID); PRAGMA user_version = \(kind.format.version)"
+            )
+            for table in tables {
+                try Self.create(table.sql, db)
+                let columns = try db.columns(in: table.name).count
+                let insert = try PreparedStatement(
+                    db,
+                    "INSERT INTO \(table.name.quotedDatabaseIdentifier) VALUES (\(databaseQuestionMarks(count: columns)))"
+                )
+                for name in table.blocks {
+                    for row in try fetch(name).rows {
+                        guard row.values.count == columns else {
+                            throw StoreError.corrupt(detail: "block \(name) does not fit its table")
+                        }
+                        for (position, value) in zip(Int32(1)..., row.values) {
+                            insert.bind(position, value)
+                        }
+                        try insert.run()
+                    }
+                }
+            }
+            for index in indexes { try Self.create(index, db) }
+        }
+        try queue.close()
+    }
+
+    /// Runs one CREATE statement from a dump. Other statements are rejected, because a forged dump
+    /// could use them to write to any file.
+    private static func create(_ sql: String, _ db: Database) throws {
+        guard sql.hasPrefix("CREATE ") else {
+            throw StoreError.corrupt(detail: "a dump has a foreign statement")
+        }
+        try db.makeStatement(sql: sql).execute()
+    }
+}
+
+extension PreparedStatement {
+    fileprivate func storedValue(_ column: Int32) throws(StoreError) -> StoredValue {
+        switch type(column) {
+        case SQLITE_NULL: .null
+        case SQLITE_INTEGER: .integer(integer(column))
+        case SQLITE_TEXT: .text(text(column))
+        case SQLITE_BLOB: .blob(bytes(column))
+        default: throw .corrupt(detail: "a column holds a floating-point number")
+        }
+    }
+
+    fileprivate func bind(_ position: Int32, _ value: StoredValue) {
+        switch value {
+        case .null: bind(position, Int64?.none)
+        case .integer(let number): bind(position, number)
+        case .text(let text): bind(position, text)
+        case .blob(let bytes): bind(position, bytes)
+        }
+    }
+}

@@ -1,0 +1,119 @@
+import Primitives
+
+/// The store's limits. Limits that affect `apply` must be equal on every replica, so changing one
+/// is a format change.
+package enum StoreLimits {
+    /// The maximum number of cases that one command processes when it fires timers, archives cases
+    /// or releases them from their owner. Applying such a command takes about 20 ms.
+    package static let sweepPageMax = 500
+    /// The maximum number of rows per read of a list, history or feed. The response usually stays
+    /// under about 5 MB.
+    package static let readPageMax = 1_000
+    /// How long statistics are kept. It is over a year, to allow year-on-year comparisons.
+    package static let figuresLifetime = TimeSpan.days(400)
+    /// The size limit of one page of case history, in bytes. It is enough for two texts of the
+    /// maximum length.
+    package static let readPageBytesMax = 8 * 1_024 * 1_024
+    /// How long an idempotency key's result is kept. Clients are guaranteed at least 24 h, measured
+    /// by the timestamps in the replicated log.
+    package static let keyLifetime = TimeSpan.days(1)
+    /// The extra time for which an expired idempotency key may be kept, so that keys are removed in
+    /// batches and not on every command.
+    package static let keySlack = TimeSpan.seconds(60)
+    /// The maximum number of expired idempotency keys deleted while applying one log entry.
+    /// Deleting this many takes about 0.5 ms.
+    package static let keyPageMax = 256
+    /// How long feed items are kept. A consumer can resume after being offline for a weekend.
+    package static let feedLifetime = TimeSpan.days(7)
+    /// The extra time that expired feed rows may stay, so that they are trimmed in batches and not
+    /// on every command.
+    package static let feedSlack = TimeSpan.seconds(60)
+    /// The maximum number of queues whose removal can be in progress at the same time.
+    package static let closedQueuesMax = 64
+    /// The maximum number of rows in the change feed. Beyond it, the oldest rows are dropped even
+    /// if they have not expired. A client that lags this far reloads its case lists, which is
+    /// cheaper than catching up.
+    package static let feedRowsMax: UInt64 = 200_000
+    /// The maximum number of rows trimmed from the feed per log entry (about 1 ms).
+    package static let feedPageMax: UInt64 = 1_000
+    /// How far the nightly job's cutoff time may be ahead of the shard's clock. Without a limit, a
+    /// wrong cutoff could permanently move that clock into the far future.
+    package static let nightAheadMax = TimeSpan.days(1)
+    /// The maximum size in bytes of the key that identifies an incoming mail, chat or call. It fits
+    /// the longest legal Message-ID line (998 bytes, RFC 5322).
+    package static let claimKeyBytesMax = 1_000
+    /// The maximum number of abandoned uploads that a shard removes each night. The shard also
+    /// removes one abandoned upload, if there is any, whenever it stores a file chunk.
+    static let uploadsExpiredMax: Int64 = 64
+    /// How long a case's timer is postponed while the case's queue is being removed. Removing a
+    /// queue takes at most this long.
+    static let timerPause = TimeSpan.seconds(60)
+    /// The delay before a reply is sent to its Cc recipients, so that a slow relay delivers the
+    /// mail to the customer first.
+    package static let copyDelay = TimeSpan.seconds(1)
+    /// How long delivery is retried before a failure is recorded on the case. Mail servers use a
+    /// similar period.
+    package static let deliveryPatience = TimeSpan.days(2)
+    /// After a case is erased, the database file is vacuumed only if it has at most this many
+    /// bytes. At this size, VACUUM blocks the shard for half a second.
+    static let rewriteBytesMax: Int64 = 32 * 1_024 * 1_024
+    /// The minimum time for which cases are kept. A shard refuses the coordinator's request to
+    /// erase cases that are younger than this.
+    static let caseRetentionMin = TimeSpan.days(365)
+    /// The actor name shown for the coordinator's commands in histories and audit entries.
+    package static let systemName = "system"
+}
+
+/// Retention periods and cleanup batch sizes for idempotency keys and the change feed. The periods
+/// apply only until the shard receives the cluster's settings, which are sent along with case
+/// commands. Only tests override the defaults.
+struct StoreRetention: Sendable {
+    var keyLifetime = StoreLimits.keyLifetime
+    var keySlack = StoreLimits.keySlack
+    var keyPageMax = StoreLimits.keyPageMax
+    var feedLifetime = StoreLimits.feedLifetime
+    var feedSlack = StoreLimits.feedSlack
+    var feedRowsMax = StoreLimits.feedRowsMax
+    var feedPageMax = StoreLimits.feedPageMax
+}
+
+/// Options for opening a replica's file. They do not affect the results of `apply`.
+package struct StoreConfiguration: Sendable {
+    /// The maximum number of concurrent read connections. The default is only 2, because a node may
+    /// hold a thousand shards.
+    package var readersMax: Int
+    /// The limit of the writer's page cache in KiB, allocated on demand. The default of 8,192 fits
+    /// a transaction of a few hundred commands on different cases. Larger transactions spill pages,
+    /// which are then written to the WAL twice.
+    package var writerCacheKiB: Int
+    /// A reader's page cache in KiB. Default 512.
+    package var readerCacheKiB: Int
+    /// The timeout for a read, 5 s by default. An open read prevents reuse of the WAL.
+    package var readerAgeMax: Duration
+    /// The timeout for copying or checksumming the whole file. The default of 10 min allows 60 GB
+    /// at 100 MB/s.
+    package var snapshotAgeMax: Duration
+    /// The size above which a checkpoint also truncates the WAL. The default is 64 MiB.
+    package var walBytesMax: Int
+    /// The lock timeout in seconds. The default of 10 is far longer than a checkpoint holds the
+    /// write lock.
+    package var busySecondsMax: Double
+    /// The maximum number of pages in the file, or nil for SQLite's default. Tests use it to
+    /// simulate a full disk.
+    var pagesMax: Int?
+    /// The newest cluster version that this node supports. A file or command of a newer version
+    /// stops the node.
+    package var versionKnown: ClusterVersion
+
+    /// Creates the default configuration.
+    package init(versionKnown: ClusterVersion = .newest) {
+        self.versionKnown = versionKnown
+        readersMax = 2
+        writerCacheKiB = 8_192
+        readerCacheKiB = 512
+        readerAgeMax = .seconds(5)
+        snapshotAgeMax = .seconds(600)
+        walBytesMax = 64 * 1_024 * 1_024
+        busySecondsMax = 10
+    }
+}

@@ -1,0 +1,225 @@
+import CoordinatorCore
+import GRDB
+import Primitives
+import RaftCore
+import Synchronization
+
+/// The applied log position and the membership stored in the system group's file.
+package struct SystemStoreState: Hashable, Sendable {
+    /// The index of the last log entry applied to the records.
+    package internal(set) var appliedIndex = LogIndex.zero
+    /// The term of the last applied entry.
+    package internal(set) var appliedTerm = Term.zero
+    /// The group's membership as of the applied index; empty before the first change.
+    package internal(set) var configuration: [UInt8] = []
+}
+
+/// A consistent copy of all data in the system group's file.
+package struct SystemImage: Sendable {
+    /// The applied log position and the membership.
+    package var state: SystemStoreState
+    /// The records, sorted by kind and then by the bytes of the key.
+    package var records: [(SystemRecordKey, [UInt8])]
+}
+
+/// Persists the system group's state as key-value records. The state machine runs in memory and
+/// encodes the records. At start, it is loaded from the store's SQLite file. A snapshot is a copy of
+/// that file.
+///
+/// As in `ShardStore`, a batch and its applied index are written in one transaction, and no entry
+/// is applied twice.
+///
+/// Call `apply` from one thread at a time. All other methods are safe on any thread.
+package final class SystemStore: Sendable {
+    /// The SQLite application ID that identifies a system store: "CaSy" in ASCII.
+    static let applicationID: Int64 = 0x4361_5379
+    static let format = FileFormat(
+        applicationID: applicationID,
+        version: 5,
+        schema: """
+            CREATE TABLE meta (
+                id INTEGER PRIMARY KEY CHECK (id = 1),
+                applied_index INTEGER NOT NULL,
+                applied_term INTEGER NOT NULL,
+                configuration BLOB NOT NULL
+            );
+            CREATE TABLE records (
+                kind INTEGER NOT NULL,
+                key TEXT NOT NULL,
+                value BLOB NOT NULL,
+                PRIMARY KEY (kind, key)
+            ) WITHOUT ROWID;
+            """
+    )
+    static let tables: [(name: String, key: String)] = [
+        ("meta", "id"), ("records", "kind, key"),
+    ]
+
+    let file: DatabaseFile
+    private let published: Mutex<SystemStoreState>
+
+    /// Opens or creates the file.
+    /// - Throws: `.foreignFile` or `.otherFormat`, leaving the file unchanged, or an I/O error.
+    package init(
+        at location: StoreLocation,
+        configuration: StoreConfiguration = StoreConfiguration()
+    ) throws(StoreError) {
+        file = try DatabaseFile(location, format: Self.format, configuration: configuration)
+        published = Mutex(try file.read { db throws(StoreError) in try Self.loadState(db) })
+    }
+
+    /// The newest cluster version that this node supports.
+    package var versionKnown: ClusterVersion { file.configuration.versionKnown }
+
+    package var location: StoreLocation { file.location }
+
+    /// Opens a new store at the same location with the same settings. This store must already be
+    /// closed.
+    package func reopened() throws(StoreError) -> SystemStore {
+        try SystemStore(at: location, configuration: file.configuration)
+    }
+
+    /// The applied log position and the membership as of the last committed batch.
+    package var state: SystemStoreState { published.withLock { $0 } }
+    /// The index of the last log entry applied to the records.
+    package var appliedIndex: LogIndex { state.appliedIndex }
+
+    /// Applies a batch in one transaction. Entries at or below `appliedIndex` are skipped; the rest
+    /// must follow without a gap.
+    /// - Throws: `.diskFull` if the disk is full; nothing changed, so free space and retry. After
+    ///   any other error, stop the replica.
+    package func apply(_ batch: [(entry: Entry, mutations: [SystemMutation])]) throws(StoreError) {
+        guard !batch.isEmpty else { return }
+        let state = try file.write { db throws(StoreError) in
+            var state = try Self.loadState(db)
+            let put = try PreparedStatement(
+                db,
+                "INSERT OR REPLACE INTO records (kind, key, value) VALUES (?, ?, ?)"
+            )
+            let delete = try PreparedStatement(
+                db,
+                "DELETE FROM records WHERE kind = ? AND key = ?"
+            )
+            for (entry, mutations) in batch where entry.index > state.appliedIndex {
+                guard entry.index == state.appliedIndex.next else {
+                    throw .gap(expected: state.appliedIndex.next, got: entry.index)
+                }
+                for mutation in mutations { try Self.carryOut(mutation, put, delete) }
+                state.appliedIndex = entry.index
+                state.appliedTerm = entry.term
+                if let configuration = entry.configuration { state.configuration = configuration }
+            }
+            try Self.save(state, db)
+            return state
+        }
+        published.withLock { $0 = state }
+    }
+
+    private static func carryOut(
+        _ mutation: SystemMutation,
+        _ put: PreparedStatement,
+        _ delete: PreparedStatement
+    ) throws(StoreError) {
+        let statement = mutation.value == nil ? delete : put
+        statement.bind(1, UInt64(mutation.key.kind))
+        statement.bind(2, mutation.key.key)
+        if let value = mutation.value { statement.bind(3, value) }
+        try statement.run()
+    }
+
+    static func loadState(_ db: Database) throws(StoreError) -> SystemStoreState {
+        let select = try PreparedStatement(
+            db,
+            "SELECT applied_index, applied_term, configuration FROM meta WHERE id = 1"
+        )
+        defer { select.reset() }
+        guard try select.step() else { return SystemStoreState() }
+        return SystemStoreState(
+            appliedIndex: LogIndex(select.bits(0)),
+            appliedTerm: Term(select.bits(1)),
+            configuration: select.bytes(2)
+        )
+    }
+
+    private static func save(_ state: SystemStoreState, _ db: Database) throws(StoreError) {
+        let replace = try PreparedStatement(
+            db,
+            """
+            INSERT OR REPLACE INTO meta (id, applied_index, applied_term, configuration)
+            VALUES (1, ?, ?, ?)
+            """
+        )
+        replace.bind(1, state.appliedIndex.rawValue)
+        replace.bind(2, state.appliedTerm.rawValue)
+        replace.bind(3, state.configuration)
+        try replace.run()
+    }
+
+    /// Loads all records for `SystemState(records:)`, at startup or after a snapshot is installed.
+    package func loadAll() throws(StoreError) -> SystemImage {
+        try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in
+            let select = try PreparedStatement(
+                db,
+                "SELECT kind, key, value FROM records ORDER BY kind, key"
+            )
+            defer { select.reset() }
+            var records: [(SystemRecordKey, [UInt8])] = []
+            while try select.step() {
+                guard let kind = UInt8(exactly: select.integer(0)) else {
+                    throw .corrupt(detail: "a record's kind is out of range")
+                }
+                records.append(
+                    (SystemRecordKey(kind: kind, key: select.text(1)), select.bytes(2))
+                )
+            }
+            return SystemImage(state: try Self.loadState(db), records: records)
+        }
+    }
+
+    /// Returns records of one kind whose keys are less than `key`, in descending order.
+    package func records(
+        ofKind kind: UInt8,
+        below key: String,
+        limit: Int
+    ) throws(StoreError) -> [(SystemRecordKey, [UInt8])] {
+        try file.read { db throws(StoreError) in
+            let select = try PreparedStatement(
+                db,
+                "SELECT key, value FROM records WHERE kind = ? AND key < ? ORDER BY key DESC LIMIT ?"
+            )
+            defer { select.reset() }
+            select.bind(1, UInt64(kind))
+            select.bind(2, key)
+            select.bind(3, Int64(limit))
+            var records: [(SystemRecordKey, [UInt8])] = []
+            while try select.step() {
+                records.append((SystemRecordKey(kind: kind, key: select.text(0)), select.bytes(1)))
+            }
+            return records
+        }
+    }
+
+    /// Makes the applied entries durable in the database file, so that the replicated log can be
+    /// compacted. Does not block `apply`.
+    /// - Throws: errors after which the node must stop. A failed sync is never retried.
+    package func checkpoint() throws(StoreError) -> CheckpointOutcome {
+        try file.checkpoint(durableIndex: appliedIndex)
+    }
+
+    /// SHA-256 over all rows, to compare replicas at the same applied index.
+    package func replicaChecksum() throws(StoreError) -> SHA256Digest {
+        try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in
+            try ReplicaChecksum.compute(db, tables: Self.tables)
+        }
+    }
+
+    /// Copies a consistent snapshot of the file to `destination`, which must not exist.
+    package func snapshot(to destination: StoreLocation) throws(StoreError) -> SnapshotInfo {
+        try file.copy(to: destination) { db throws(StoreError) in
+            SnapshotInfo(try Self.loadState(db))
+        }
+    }
+
+    /// Closes the file. Reads and writes fail from now on.
+    package func close() throws(StoreError) { try file.close() }
+}

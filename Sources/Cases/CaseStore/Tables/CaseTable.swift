@@ -1,0 +1,238 @@
+import CaseModel
+import GRDB
+import Primitives
+
+/// A case record, and whether it is in the `archived` table. This is a class for speed: copying a
+/// struct would increment about twenty reference counts.
+final class StoredCase: Sendable {
+    let record: CaseRecord
+    let isArchived: Bool
+
+    init(record: CaseRecord, isArchived: Bool) {
+        self.record = record
+        self.isArchived = isArchived
+    }
+}
+
+/// A column of `cases` and `archived` that duplicates a field of the record, for list queries and
+/// indexes.
+private struct CaseColumn: Sendable {
+    enum Value: Equatable {
+        case integer(Int64?)
+        case text(String?)
+        /// The parts of the searchable text. They are concatenated only when the row is written.
+        case words(title: String, Requester)
+
+        /// Compares strings byte by byte, as SQLite does.
+        static func == (left: Value, right: Value) -> Bool {
+            switch (left, right) {
+            case (.integer(let left), .integer(let right)): left == right
+            case (.text(let left), .text(let right)): left.hasSameBytes(as: right)
+            case (.words(let left, let one), .words(let right, let other)):
+                left.hasSameBytes(as: right) && one == other
+            default: false
+            }
+        }
+    }
+
+    let name: String
+    /// The cluster version whose schema migration adds this column.
+    var since = ClusterVersion.first
+    let value: @Sendable (StoredCase) -> Value
+
+    static let all = [
+        CaseColumn(name: "status") { .integer(Int64($0.record.status.rawValue)) },
+        CaseColumn(name: "priority") { .integer(Int64($0.record.priority.rawValue)) },
+        CaseColumn(name: "channel") { .integer(Int64($0.record.channel.rawValue)) },
+        CaseColumn(name: "queue") { .text($0.record.queue.rawValue) },
+        CaseColumn(name: "team") { .text($0.record.team.rawValue) },
+        CaseColumn(name: "owner") { .text($0.record.owner?.rawValue) },
+        CaseColumn(name: "requester") { .text($0.record.requester.principal.rawValue) },
+        CaseColumn(name: "unread") { .integer($0.record.isUnread ? 1 : 0) },
+        CaseColumn(name: "turn") { .integer(Int64($0.record.turn)) },
+        CaseColumn(name: "queued_at") { .integer($0.record.queuedAt.rawValue) },
+        CaseColumn(name: "closed_at") { .integer($0.record.closedAt?.rawValue) },
+        CaseColumn(name: "shared") { .integer($0.record.isShared ? 1 : 0) },
+        CaseColumn(name: "promised_at") { .integer($0.record.promisedAt?.rawValue) },
+        CaseColumn(name: "words") { .words(title: $0.record.title, $0.record.requester) },
+    ]
+}
+
+/// The rows of live, ended and archived cases.
+final class CaseTable {
+    /// The cluster version whose columns the prepared statements use.
+    let version: ClusterVersion
+    private let columns: [CaseColumn]
+    private let select: PreparedStatement
+    private let selectArchived: PreparedStatement
+    private let insert: PreparedStatement
+    private let update: PreparedStatement
+    private let touch: PreparedStatement
+    private let updateArchived: PreparedStatement
+    private let delete: PreparedStatement
+    private let insertArchived: PreparedStatement
+    private let selectClosed: PreparedStatement
+    private let selectExpired: PreparedStatement
+    private let selectOwned: PreparedStatement
+    private let selectOfQueue: PreparedStatement
+
+    private let countQueued: PreparedStatement
+
+    /// Matches unfinished cases, and deleted cases that can still be restored. The text must equal
+    /// the condition of the partial index `cases_of_queue`, so that SQLite uses that index.
+    private static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
+    static let selectSQL = "SELECT record FROM cases WHERE id = ?"
+    static let selectArchivedSQL = "SELECT record FROM archived WHERE id = ?"
+
+    init(_ db: Database, version: ClusterVersion) throws(StoreError) {
+        self.version = version
+        columns = CaseColumn.all.filter { $0.since <= version }
+        select = try PreparedStatement(db, Self.selectSQL)
+        selectArchived = try PreparedStatement(db, Self.selectArchivedSQL)
+        let names = (["updated_at", "record"] + columns.map(\.name)).joined(separator: ", ")
+        let places = (2...columns.count + 3).map { "?\($0)" }.joined(separator: ", ")
+        let (values, set) = ("(id, \(names)) VALUES (?1, \(places))", "(\(names)) = (\(places))")
+        insert = try PreparedStatement(db, "INSERT INTO cases \(values)")
+        insertArchived = try PreparedStatement(db, "INSERT INTO archived \(values)")
+        update = try PreparedStatement(db, "UPDATE cases SET \(set) WHERE id = ?1")
+        updateArchived = try PreparedStatement(db, "UPDATE archived SET \(set) WHERE id = ?1")
+        touch = try PreparedStatement(
+            db,
+            "UPDATE cases SET updated_at = ?2, record = ?3 WHERE id = ?1"
+        )
+        delete = try PreparedStatement(db, "DELETE FROM cases WHERE id = ?")
+        countQueued = try PreparedStatement(
+            db,
+            "SELECT count(*) FROM cases WHERE queue = ? AND \(Self.notEnded)"
+        )
+        selectOfQueue = try PreparedStatement(
+            db,
+            """
+            SELECT id FROM cases WHERE queue = ? AND team = ? \
+            AND \(Self.notEnded) ORDER BY id LIMIT ?
+            """
+        )
+        selectClosed = try PreparedStatement(
+            db,
+            """
+            SELECT id FROM cases WHERE status = 8 AND closed_at < ?
+            ORDER BY closed_at, id LIMIT ?
+            """
+        )
+        selectExpired = try PreparedStatement(
+            db,
+            "SELECT id FROM archived WHERE status = 9 AND closed_at < ? ORDER BY closed_at, id LIMIT ?"
+        )
+        selectOwned = try PreparedStatement(
+            db,
+            """
+            SELECT id FROM cases WHERE owner = ? AND status BETWEEN 3 AND 6
+            ORDER BY status, id LIMIT ?
+            """
+        )
+    }
+
+    func load(_ id: CaseID) throws(StoreError) -> StoredCase? {
+        if let live = try Self.load(id, select, isArchived: false) { return live }
+        return try Self.load(id, selectArchived, isArchived: true)
+    }
+
+    static func load(
+        _ id: CaseID,
+        _ select: PreparedStatement,
+        isArchived: Bool
+    ) throws(StoreError) -> StoredCase? {
+        select.bind(1, id)
+        guard try select.step() else { return nil }
+        defer { select.reset() }
+        return StoredCase(
+            record: try select.value(0),
+            isArchived: isArchived
+        )
+    }
+
+    func insert(_ stored: StoredCase) throws(StoreError) {
+        assert(!stored.isArchived, "a new case is live")
+        try run(insert, stored, columns)
+    }
+
+    /// Updates a case's row. `old` must be the row's current content.
+    func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
+        guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
+        // Leave the indexed columns out of the UPDATE if none has changed, for example after a
+        // comment. SQLite rewrites the index of every column that an UPDATE sets, even if the value
+        // is the same.
+        let isUnmoved = columns.allSatisfy { $0.value(stored) == $0.value(old) }
+        try run(isUnmoved ? touch : update, stored, isUnmoved ? [] : columns)
+    }
+
+    /// Moves a case's record to the `archived` table. Its history stays in `changes`.
+    func archive(_ stored: StoredCase) throws(StoreError) {
+        delete.bind(1, stored.record.id)
+        try delete.run()
+        try run(insertArchived, stored, columns)
+    }
+
+    private func run(
+        _ statement: PreparedStatement,
+        _ stored: StoredCase,
+        _ columns: [CaseColumn]
+    ) throws(StoreError) {
+        statement.bind(1, stored.record.id)
+        statement.bind(2, stored.record.updatedAt)
+        statement.bind(3, stored.record.encodedBytes)
+        for (position, column) in zip(Int32(4)..., columns) {
+            switch column.value(stored) {
+            case .integer(let number): statement.bind(position, number)
+            case .text(let text): statement.bind(position, text)
+            case .words: statement.bind(position, CaseWords.text(of: stored.record))
+            }
+        }
+        try statement.run()
+    }
+
+    /// Counts a queue's unfinished cases, plus its deleted cases that can still be restored.
+    func countLive(in queue: QueueID) throws(StoreError) -> UInt32 {
+        countQueued.bind(1, queue.rawValue)
+        defer { countQueued.reset() }
+        return try countQueued.step() ? UInt32(clamping: countQueued.integer(0)) : 0
+    }
+
+    /// Returns up to `limit` cases closed before `instant`, earliest first.
+    func closed(before instant: Timestamp, limit: Int) throws(StoreError) -> [CaseID] {
+        selectClosed.bind(1, instant)
+        selectClosed.bind(2, Int64(limit))
+        return try ids(selectClosed)
+    }
+
+    /// Returns archived cases that were closed before `instant`, oldest first. Deleted and erased
+    /// cases are excluded.
+    func archived(closedBefore instant: Timestamp, limit: Int) throws(StoreError) -> [CaseID] {
+        selectExpired.bind(1, instant)
+        selectExpired.bind(2, Int64(limit))
+        return try ids(selectExpired)
+    }
+
+    /// Returns up to `limit` of a principal's cases that can be released (statuses `assigned`
+    /// through `pending`).
+    func owned(by principal: PrincipalID, limit: Int) throws(StoreError) -> [CaseID] {
+        selectOwned.bind(1, principal.rawValue)
+        selectOwned.bind(2, Int64(limit))
+        return try ids(selectOwned)
+    }
+
+    /// Returns up to `limit` cases of the given queue and team. Includes only unfinished cases, and
+    /// deleted cases that can still be restored.
+    func live(in queue: QueueID, of team: TeamID, limit: Int) throws(StoreError) -> [CaseID] {
+        selectOfQueue.bind(1, queue.rawValue)
+        selectOfQueue.bind(2, team.rawValue)
+        selectOfQueue.bind(3, Int64(limit))
+        return try ids(selectOfQueue)
+    }
+
+    private func ids(_ statement: PreparedStatement) throws(StoreError) -> [CaseID] {
+        var ids: [CaseID] = []
+        while try statement.step() { ids.append(try statement.caseID(0)) }
+        return ids
+    }
+}

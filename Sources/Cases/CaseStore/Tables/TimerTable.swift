@@ -1,0 +1,144 @@
+import CaseModel
+import GRDB
+import Primitives
+
+/// Stores the case timers, one row per timer, ordered by due time. The coordinator requests that
+/// they be fired when they are due.
+struct TimerTable {
+    /// Selects timers that must not fire yet. A timer is skipped if its kind is in `kinds` and it
+    /// is due at or before `through`.
+    struct Hold: Equatable {
+        let kinds: [CaseTimer.Kind]
+        let through: Timestamp
+
+        static let nothing = Hold(kinds: [], through: .zero)
+        static let beforeMail = Hold(kinds: [.close, .remind, .silence], through: .distantFuture)
+
+        static func afterRestore(through time: Timestamp) -> Hold {
+            Hold(kinds: beforeMail.kinds + [.erase], through: time)
+        }
+
+        var mask: Int64 { kinds.reduce(0) { $0 | 1 << $1.rawValue } }
+    }
+
+    /// Holds the closings and reminders that fell due after their queue's mailboxes were last read.
+    struct UnreadMail {
+        /// The longest wait. A mailbox that nobody repairs must not keep cases open for ever.
+        static let waitMax = TimeSpan.days(3)
+        /// A mailbox that was read this recently works, and is read again at once.
+        private static let workingAge = TimeSpan.seconds(60)
+
+        private let reads: [MailboxRead]
+        private let now: Timestamp
+        /// The time to look at the skipped timers again. Nil if none was skipped.
+        private(set) var retryAt: Timestamp?
+
+        init(_ reads: [MailboxRead], now: Timestamp) { (self.reads, self.now) = (reads, now) }
+
+        fileprivate func mayHold(_ timer: CaseTimer) -> Bool {
+            !reads.isEmpty && Hold.beforeMail.kinds.contains(timer.kind) && timer.at <= now
+                && timer.at + Self.waitMax > now
+        }
+
+        fileprivate mutating func holds(_ timer: CaseTimer, in queue: String) -> Bool {
+            let own = reads.lazy.filter { $0.queue.rawValue.hasSameBytes(as: queue) }
+            guard let readAt = own.map(\.at).min(), readAt < timer.at else { return false }
+            let works = readAt + Self.workingAge > now
+            let next = now + TimeSpan(milliseconds: works ? 400 : 5_000)
+            retryAt = min(retryAt ?? next, next)
+            return true
+        }
+    }
+
+    static let firstSQL = "SELECT min(at) FROM timers"
+    private let insert: PreparedStatement
+    private let delete: PreparedStatement
+    private let selectDue: PreparedStatement
+    private let selectFirst: PreparedStatement
+    private let selectQueue: PreparedStatement
+
+    init(_ db: Database) throws(StoreError) {
+        insert = try PreparedStatement(
+            db,
+            "INSERT OR IGNORE INTO timers (at, case_id, kind) VALUES (?, ?, ?)"
+        )
+        delete = try PreparedStatement(
+            db,
+            "DELETE FROM timers WHERE at = ? AND case_id = ? AND kind = ?"
+        )
+        selectDue = try PreparedStatement(
+            db,
+            """
+            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (at > ?3 OR (1 << kind) & ?2 = 0)
+            ORDER BY at, case_id, kind
+            """
+        )
+        selectFirst = try PreparedStatement(db, Self.firstSQL)
+        selectQueue = try PreparedStatement(db, "SELECT queue FROM cases WHERE id = ?")
+    }
+
+    /// Replaces a case's timers.
+    func replace(
+        _ old: [CaseTimer],
+        with new: [CaseTimer],
+        of id: CaseID
+    ) throws(StoreError) {
+        guard old != new else { return }
+        for timer in old { try remove(timer, of: id) }
+        for timer in new { try add(timer, of: id) }
+    }
+
+    func add(_ timer: CaseTimer, of id: CaseID) throws(StoreError) { try run(insert, timer, id) }
+
+    func remove(_ timer: CaseTimer, of id: CaseID) throws(StoreError) { try run(delete, timer, id) }
+
+    private func run(
+        _ statement: PreparedStatement,
+        _ timer: CaseTimer,
+        _ id: CaseID
+    ) throws(StoreError) {
+        statement.bind(1, timer.at)
+        statement.bind(2, id)
+        statement.bind(3, UInt64(timer.kind.rawValue))
+        try statement.run()
+    }
+
+    /// Returns up to `limit` timers that are due, earliest first.
+    func due(
+        asOf instant: Timestamp,
+        limit: Int,
+        hold: Hold,
+        unread: inout UnreadMail
+    ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
+        defer { selectDue.reset() }
+        selectDue.bind(1, instant)
+        // Skip the timers selected by `hold`. They assume that the customer has not replied, but a
+        // reply may still be unread in a mailbox.
+        selectDue.bind(2, hold.mask)
+        selectDue.bind(3, hold.through)
+        var found: [(timer: CaseTimer, id: CaseID)] = []
+        while found.count < limit, try selectDue.step() {
+            guard let kind = CaseTimer.Kind(rawValue: UInt8(clamping: selectDue.integer(2))) else {
+                throw .corrupt(detail: "a timer of an unknown kind")
+            }
+            let timer = CaseTimer(at: selectDue.instant(0), kind: kind)
+            let id = try selectDue.caseID(1)
+            if unread.mayHold(timer), unread.holds(timer, in: try queue(of: id)) { continue }
+            found.append((timer, id))
+        }
+        return found
+    }
+
+    private func queue(of id: CaseID) throws(StoreError) -> String {
+        defer { selectQueue.reset() }
+        selectQueue.bind(1, id)
+        return try selectQueue.step() ? selectQueue.text(0) : ""
+    }
+
+    /// Returns the due time of the earliest timer.
+    func first() throws(StoreError) -> Timestamp? {
+        defer { selectFirst.reset() }
+        guard try selectFirst.step(), !selectFirst.isNull(0) else { return nil }
+        return selectFirst.instant(0)
+    }
+}

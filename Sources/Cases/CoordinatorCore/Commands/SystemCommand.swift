@@ -1,0 +1,72 @@
+import CaseModel
+import Primitives
+
+extension SystemCommand {
+    /// The sender's epoch if this is a coordinator command, otherwise nil.
+    package var epoch: Epoch? {
+        switch self {
+        case .placeShards(_, let epoch), .beginEpoch(let epoch),
+            .planNight(_, _, let epoch), .nightShardDone(_, _, let epoch),
+            .nightFinished(_, let epoch), .noticeShardDone(_, _, _, let epoch):
+            epoch
+        case .putBackup, .stopBackup, .reportBackup, .requestDrill, .reportDrill, .restore,
+            .openCluster, .initialize, .addMember, .updateMember, .removeMember, .replaceMember,
+            .reportShard,
+            .setSettings,
+            .putTeam, .removeTeam, .putQueue, .removeQueue, .putReply, .putMailbox, .removeMailbox,
+            .updateMailbox, .putProvider, .putPrincipal,
+            .removePrincipal,
+            .setPresence, .issueToken, .revokeToken, .beginSession, .endSession,
+            .beginIncarnation, .raiseClusterVersion, .reportVersion, .drainMember, .reportProblems:
+            nil
+        }
+    }
+}
+
+/// The authorization rules for system commands.
+///
+/// They are checked before a command is proposed and again when it is applied, because the
+/// directory may change in between.
+package enum SystemAccess {
+    /// Returns whether a principal with this role may run the command. The cluster's own commands
+    /// have no principal and are not checked.
+    package static func permits(
+        _ command: SystemCommand,
+        by principal: PrincipalID,
+        role: Role
+    ) -> Bool {
+        switch command {
+        case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
+            .raiseClusterVersion,
+            .putTeam, .removeTeam, .putQueue, .removeQueue,
+            .putPrincipal, .removePrincipal, .putMailbox, .removeMailbox, .putProvider, .issueToken,
+            .revokeToken:
+            role == .admin
+        case .putBackup, .stopBackup, .requestDrill, .openCluster: role == .admin
+        case .reportBackup, .reportDrill, .reportProblems, .restore: false
+        case .putReply: role == .admin || role == .supervisor
+        case .setPresence(let subject, _):
+            role == .supervisor
+                || role.mayOwn && TextKey(subject.rawValue) == TextKey(principal.rawValue)
+        case .beginSession(let token):
+            TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
+        case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
+        case .initialize, .placeShards, .reportShard, .beginEpoch, .beginIncarnation,
+            .planNight, .nightShardDone, .nightFinished, .noticeShardDone, .reportVersion,
+            .updateMailbox:
+            false
+        }
+    }
+}
+
+extension SystemState {
+    /// Returns the reason why the principal may not run the command, or nil if it is permitted.
+    package func refusal(of command: SystemCommand, by principal: PrincipalID?) -> SystemRefusal? {
+        guard let principal else { return nil }
+        guard let entry = self.principal(principal) else {
+            return .notFound(field: "principal", id: principal.rawValue)
+        }
+        return SystemAccess.permits(command, by: principal, role: entry.role)
+            ? nil : .forbidden(role: entry.role)
+    }
+}

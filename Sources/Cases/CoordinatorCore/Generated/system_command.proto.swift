@@ -1,0 +1,831 @@
+// Written by Protocol/generate from casecluster/node/system_command.proto. Do not edit.
+
+import CaseModel
+import Primitives
+
+/// A system command with its timestamp and caller.
+package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage {
+    /// The timestamp assigned by the system group's leader. If it is earlier than the group's last
+    /// timestamp, it is raised to that value when applied.
+    package var at: Timestamp
+    /// The caller. Nil for the cluster's internal commands (bootstrap, coordination, reports).
+    package var by: PrincipalID?
+    /// The caller's network address. Empty for the cluster's internal commands.
+    package var origin: String
+    /// The idempotency key under which the result is stored. Nil if the command is safe to repeat
+    /// without one.
+    package var scope: IdempotencyScope?
+    /// A precondition that must hold when the command is applied.
+    package var condition: SystemCondition?
+    package var command: SystemCommand
+
+    package init(
+        at: Timestamp,
+        by: PrincipalID? = nil,
+        origin: String = "",
+        scope: IdempotencyScope? = nil,
+        condition: SystemCondition? = nil,
+        command: SystemCommand
+    ) {
+        self.at = at
+        self.by = by
+        self.origin = origin
+        self.scope = scope
+        self.condition = condition
+        self.command = command
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.command)
+        writer.optional(5, self.condition)
+        writer.optional(4, self.scope)
+        writer.plain(3, self.origin)
+        writer.optional(2, self.by)
+        writer.plain(1, self.at)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.at = try reader.plain(1)
+        self.by = try reader.optional(2)
+        self.origin = try reader.plain(3)
+        self.scope = try reader.optional(4)
+        self.condition = try reader.optional(5)
+        self.command = try reader.plain(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.at == right.at else { return false }
+        guard left.by == right.by else { return false }
+        guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        guard left.scope == right.scope else { return false }
+        guard left.condition == right.condition else { return false }
+        guard left.command == right.command else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.command.versionNeeded)
+        return needed
+    }
+}
+
+/// A command of the system group's log.
+package enum SystemCommand: Hashable, Sendable, ProtoMessage {
+    /// Bootstraps the cluster. Creates its identity, members, shard map, an admin, and a team and a
+    /// queue named `default`.
+    case initialize(ClusterFounding)
+    /// Adds a node. This command alone assigns no replicas to it.
+    case addMember(Member)
+    /// Updates a member's addresses or software version.
+    case updateMember(Member)
+    /// Removes a member that holds no replica. Its ID is never reused.
+    case removeMember(NodeID)
+    /// Replaces a member that lost its disk or is being retired. A new node joins and takes over the
+    /// replicas, and then the old member is removed.
+    case replaceMember(NodeID, with: Member)
+    /// Sets which nodes should be the Raft voters of each shard. Sent by the coordinator.
+    case placeShards([ShardTarget], epoch: Epoch)
+    /// A shard's leader reports its Raft configuration and that configuration's log index.
+    case reportShard(shard: ShardID, voters: [NodeID], learners: [NodeID], configurationIndex: LogIndex)
+    /// Changes settings atomically. An empty value restores the default.
+    case setSettings([NamedValue])
+    /// Adds or replaces a team.
+    case putTeam(Team)
+    /// Removes a team that nothing refers to.
+    case removeTeam(TeamID)
+    /// Adds or replaces a queue.
+    case putQueue(WorkQueue)
+    /// Removes a queue that nothing refers to.
+    case removeQueue(QueueID)
+    /// Adds or replaces a canned reply; an empty text removes it.
+    case putReply(CannedReply)
+    /// Adds or replaces a principal. If a previously removed principal is added again, every shard
+    /// is notified.
+    case putPrincipal(DirectoryEntry)
+    /// Removes a principal and its tokens. Every shard is notified if the principal could own cases.
+    case removePrincipal(PrincipalID)
+    /// Sets whether an agent accepts new cases.
+    case setPresence(PrincipalID, Presence)
+    /// Issues a token for a principal in the directory.
+    case issueToken(NewToken)
+    /// Revokes a token and the sessions that were started with it.
+    case revokeToken(String)
+    /// Starts a session in the web UI. If a one-time sign-in token was used, that token becomes
+    /// invalid.
+    case beginSession(NewToken)
+    /// Ends the session with this ID. The owner's other tokens stay valid.
+    case endSession(PrincipalID, String)
+    /// A leader of the system group becomes the coordinator.
+    case beginEpoch(Epoch)
+    /// Increases the cluster's incarnation number after a restore from a backup, so that commands
+    /// from all earlier coordinators are refused.
+    case beginIncarnation(UInt64)
+    /// The coordinator starts the nightly run with this number. The run's cutoff time (`boundary`)
+    /// must not be in the future.
+    case planNight(number: UInt64, boundary: Timestamp, epoch: Epoch)
+    /// The coordinator reports that a shard has archived the cases that were closed before the
+    /// nightly run's cutoff time.
+    case nightShardDone(number: UInt64, shard: ShardID, epoch: Epoch)
+    /// The coordinator reports that all shards have finished the nightly run.
+    case nightFinished(number: UInt64, epoch: Epoch)
+    /// The coordinator reports that a shard now knows that a principal was removed from the
+    /// directory or added again.
+    case noticeShardDone(principal: PrincipalID, generation: UInt64, shard: ShardID, epoch: Epoch)
+    /// Switches to this format version, which all members must support.
+    case raiseClusterVersion(ClusterVersion)
+    /// Reports the highest cluster version that a member supports.
+    case reportVersion(NodeID, known: ClusterVersion)
+    /// Adds or replaces a mailbox, and adds the mailbox's address to its queue.
+    case putMailbox(Mailbox, queue: QueueID)
+    case removeMailbox(String)
+    /// Stores a mailbox's renewed token, error or test result. Has no effect if the mailbox has
+    /// changed since the node read it as `old`.
+    case updateMailbox(old: Mailbox, new: Mailbox)
+    case putProvider(MailProvider)
+    /// Drains a node for maintenance, which moves leadership and clients away from it, or ends the
+    /// drain. Only one node is drained at a time.
+    case drainMember(NodeID, isDrained: Bool)
+    /// Starts the continuous backup, or changes its configuration.
+    case putBackup(BackupPlan)
+    case stopBackup
+    /// A node reports why it can't write to the backup. An empty reason clears the report.
+    case reportBackup(BackupProblem)
+    case requestDrill
+    /// The coordinator reports the progress or result of a drill, which is a test restore of the
+    /// backup.
+    case reportDrill(BackupDrill)
+    /// Turns restored data into the state of a new cluster. Mail and timers stay paused until an
+    /// admin opens that cluster. This command is applied offline and never goes through Raft.
+    case restore(Restoration, clusterID: [UInt8], members: [Member], keepsTokens: Bool)
+    case openCluster(sendsWaiting: Bool)
+    /// A node replaces the list of the problems that only it can see.
+    case reportProblems(NodeID, [Problem])
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .initialize: 1
+        case .addMember: 2
+        case .updateMember: 3
+        case .removeMember: 4
+        case .replaceMember: 5
+        case .placeShards: 6
+        case .reportShard: 7
+        case .setSettings: 8
+        case .putTeam: 9
+        case .removeTeam: 10
+        case .putQueue: 11
+        case .removeQueue: 12
+        case .putReply: 13
+        case .putPrincipal: 14
+        case .removePrincipal: 15
+        case .setPresence: 16
+        case .issueToken: 17
+        case .revokeToken: 18
+        case .beginSession: 19
+        case .endSession: 20
+        case .beginEpoch: 21
+        case .beginIncarnation: 22
+        case .planNight: 23
+        case .nightShardDone: 24
+        case .nightFinished: 25
+        case .noticeShardDone: 26
+        case .raiseClusterVersion: 27
+        case .reportVersion: 28
+        case .putMailbox: 29
+        case .removeMailbox: 30
+        case .updateMailbox: 31
+        case .putProvider: 32
+        case .drainMember: 33
+        case .putBackup: 34
+        case .stopBackup: 35
+        case .reportBackup: 36
+        case .requestDrill: 37
+        case .reportDrill: 38
+        case .restore: 39
+        case .openCluster: 40
+        case .reportProblems: 41
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .initialize(let value1):
+            writer.put(1, value1)
+        case .addMember(let value2):
+            writer.put(2, value2)
+        case .updateMember(let value3):
+            writer.put(3, value3)
+        case .removeMember(let value4):
+            writer.put(4, value4)
+        case .replaceMember(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .placeShards(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.repeated(1, value1)
+            writer.nest(6, since: end)
+        case .reportShard(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.repeated(3, value3)
+            writer.repeated(2, value2)
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .setSettings(let value1):
+            let end = writer.count
+            writer.repeated(1, value1)
+            writer.nest(8, since: end)
+        case .putTeam(let value9):
+            writer.put(9, value9)
+        case .removeTeam(let value10):
+            writer.put(10, value10)
+        case .putQueue(let value11):
+            writer.put(11, value11)
+        case .removeQueue(let value12):
+            writer.put(12, value12)
+        case .putReply(let value13):
+            writer.put(13, value13)
+        case .putPrincipal(let value14):
+            writer.put(14, value14)
+        case .removePrincipal(let value15):
+            writer.put(15, value15)
+        case .setPresence(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .issueToken(let value17):
+            writer.put(17, value17)
+        case .revokeToken(let value18):
+            writer.put(18, value18)
+        case .beginSession(let value19):
+            writer.put(19, value19)
+        case .endSession(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(20, since: end)
+        case .beginEpoch(let value21):
+            writer.put(21, value21)
+        case .beginIncarnation(let value22):
+            writer.put(22, value22)
+        case .planNight(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(23, since: end)
+        case .nightShardDone(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(24, since: end)
+        case .nightFinished(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(25, since: end)
+        case .noticeShardDone(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(26, since: end)
+        case .raiseClusterVersion(let value27):
+            writer.put(27, value27)
+        case .reportVersion(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(28, since: end)
+        case .putMailbox(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(29, since: end)
+        case .removeMailbox(let value30):
+            writer.put(30, value30)
+        case .updateMailbox(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(31, since: end)
+        case .putProvider(let value32):
+            writer.put(32, value32)
+        case .drainMember(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(33, since: end)
+        case .putBackup(let value34):
+            writer.put(34, value34)
+        case .stopBackup:
+            let end = writer.count
+            writer.nest(35, since: end)
+        case .reportBackup(let value36):
+            writer.put(36, value36)
+        case .requestDrill:
+            let end = writer.count
+            writer.nest(37, since: end)
+        case .reportDrill(let value38):
+            writer.put(38, value38)
+        case .restore(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.repeated(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(39, since: end)
+        case .openCluster(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(40, since: end)
+        case .reportProblems(let value1, let value2):
+            let end = writer.count
+            writer.repeated(2, value2)
+            writer.plain(1, value1)
+            writer.nest(41, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .initialize(try reader.take())
+        case 2:
+            self = .addMember(try reader.take())
+        case 3:
+            self = .updateMember(try reader.take())
+        case 4:
+            self = .removeMember(try reader.take())
+        case 5:
+            let outer = try reader.enter()
+            self = .replaceMember(try reader.plain(1), with: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .placeShards(try reader.repeated(1), epoch: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .reportShard(shard: try reader.plain(1), voters: try reader.repeated(2), learners: try reader.repeated(3), configurationIndex: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .setSettings(try reader.repeated(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            self = .putTeam(try reader.take())
+        case 10:
+            self = .removeTeam(try reader.take())
+        case 11:
+            self = .putQueue(try reader.take())
+        case 12:
+            self = .removeQueue(try reader.take())
+        case 13:
+            self = .putReply(try reader.take())
+        case 14:
+            self = .putPrincipal(try reader.take())
+        case 15:
+            self = .removePrincipal(try reader.take())
+        case 16:
+            let outer = try reader.enter()
+            self = .setPresence(try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            self = .issueToken(try reader.take())
+        case 18:
+            self = .revokeToken(try reader.take())
+        case 19:
+            self = .beginSession(try reader.take())
+        case 20:
+            let outer = try reader.enter()
+            self = .endSession(try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 21:
+            self = .beginEpoch(try reader.take())
+        case 22:
+            self = .beginIncarnation(try reader.take())
+        case 23:
+            let outer = try reader.enter()
+            self = .planNight(number: try reader.plain(1), boundary: try reader.plain(2), epoch: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 24:
+            let outer = try reader.enter()
+            self = .nightShardDone(number: try reader.plain(1), shard: try reader.plain(2), epoch: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 25:
+            let outer = try reader.enter()
+            self = .nightFinished(number: try reader.plain(1), epoch: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 26:
+            let outer = try reader.enter()
+            self = .noticeShardDone(principal: try reader.plain(1), generation: try reader.plain(2), shard: try reader.plain(3), epoch: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 27:
+            self = .raiseClusterVersion(try reader.take())
+        case 28:
+            let outer = try reader.enter()
+            self = .reportVersion(try reader.plain(1), known: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 29:
+            let outer = try reader.enter()
+            self = .putMailbox(try reader.plain(1), queue: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 30:
+            self = .removeMailbox(try reader.take())
+        case 31:
+            let outer = try reader.enter()
+            self = .updateMailbox(old: try reader.plain(1), new: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 32:
+            self = .putProvider(try reader.take())
+        case 33:
+            let outer = try reader.enter()
+            self = .drainMember(try reader.plain(1), isDrained: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 34:
+            self = .putBackup(try reader.take())
+        case 35:
+            let outer = try reader.enter()
+            self = .stopBackup
+            try reader.leave(outer)
+            try reader.advance()
+        case 36:
+            self = .reportBackup(try reader.take())
+        case 37:
+            let outer = try reader.enter()
+            self = .requestDrill
+            try reader.leave(outer)
+            try reader.advance()
+        case 38:
+            self = .reportDrill(try reader.take())
+        case 39:
+            let outer = try reader.enter()
+            self = .restore(try reader.plain(1), clusterID: try reader.plain(2), members: try reader.repeated(3), keepsTokens: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 40:
+            let outer = try reader.enter()
+            self = .openCluster(sendsWaiting: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 41:
+            let outer = try reader.enter()
+            self = .reportProblems(try reader.plain(1), try reader.repeated(2))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.initialize(let left1), .initialize(let right1)): return left1 == right1
+        case (.addMember(let left2), .addMember(let right2)): return left2 == right2
+        case (.updateMember(let left3), .updateMember(let right3)): return left3 == right3
+        case (.removeMember(let left4), .removeMember(let right4)): return left4 == right4
+        case (.replaceMember(let left1, let left2), .replaceMember(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.placeShards(let left1, let left2), .placeShards(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.reportShard(let left1, let left2, let left3, let left4), .reportShard(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.setSettings(let left1), .setSettings(let right1)): return left1 == right1
+        case (.putTeam(let left9), .putTeam(let right9)): return left9 == right9
+        case (.removeTeam(let left10), .removeTeam(let right10)): return left10 == right10
+        case (.putQueue(let left11), .putQueue(let right11)): return left11 == right11
+        case (.removeQueue(let left12), .removeQueue(let right12)): return left12 == right12
+        case (.putReply(let left13), .putReply(let right13)): return left13 == right13
+        case (.putPrincipal(let left14), .putPrincipal(let right14)): return left14 == right14
+        case (.removePrincipal(let left15), .removePrincipal(let right15)): return left15 == right15
+        case (.setPresence(let left1, let left2), .setPresence(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.issueToken(let left17), .issueToken(let right17)): return left17 == right17
+        case (.revokeToken(let left18), .revokeToken(let right18)): return left18.hasSameBytes(as: right18)
+        case (.beginSession(let left19), .beginSession(let right19)): return left19 == right19
+        case (.endSession(let left1, let left2), .endSession(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.beginEpoch(let left21), .beginEpoch(let right21)): return left21 == right21
+        case (.beginIncarnation(let left22), .beginIncarnation(let right22)): return left22 == right22
+        case (.planNight(let left1, let left2, let left3), .planNight(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.nightShardDone(let left1, let left2, let left3), .nightShardDone(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.nightFinished(let left1, let left2), .nightFinished(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.noticeShardDone(let left1, let left2, let left3, let left4), .noticeShardDone(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.raiseClusterVersion(let left27), .raiseClusterVersion(let right27)): return left27 == right27
+        case (.reportVersion(let left1, let left2), .reportVersion(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.putMailbox(let left1, let left2), .putMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.removeMailbox(let left30), .removeMailbox(let right30)): return left30.hasSameBytes(as: right30)
+        case (.updateMailbox(let left1, let left2), .updateMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.putProvider(let left32), .putProvider(let right32)): return left32 == right32
+        case (.drainMember(let left1, let left2), .drainMember(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.putBackup(let left34), .putBackup(let right34)): return left34 == right34
+        case (.reportBackup(let left36), .reportBackup(let right36)): return left36 == right36
+        case (.reportDrill(let left38), .reportDrill(let right38)): return left38 == right38
+        case (.restore(let left1, let left2, let left3, let left4), .restore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.openCluster(let left1), .openCluster(let right1)): return left1 == right1
+        case (.reportProblems(let left1, let left2), .reportProblems(let right1, let right2)): return left1 == right1 && left2 == right2
+        default: return true
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .initialize(_):
+            break
+        case .addMember(_):
+            break
+        case .updateMember(_):
+            break
+        case .removeMember(_):
+            break
+        case .replaceMember(_, _):
+            break
+        case .placeShards(_, _):
+            break
+        case .reportShard(_, _, _, _):
+            break
+        case .setSettings(_):
+            break
+        case .putTeam(_):
+            break
+        case .removeTeam(_):
+            break
+        case .putQueue(_):
+            break
+        case .removeQueue(_):
+            break
+        case .putReply(_):
+            break
+        case .putPrincipal(_):
+            break
+        case .removePrincipal(_):
+            break
+        case .setPresence(_, _):
+            break
+        case .issueToken(_):
+            break
+        case .revokeToken(_):
+            break
+        case .beginSession(_):
+            break
+        case .endSession(_, _):
+            break
+        case .beginEpoch(_):
+            break
+        case .beginIncarnation(_):
+            break
+        case .planNight(_, _, _):
+            break
+        case .nightShardDone(_, _, _):
+            break
+        case .nightFinished(_, _):
+            break
+        case .noticeShardDone(_, _, _, _):
+            break
+        case .raiseClusterVersion(_):
+            break
+        case .reportVersion(_, _):
+            break
+        case .putMailbox(let value1, _):
+            needed = 3
+            needed = max(needed, value1.versionNeeded)
+        case .removeMailbox(_):
+            needed = 3
+        case .updateMailbox(let value1, let value2):
+            needed = 3
+            needed = max(needed, value1.versionNeeded)
+            needed = max(needed, value2.versionNeeded)
+        case .putProvider(_):
+            needed = 3
+        case .drainMember(_, _):
+            needed = 4
+        case .putBackup(_):
+            needed = 4
+        case .stopBackup:
+            needed = 4
+        case .reportBackup(_):
+            needed = 4
+        case .requestDrill:
+            needed = 4
+        case .reportDrill(_):
+            needed = 4
+        case .restore(_, _, _, _):
+            needed = 4
+        case .openCluster(_):
+            needed = 4
+        case .reportProblems(_, _):
+            needed = 5
+        }
+        return needed
+    }
+}
+
+/// A precondition for a change of the directory; the change is refused if it does not hold.
+package enum SystemCondition: Hashable, Sendable, ProtoMessage {
+    /// There is no entry of that name yet.
+    case isNew
+    /// The directory has not changed since the caller read this version.
+    case directoryVersion(UInt64)
+    /// Requires that an entry with this name was removed and has not been added again. Used when
+    /// restoring the entry.
+    case wasRemoved
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .isNew: 1
+        case .directoryVersion: 2
+        case .wasRemoved: 3
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .isNew:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .directoryVersion(let value2):
+            writer.put(2, value2)
+        case .wasRemoved:
+            let end = writer.count
+            writer.nest(3, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .isNew
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            self = .directoryVersion(try reader.take())
+        case 3:
+            let outer = try reader.enter()
+            self = .wasRemoved
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// The bootstrap parameters of a cluster. This is the first command in the system group's log.
+package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
+    /// 16 random bytes.
+    package var clusterID: [UInt8]
+    /// 32 random bytes.
+    package var secret: [UInt8]
+    /// The number of shards, in 1...1024. It can never change.
+    package var shardCount: UInt32
+    /// 1 for a new cluster, higher for a cluster restored from a backup.
+    package var incarnation: UInt64
+    /// The initial nodes. At least one is required.
+    package var members: [Member]
+    /// The first admin's name in the directory.
+    package var admin: PrincipalID
+    /// The first admin's token; its principal must be `admin`.
+    package var adminToken: NewToken
+
+    package init(
+        clusterID: [UInt8] = [],
+        secret: [UInt8] = [],
+        shardCount: UInt32 = shardCountDefault,
+        incarnation: UInt64 = 1,
+        members: [Member] = [],
+        admin: PrincipalID = PrincipalID("admin"),
+        adminToken: NewToken
+    ) {
+        self.clusterID = clusterID
+        self.secret = secret
+        self.shardCount = shardCount
+        self.incarnation = incarnation
+        self.members = members
+        self.admin = admin
+        self.adminToken = adminToken
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.adminToken)
+        writer.plain(6, self.admin)
+        writer.repeated(5, self.members)
+        writer.plain(4, self.incarnation)
+        writer.plain(3, self.shardCount)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.clusterID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.clusterID = try reader.plain(1)
+        self.secret = try reader.plain(2)
+        self.shardCount = try reader.plain(3)
+        self.incarnation = try reader.plain(4)
+        self.members = try reader.repeated(5)
+        self.admin = try reader.plain(6)
+        self.adminToken = try reader.plain(7)
+    }
+}
+
+/// The target placement of one shard's voters.
+package struct ShardTarget: Hashable, Sendable, ProtoMessage {
+    package var shard: ShardID
+    /// The intended voters, with the preferred leader first.
+    package var nodes: [NodeID]
+
+    package init(
+        shard: ShardID,
+        nodes: [NodeID] = []
+    ) {
+        self.shard = shard
+        self.nodes = nodes
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.nodes)
+        writer.plain(1, self.shard)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.shard = try reader.plain(1)
+        self.nodes = try reader.repeated(2)
+    }
+}
+
+/// A request to issue a token. The secret itself never enters the replicated state.
+package struct NewToken: Hashable, Sendable, ProtoMessage {
+    /// The ID used to list and revoke the token.
+    package var id: String
+    /// SHA-256 of the secret.
+    package var secretHash: SHA256Digest
+    /// The token's owner; must be in the directory.
+    package var principal: PrincipalID
+    /// The expiry time. Nil if the token never expires.
+    package var expiresAt: Timestamp?
+    package var kind: TokenKind
+    /// For a session, the ID of the token that started it.
+    package var begunWith: String
+
+    package init(
+        id: String = "",
+        secretHash: SHA256Digest,
+        principal: PrincipalID,
+        expiresAt: Timestamp? = nil,
+        kind: TokenKind = .access,
+        begunWith: String = ""
+    ) {
+        self.id = id
+        self.secretHash = secretHash
+        self.principal = principal
+        self.expiresAt = expiresAt
+        self.kind = kind
+        self.begunWith = begunWith
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.begunWith)
+        writer.plain(5, self.kind)
+        writer.optional(4, self.expiresAt)
+        writer.plain(3, self.principal)
+        writer.plain(2, self.secretHash)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.secretHash = try reader.plain(2)
+        self.principal = try reader.plain(3)
+        self.expiresAt = try reader.optional(4)
+        self.kind = try reader.plain(5)
+        self.begunWith = try reader.plain(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id.hasSameBytes(as: right.id) else { return false }
+        guard left.secretHash == right.secretHash else { return false }
+        guard left.principal == right.principal else { return false }
+        guard left.expiresAt == right.expiresAt else { return false }
+        guard left.kind == right.kind else { return false }
+        guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
+        return true
+    }
+}

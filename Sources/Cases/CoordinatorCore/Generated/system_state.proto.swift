@@ -1,0 +1,2190 @@
+// Written by Protocol/generate from casecluster/node/system_state.proto. Do not edit.
+
+import CaseModel
+import Primitives
+
+/// The place where a backup is kept.
+public struct BackupTarget: Hashable, Sendable, ProtoMessage {
+    /// `s3://BUCKET/FOLDER`, or the absolute path of a directory that all nodes see.
+    public var location: String
+    /// The S3 server's URL. Empty means Amazon's server for the region.
+    public var endpoint: String
+    /// The S3 region. Empty means us-east-1.
+    public var region: String
+    /// The ID of the S3 access key.
+    public var accessKey: String
+
+    public init(
+        location: String = "",
+        endpoint: String = "",
+        region: String = "",
+        accessKey: String = ""
+    ) {
+        self.location = location
+        self.endpoint = endpoint
+        self.region = region
+        self.accessKey = accessKey
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.accessKey)
+        writer.plain(3, self.region)
+        writer.plain(2, self.endpoint)
+        writer.plain(1, self.location)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.location = try reader.plain(1)
+        self.endpoint = try reader.plain(2)
+        self.region = try reader.plain(3)
+        self.accessKey = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.location.hasSameBytes(as: right.location) else { return false }
+        guard left.endpoint.hasSameBytes(as: right.endpoint) else { return false }
+        guard left.region.hasSameBytes(as: right.region) else { return false }
+        guard left.accessKey.hasSameBytes(as: right.accessKey) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "location", 2: "endpoint", 3: "region", 4: "access_key"] }
+}
+
+/// A test restore that verifies the backup.
+public struct BackupDrill: Hashable, Sendable, ProtoMessage {
+    public var startedAt: Timestamp
+    /// The time at which the test restore finished, or 0 while it runs.
+    public var finishedAt: Timestamp
+    /// The number of shards that are restored and verified.
+    public var shards: UInt32
+    /// The number of cases whose audit chain is intact.
+    public var cases: UInt64
+    /// The reason why the test restore failed. Empty unless it failed.
+    public var problem: String
+    /// True if the backup itself is damaged, rather than out of reach.
+    public var foundDamage: Bool
+
+    public init(
+        startedAt: Timestamp = .zero,
+        finishedAt: Timestamp = .zero,
+        shards: UInt32 = 0,
+        cases: UInt64 = 0,
+        problem: String = "",
+        foundDamage: Bool = false
+    ) {
+        self.startedAt = startedAt
+        self.finishedAt = finishedAt
+        self.shards = shards
+        self.cases = cases
+        self.problem = problem
+        self.foundDamage = foundDamage
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.foundDamage)
+        writer.plain(5, self.problem)
+        writer.plain(4, self.cases)
+        writer.plain(3, self.shards)
+        writer.plain(2, self.finishedAt)
+        writer.plain(1, self.startedAt)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.startedAt = try reader.plain(1)
+        self.finishedAt = try reader.plain(2)
+        self.shards = try reader.plain(3)
+        self.cases = try reader.plain(4)
+        self.problem = try reader.plain(5)
+        self.foundDamage = try reader.plain(6)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.startedAt == right.startedAt else { return false }
+        guard left.finishedAt == right.finishedAt else { return false }
+        guard left.shards == right.shards else { return false }
+        guard left.cases == right.cases else { return false }
+        guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.foundDamage == right.foundDamage else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "problem", 6: "found_damage"] }
+}
+
+/// The reason why a node can't write to the backup.
+public struct BackupProblem: Hashable, Sendable, ProtoMessage {
+    public var node: NodeID
+    public var reason: String
+
+    public init(
+        node: NodeID,
+        reason: String = ""
+    ) {
+        self.node = node
+        self.reason = reason
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.node)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.node = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.node == right.node else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "reason"] }
+}
+
+/// The part of the system that has a problem.
+public enum ProblemKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// A mailbox can't be read. The subject is its address.
+    case mailbox = 1
+    /// Outgoing email waits. The subject is the sending mailbox's address, or empty for the relay.
+    case relay = 2
+    /// The backup can't be written, is behind, or failed its drill.
+    case backup = 3
+    /// A node's disk is full, or nearly so.
+    case disk = 4
+    /// A certificate expires soon or can't be used. The subject is its file.
+    case certificate = 5
+    /// The responding node has no connection to another node.
+    case nodeDown = 6
+    /// No agent or supervisor is in a queue's team. The subject is the queue's name.
+    case queueWithoutAgents = 7
+
+    public var label: String {
+        switch self {
+        case .mailbox: "mailbox"
+        case .relay: "relay"
+        case .backup: "backup"
+        case .disk: "disk"
+        case .certificate: "certificate"
+        case .nodeDown: "node-down"
+        case .queueWithoutAgents: "queue-without-agents"
+        }
+    }
+}
+
+/// A fault that lasts until a person or another system repairs it. It then disappears by itself.
+public struct Problem: Hashable, Sendable, ProtoMessage {
+    public var kind: ProblemKind?
+    /// The thing that has the problem; see ProblemKind.
+    public var subject: String
+    /// The node that has the problem, or 0 if it concerns the whole cluster.
+    public var node: UInt64
+    /// The cause, in the words of the server that failed if there are any. At most 400 bytes.
+    public var reason: String
+
+    public init(
+        kind: ProblemKind? = nil,
+        subject: String = "",
+        node: UInt64 = 0,
+        reason: String = ""
+    ) {
+        self.kind = kind
+        self.subject = subject
+        self.node = node
+        self.reason = reason
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.reason)
+        writer.plain(3, self.node)
+        writer.plain(2, self.subject)
+        writer.optional(1, self.kind)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.kind = try reader.optional(1)
+        self.subject = try reader.plain(2)
+        self.node = try reader.plain(3)
+        self.reason = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.kind == right.kind else { return false }
+        guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        guard left.node == right.node else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "subject", 3: "node", 4: "reason"] }
+}
+
+/// The purpose of a token.
+public enum TokenKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// An access token of a person or program.
+    case access = 1
+    /// An access token that a node created and keeps in its data directory.
+    case node = 2
+    /// A one-time token for signing in to the web UI. It is revoked after use.
+    case signIn = 3
+    /// The session token of a signed-in browser.
+    case session = 4
+
+    public var label: String {
+        switch self {
+        case .access: "access"
+        case .node: "node"
+        case .signIn: "sign-in"
+        case .session: "session"
+        }
+    }
+}
+
+/// One decoded row.
+package enum SystemRecord: Hashable, Sendable, ProtoMessage {
+    case meta(SystemMeta)
+    case cluster(ClusterIdentity)
+    case member(MemberRecord)
+    case shard(ShardPlacement)
+    case settings(ClusterSettings)
+    case team(Team)
+    case queue(WorkQueue)
+    case principal(DirectoryEntry)
+    case presence(PresenceRecord)
+    case token(AccessToken)
+    case notice(OwnerNotice)
+    case night(NightRecord)
+    case result(RememberedResult)
+    /// The name of a removed principal. It is never reused.
+    case formerName(PrincipalID)
+    case reply(CannedReply)
+    /// A directory change. It is kept only in the store, not in the in-memory state.
+    case change(DirectoryChange)
+    case mailbox(Mailbox)
+    case provider(MailProvider)
+    case backup(BackupRecord)
+    case restoration(Restoration)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .meta: 1
+        case .cluster: 2
+        case .member: 3
+        case .shard: 4
+        case .settings: 5
+        case .team: 6
+        case .queue: 7
+        case .principal: 8
+        case .presence: 9
+        case .token: 10
+        case .notice: 11
+        case .night: 12
+        case .result: 13
+        case .formerName: 14
+        case .reply: 15
+        case .change: 16
+        case .mailbox: 17
+        case .provider: 18
+        case .backup: 19
+        case .restoration: 20
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .meta(let value1):
+            writer.put(1, value1)
+        case .cluster(let value2):
+            writer.put(2, value2)
+        case .member(let value3):
+            writer.put(3, value3)
+        case .shard(let value4):
+            writer.put(4, value4)
+        case .settings(let value5):
+            writer.put(5, value5)
+        case .team(let value6):
+            writer.put(6, value6)
+        case .queue(let value7):
+            writer.put(7, value7)
+        case .principal(let value8):
+            writer.put(8, value8)
+        case .presence(let value9):
+            writer.put(9, value9)
+        case .token(let value10):
+            writer.put(10, value10)
+        case .notice(let value11):
+            writer.put(11, value11)
+        case .night(let value12):
+            writer.put(12, value12)
+        case .result(let value13):
+            writer.put(13, value13)
+        case .formerName(let value14):
+            writer.put(14, value14)
+        case .reply(let value15):
+            writer.put(15, value15)
+        case .change(let value16):
+            writer.put(16, value16)
+        case .mailbox(let value17):
+            writer.put(17, value17)
+        case .provider(let value18):
+            writer.put(18, value18)
+        case .backup(let value19):
+            writer.put(19, value19)
+        case .restoration(let value20):
+            writer.put(20, value20)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .meta(try reader.take())
+        case 2:
+            self = .cluster(try reader.take())
+        case 3:
+            self = .member(try reader.take())
+        case 4:
+            self = .shard(try reader.take())
+        case 5:
+            self = .settings(try reader.take())
+        case 6:
+            self = .team(try reader.take())
+        case 7:
+            self = .queue(try reader.take())
+        case 8:
+            self = .principal(try reader.take())
+        case 9:
+            self = .presence(try reader.take())
+        case 10:
+            self = .token(try reader.take())
+        case 11:
+            self = .notice(try reader.take())
+        case 12:
+            self = .night(try reader.take())
+        case 13:
+            self = .result(try reader.take())
+        case 14:
+            self = .formerName(try reader.take())
+        case 15:
+            self = .reply(try reader.take())
+        case 16:
+            self = .change(try reader.take())
+        case 17:
+            self = .mailbox(try reader.take())
+        case 18:
+            self = .provider(try reader.take())
+        case 19:
+            self = .backup(try reader.take())
+        case 20:
+            self = .restoration(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .meta(_):
+            break
+        case .cluster(_):
+            break
+        case .member(let value3):
+            needed = max(needed, value3.versionNeeded)
+        case .shard(_):
+            break
+        case .settings(_):
+            break
+        case .team(_):
+            break
+        case .queue(_):
+            break
+        case .principal(_):
+            break
+        case .presence(_):
+            break
+        case .token(_):
+            break
+        case .notice(_):
+            break
+        case .night(let value12):
+            needed = max(needed, value12.versionNeeded)
+        case .result(_):
+            break
+        case .formerName(_):
+            break
+        case .reply(_):
+            break
+        case .change(let value16):
+            needed = max(needed, value16.versionNeeded)
+        case .mailbox(let value17):
+            needed = 3
+            needed = max(needed, value17.versionNeeded)
+        case .provider(_):
+            needed = 3
+        case .backup(_):
+            needed = 4
+        case .restoration(_):
+            needed = 4
+        }
+        return needed
+    }
+}
+
+/// Counters that advance with the log. Every command writes this single row.
+package struct SystemMeta: Hashable, Sendable, ProtoMessage {
+    /// The latest timestamp of any command.
+    package var now: Timestamp
+    /// The highest epoch that any coordinator has had so far.
+    package var epoch: Epoch
+    /// Grows with every change of the directory.
+    package var directoryVersion: UInt64
+    /// Grows with every change of members or the shard map.
+    package var mapVersion: UInt64
+    /// The number of entries in the directory's audit chain.
+    package var changes: UInt64
+    /// The hash of the last entry in the directory's audit chain.
+    package var lastChange: SHA256Digest
+
+    package init(
+        now: Timestamp = Timestamp.zero,
+        epoch: Epoch = Epoch(incarnation: 0, term: .zero),
+        directoryVersion: UInt64 = 0,
+        mapVersion: UInt64 = 0,
+        changes: UInt64 = 0,
+        lastChange: SHA256Digest = DirectoryChange.root
+    ) {
+        self.now = now
+        self.epoch = epoch
+        self.directoryVersion = directoryVersion
+        self.mapVersion = mapVersion
+        self.changes = changes
+        self.lastChange = lastChange
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.lastChange)
+        writer.plain(5, self.changes)
+        writer.plain(4, self.mapVersion)
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.epoch)
+        writer.plain(1, self.now)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.now = try reader.plain(1)
+        self.epoch = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+        self.mapVersion = try reader.plain(4)
+        self.changes = try reader.plain(5)
+        self.lastChange = try reader.plain(6)
+    }
+}
+
+/// A cluster's identity, created at bootstrap.
+package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
+    /// 16 random bytes that distinguish this cluster from all others.
+    package var id: [UInt8]
+    /// The time at which the cluster was bootstrapped.
+    package var createdAt: Timestamp
+    /// The number of shards, in 1...1024. It can never change.
+    package var shardCount: UInt32
+    /// Grows with every restore from backup.
+    package var incarnation: UInt64
+    /// The version of the replicated formats in use.
+    package var version: ClusterVersion
+    /// 32 random bytes known only to the nodes. The nodes use this secret so that callers cannot
+    /// tamper with the tokens they receive.
+    package var secret: [UInt8]
+
+    package init(
+        id: [UInt8] = [],
+        createdAt: Timestamp,
+        shardCount: UInt32 = 0,
+        incarnation: UInt64 = 0,
+        version: ClusterVersion,
+        secret: [UInt8] = []
+    ) {
+        self.id = id
+        self.createdAt = createdAt
+        self.shardCount = shardCount
+        self.incarnation = incarnation
+        self.version = version
+        self.secret = secret
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.secret)
+        writer.plain(5, self.version)
+        writer.plain(4, self.incarnation)
+        writer.plain(3, self.shardCount)
+        writer.plain(2, self.createdAt)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.createdAt = try reader.plain(2)
+        self.shardCount = try reader.plain(3)
+        self.incarnation = try reader.plain(4)
+        self.version = try reader.plain(5)
+        self.secret = try reader.plain(6)
+    }
+}
+
+/// A node of the cluster.
+package struct Member: Hashable, Sendable, ProtoMessage {
+    /// The node's ID. It is never reused, even after the node has left.
+    package var id: NodeID
+    /// The `host:port` that other nodes connect to.
+    package var peerAddress: String
+    /// The `host:port` that clients connect to.
+    package var clientAddress: String
+    /// The highest cluster version that the node's software supports.
+    package var versionKnown: ClusterVersion
+
+    package init(
+        id: NodeID,
+        peerAddress: String = "",
+        clientAddress: String = "",
+        versionKnown: ClusterVersion = .first
+    ) {
+        self.id = id
+        self.peerAddress = peerAddress
+        self.clientAddress = clientAddress
+        self.versionKnown = versionKnown
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.versionKnown)
+        writer.plain(3, self.clientAddress)
+        writer.plain(2, self.peerAddress)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.peerAddress = try reader.plain(2)
+        self.clientAddress = try reader.plain(3)
+        self.versionKnown = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.peerAddress.hasSameBytes(as: right.peerAddress) else { return false }
+        guard left.clientAddress.hasSameBytes(as: right.clientAddress) else { return false }
+        guard left.versionKnown == right.versionKnown else { return false }
+        return true
+    }
+}
+
+package struct MemberRecord: Hashable, Sendable, ProtoMessage {
+    /// The node.
+    package var member: Member
+    /// The time at which the node joined.
+    package var joinedAt: Timestamp
+    /// The time at which the node was removed. Nil while it is active.
+    package var removedAt: Timestamp?
+    /// The node that takes over this member's replicas before this member is removed. Nil unless the
+    /// member is being replaced.
+    package var successor: NodeID?
+    /// True while an admin has drained the node, so that leadership and clients move to other nodes.
+    package var isDrained: Bool
+    /// The problems that only this node can see, as it last reported them.
+    package var problems: [Problem]
+
+    package init(
+        member: Member,
+        joinedAt: Timestamp,
+        removedAt: Timestamp? = nil,
+        successor: NodeID? = nil,
+        isDrained: Bool = false,
+        problems: [Problem] = []
+    ) {
+        self.member = member
+        self.joinedAt = joinedAt
+        self.removedAt = removedAt
+        self.successor = successor
+        self.isDrained = isDrained
+        self.problems = problems
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(6, self.problems)
+        writer.plain(5, self.isDrained)
+        writer.optional(4, self.successor)
+        writer.optional(3, self.removedAt)
+        writer.plain(2, self.joinedAt)
+        writer.plain(1, self.member)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.member = try reader.plain(1)
+        self.joinedAt = try reader.plain(2)
+        self.removedAt = try reader.optional(3)
+        self.successor = try reader.optional(4)
+        self.isDrained = try reader.plain(5)
+        self.problems = try reader.repeated(6)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.isDrained.isProtoDefault { needed = max(needed, 4) }
+        if !self.problems.isEmpty { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Where the replicas of one shard are, and where they should be.
+package struct ShardPlacement: Hashable, Sendable, ProtoMessage {
+    package var shard: ShardID
+    /// The voters, in the order of the shard's Raft configuration.
+    package var voters: [NodeID]
+    /// The learners, in the order of the shard's Raft configuration.
+    package var learners: [NodeID]
+    /// The log index of the Raft configuration that the shard last reported, or zero at bootstrap.
+    /// Reports with a lower index are ignored.
+    package var configurationIndex: LogIndex
+    /// The voters that the coordinator wants. The shard's leader changes the membership to match.
+    package var target: [NodeID]
+
+    package init(
+        shard: ShardID,
+        voters: [NodeID] = [],
+        learners: [NodeID] = [],
+        configurationIndex: LogIndex,
+        target: [NodeID] = []
+    ) {
+        self.shard = shard
+        self.voters = voters
+        self.learners = learners
+        self.configurationIndex = configurationIndex
+        self.target = target
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(5, self.target)
+        writer.plain(4, self.configurationIndex)
+        writer.repeated(3, self.learners)
+        writer.repeated(2, self.voters)
+        writer.plain(1, self.shard)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.shard = try reader.plain(1)
+        self.voters = try reader.repeated(2)
+        self.learners = try reader.repeated(3)
+        self.configurationIndex = try reader.plain(4)
+        self.target = try reader.repeated(5)
+    }
+}
+
+/// A group of people who handle cases together.
+package struct Team: Hashable, Sendable, ProtoMessage {
+    /// The name that identifies the team in commands.
+    package var id: TeamID
+    /// The display name. May be empty.
+    package var title: String
+
+    package init(
+        id: TeamID,
+        title: String = ""
+    ) {
+        self.id = id
+        self.title = title
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.title)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.title = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        return true
+    }
+}
+
+/// A queue for the unassigned cases of one topic.
+package struct WorkQueue: Hashable, Sendable, ProtoMessage {
+    /// The name that identifies the queue in commands.
+    package var id: QueueID
+    /// The display name. May be empty.
+    package var title: String
+    package var team: TeamID
+    /// The mail addresses, phone numbers and chat widgets routed to this queue, in `ContactURI`
+    /// format. Sorted and unique.
+    package var recipients: [String]
+    /// The skills that an agent needs for this queue's cases. Sorted and unique.
+    package var requiredSkills: [String]
+    /// If true, an open case becomes pending when its owner writes a public comment.
+    package var commentPends: Bool
+    /// If true, AI agents take new cases and reply to customers without human review.
+    package var aiSendsUnseen: Bool
+    /// If true, new cases are reserved for AI agents until `offerTime` has passed. This applies only
+    /// if AI agents may reply in this queue.
+    package var isAIFirst: Bool
+    /// How long an agent has to accept a case that is offered to them.
+    package var offerTime: TimeSpan
+    /// If true, a mail that creates a case gets an automatic acknowledgement.
+    package var acknowledges: Bool
+    /// The signature appended to each mailed reply. It may have several lines.
+    package var signature: String
+    /// The queue's service levels and opening hours.
+    package var service: QueueService
+    /// How long a case stays with an absent owner while the customer waits for a reply. Only opening
+    /// hours count.
+    package var absentTime: TimeSpan
+    /// The supervisors to alert when a case needs help, sorted and unique. Empty means all supervisors
+    /// of the team.
+    package var helpers: [PrincipalID]
+
+    package init(
+        id: QueueID,
+        title: String = "",
+        team: TeamID,
+        recipients: [String] = [],
+        requiredSkills: [String] = [],
+        commentPends: Bool = false,
+        aiSendsUnseen: Bool = false,
+        isAIFirst: Bool = false,
+        offerTime: TimeSpan = SystemLimits.offerTimeDefault,
+        acknowledges: Bool = false,
+        signature: String = "",
+        service: QueueService = QueueService(),
+        absentTime: TimeSpan = SystemLimits.absentTimeDefault,
+        helpers: [PrincipalID] = []
+    ) {
+        self.id = id
+        self.title = title
+        self.team = team
+        self.recipients = recipients
+        self.requiredSkills = requiredSkills
+        self.commentPends = commentPends
+        self.aiSendsUnseen = aiSendsUnseen
+        self.isAIFirst = isAIFirst
+        self.offerTime = offerTime
+        self.acknowledges = acknowledges
+        self.signature = signature
+        self.service = service
+        self.absentTime = absentTime
+        self.helpers = helpers
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(14, self.helpers)
+        writer.plain(13, self.absentTime)
+        writer.plain(12, self.service)
+        writer.plain(11, self.signature)
+        writer.plain(10, self.acknowledges)
+        writer.plain(9, self.offerTime)
+        writer.plain(8, self.isAIFirst)
+        writer.plain(7, self.aiSendsUnseen)
+        writer.plain(6, self.commentPends)
+        writer.repeated(5, self.requiredSkills)
+        writer.repeated(4, self.recipients)
+        writer.plain(3, self.team)
+        writer.plain(2, self.title)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.team = try reader.plain(3)
+        self.recipients = try reader.repeated(4)
+        self.requiredSkills = try reader.repeated(5)
+        self.commentPends = try reader.plain(6)
+        self.aiSendsUnseen = try reader.plain(7)
+        self.isAIFirst = try reader.plain(8)
+        self.offerTime = try reader.plain(9)
+        self.acknowledges = try reader.plain(10)
+        self.signature = try reader.plain(11)
+        self.service = try reader.plain(12)
+        self.absentTime = try reader.plain(13)
+        self.helpers = try reader.repeated(14)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.team == right.team else { return false }
+        guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
+        guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
+        guard left.commentPends == right.commentPends else { return false }
+        guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
+        guard left.isAIFirst == right.isAIFirst else { return false }
+        guard left.offerTime == right.offerTime else { return false }
+        guard left.acknowledges == right.acknowledges else { return false }
+        guard left.signature.hasSameBytes(as: right.signature) else { return false }
+        guard left.service == right.service else { return false }
+        guard left.absentTime == right.absentTime else { return false }
+        guard left.helpers == right.helpers else { return false }
+        return true
+    }
+}
+
+/// A text that staff send often.
+package struct CannedReply: Hashable, Sendable, ProtoMessage {
+    /// The unique name by which staff select the reply.
+    package var name: String
+    /// The text. The placeholders `{customer}` and `{agent}` are replaced with names.
+    package var text: String
+
+    package init(
+        name: String = "",
+        text: String = ""
+    ) {
+        self.name = name
+        self.text = text
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.text)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.text = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        return true
+    }
+}
+
+/// An account in the directory: a staff member, an AI agent, an admin, an intake channel or a
+/// requester.
+package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
+    /// The name that identifies the principal in commands.
+    package var id: PrincipalID
+    /// The principal's role. Never `.system`.
+    package var role: Role
+    /// The display name. May be empty.
+    package var title: String
+    /// The teams of an agent, supervisor or reviewer, sorted and unique. Empty for other roles.
+    package var teams: [TeamID]
+    /// The queues of an AI agent, sorted and unique. Empty for other roles.
+    package var queues: [QueueID]
+    /// A requester's verified mail addresses and phone numbers in `ContactURI` format, sorted and
+    /// unique. Empty for other roles.
+    package var contacts: [String]
+    /// The skills of an agent, supervisor or AI agent. Sorted and unique.
+    package var skills: [String]
+    /// The maximum number of assigned and open cases at a time. 0 if not configured.
+    package var caseMaximum: UInt32
+
+    package init(
+        id: PrincipalID,
+        role: Role,
+        title: String = "",
+        teams: [TeamID] = [],
+        queues: [QueueID] = [],
+        contacts: [String] = [],
+        skills: [String] = [],
+        caseMaximum: UInt32 = 0
+    ) {
+        self.id = id
+        self.role = role
+        self.title = title
+        self.teams = teams
+        self.queues = queues
+        self.contacts = contacts
+        self.skills = skills
+        self.caseMaximum = caseMaximum
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.caseMaximum)
+        writer.repeated(7, self.skills)
+        writer.repeated(6, self.contacts)
+        writer.repeated(5, self.queues)
+        writer.repeated(4, self.teams)
+        writer.plain(3, self.title)
+        writer.plain(2, self.role)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.role = try reader.plain(2)
+        self.title = try reader.plain(3)
+        self.teams = try reader.repeated(4)
+        self.queues = try reader.repeated(5)
+        self.contacts = try reader.repeated(6)
+        self.skills = try reader.repeated(7)
+        self.caseMaximum = try reader.plain(8)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.role == right.role else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.teams == right.teams else { return false }
+        guard left.queues == right.queues else { return false }
+        guard left.contacts.hasSameBytes(as: right.contacts) else { return false }
+        guard left.skills.hasSameBytes(as: right.skills) else { return false }
+        guard left.caseMaximum == right.caseMaximum else { return false }
+        return true
+    }
+}
+
+/// An agent's availability, stored when it is set explicitly.
+package struct PresenceRecord: Hashable, Sendable, ProtoMessage {
+    package var principal: PrincipalID
+    package var presence: Presence
+    /// The time at which the presence was set.
+    package var since: Timestamp
+    /// The person who last set the presence. Nil if the cluster set it because the agent missed a call
+    /// or chat.
+    package var by: PrincipalID?
+
+    package init(
+        principal: PrincipalID,
+        presence: Presence,
+        since: Timestamp,
+        by: PrincipalID? = nil
+    ) {
+        self.principal = principal
+        self.presence = presence
+        self.since = since
+        self.by = by
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.by)
+        writer.plain(3, self.since)
+        writer.plain(2, self.presence)
+        writer.plain(1, self.principal)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.principal = try reader.plain(1)
+        self.presence = try reader.plain(2)
+        self.since = try reader.plain(3)
+        self.by = try reader.optional(4)
+    }
+}
+
+/// A stored token.
+package struct AccessToken: Hashable, Sendable, ProtoMessage {
+    /// The token's ID.
+    package var id: String
+    /// SHA-256 of the secret.
+    package var secretHash: SHA256Digest
+    package var principal: PrincipalID
+    /// The principal's role when the token was issued. The token is valid only while the principal has
+    /// that role.
+    package var role: Role
+    /// The time at which the token was issued.
+    package var createdAt: Timestamp
+    /// The expiry time. Nil if the token never expires.
+    package var expiresAt: Timestamp?
+    /// The time at which the token was revoked or consumed, if it was.
+    package var revokedAt: Timestamp?
+    package var kind: TokenKind
+    /// If this is a session token, the ID of the token that was used to sign in.
+    package var begunWith: String
+
+    package init(
+        id: String = "",
+        secretHash: SHA256Digest,
+        principal: PrincipalID,
+        role: Role,
+        createdAt: Timestamp,
+        expiresAt: Timestamp? = nil,
+        revokedAt: Timestamp? = nil,
+        kind: TokenKind,
+        begunWith: String = ""
+    ) {
+        self.id = id
+        self.secretHash = secretHash
+        self.principal = principal
+        self.role = role
+        self.createdAt = createdAt
+        self.expiresAt = expiresAt
+        self.revokedAt = revokedAt
+        self.kind = kind
+        self.begunWith = begunWith
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.begunWith)
+        writer.plain(8, self.kind)
+        writer.optional(7, self.revokedAt)
+        writer.optional(6, self.expiresAt)
+        writer.plain(5, self.createdAt)
+        writer.plain(4, self.role)
+        writer.plain(3, self.principal)
+        writer.plain(2, self.secretHash)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.secretHash = try reader.plain(2)
+        self.principal = try reader.plain(3)
+        self.role = try reader.plain(4)
+        self.createdAt = try reader.plain(5)
+        self.expiresAt = try reader.optional(6)
+        self.revokedAt = try reader.optional(7)
+        self.kind = try reader.plain(8)
+        self.begunWith = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id.hasSameBytes(as: right.id) else { return false }
+        guard left.secretHash == right.secretHash else { return false }
+        guard left.principal == right.principal else { return false }
+        guard left.role == right.role else { return false }
+        guard left.createdAt == right.createdAt else { return false }
+        guard left.expiresAt == right.expiresAt else { return false }
+        guard left.revokedAt == right.revokedAt else { return false }
+        guard left.kind == right.kind else { return false }
+        guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
+        return true
+    }
+}
+
+/// A notice to all shards that a case owner was removed from the directory (`gone`) or added again
+/// (`back`).
+///
+/// A `back` notice is deleted once all shards have received it. A `gone` notice is kept, so that the
+/// shards are notified if the owner is added again later.
+package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
+    package enum Kind: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        /// The principal was removed. Each shard must release the cases that this principal owns.
+        case gone = 1
+        /// The principal is in the directory again.
+        case back = 2
+
+        package var label: String {
+            switch self {
+            case .gone: "gone"
+            case .back: "back"
+            }
+        }
+    }
+
+    package var principal: PrincipalID
+    package var kind: OwnerNotice.Kind
+    /// The log index of the command that created the notice. It distinguishes notices about the same
+    /// principal.
+    package var generation: UInt64
+    /// The shards that have been notified.
+    package var shardsDone: ShardSet
+
+    package init(
+        principal: PrincipalID,
+        kind: OwnerNotice.Kind,
+        generation: UInt64 = 0,
+        shardsDone: ShardSet
+    ) {
+        self.principal = principal
+        self.kind = kind
+        self.generation = generation
+        self.shardsDone = shardsDone
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.shardsDone)
+        writer.plain(3, self.generation)
+        writer.plain(2, self.kind)
+        writer.plain(1, self.principal)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.principal = try reader.plain(1)
+        self.kind = try reader.plain(2)
+        self.generation = try reader.plain(3)
+        self.shardsDone = try reader.plain(4)
+    }
+}
+
+/// The progress of one nightly archiving run.
+///
+/// Invariants: run numbers are consecutive, `boundary` increases with each run, and only the last
+/// run may be unfinished.
+package struct NightRecord: Hashable, Sendable, ProtoMessage {
+    /// The run's number, starting at 1.
+    package var number: UInt64
+    /// Cases closed before this time are archived. Later cases are left for the next run.
+    package var boundary: Timestamp
+    /// The time at which the run was planned, by the system group's clock.
+    package var plannedAt: Timestamp
+    /// The epoch of the coordinator that planned the run.
+    package var epoch: Epoch
+    package var shardsDone: ShardSet
+    /// The time at which all shards had finished. Nil while the run is in progress.
+    package var finishedAt: Timestamp?
+    /// The number of years after which cases are erased, or 0 for never. Copied from the setting
+    /// `erase-after` when the run was planned.
+    package var eraseAfterYears: UInt32
+
+    package init(
+        number: UInt64 = 0,
+        boundary: Timestamp,
+        plannedAt: Timestamp,
+        epoch: Epoch,
+        shardsDone: ShardSet,
+        finishedAt: Timestamp? = nil,
+        eraseAfterYears: UInt32 = 0
+    ) {
+        self.number = number
+        self.boundary = boundary
+        self.plannedAt = plannedAt
+        self.epoch = epoch
+        self.shardsDone = shardsDone
+        self.finishedAt = finishedAt
+        self.eraseAfterYears = eraseAfterYears
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.eraseAfterYears)
+        writer.optional(6, self.finishedAt)
+        writer.plain(5, self.shardsDone)
+        writer.plain(4, self.epoch)
+        writer.plain(3, self.plannedAt)
+        writer.plain(2, self.boundary)
+        writer.plain(1, self.number)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.boundary = try reader.plain(2)
+        self.plannedAt = try reader.plain(3)
+        self.epoch = try reader.plain(4)
+        self.shardsDone = try reader.plain(5)
+        self.finishedAt = try reader.optional(6)
+        self.eraseAfterYears = try reader.plain(7)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.eraseAfterYears.isProtoDefault { needed = max(needed, 4) }
+        return needed
+    }
+}
+
+/// An audit record of a change to the directory or the settings. The records form a hash chain.
+///
+/// The records are kept only on disk. The in-memory state holds their count and the last hash
+/// (`SystemMeta`). A record about a customer omits the name and contents, so that the customer's
+/// data can be erased.
+package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
+    /// The kind of entry that was changed. The raw values are those of `RecordKind`.
+    package enum Subject: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        case member = 3
+        case settings = 5
+        case team = 6
+        case queue = 7
+        case principal = 8
+        case token = 10
+        case reply = 15
+        case mailbox = 17
+        case provider = 18
+        case backup = 19
+        case restoration = 20
+
+        package var label: String {
+            switch self {
+            case .member: "member"
+            case .settings: "settings"
+            case .team: "team"
+            case .queue: "queue"
+            case .principal: "principal"
+            case .token: "token"
+            case .reply: "reply"
+            case .mailbox: "mailbox"
+            case .provider: "provider"
+            case .backup: "backup"
+            case .restoration: "restoration"
+            }
+        }
+
+        package var versionNeeded: ClusterVersion {
+            switch self {
+            case .mailbox: 3
+            case .provider: 3
+            case .backup: 4
+            case .restoration: 4
+            default: .first
+            }
+        }
+    }
+
+    /// A consecutive number, starting at 1.
+    package var number: UInt64
+    package var at: Timestamp
+    package var by: PrincipalID
+    /// The author's role at the time of the change.
+    package var role: Role
+    /// The author's network address.
+    package var origin: String
+    package var subject: DirectoryChange.Subject
+    /// The name of the changed entry. Empty for settings and for customer data.
+    package var name: String
+    /// True if the change removed the entry.
+    package var isRemoval: Bool
+    /// The stored row before the change. Nil if there was none.
+    package var before: [UInt8]?
+    /// The stored row after the change. Nil if it was removed.
+    package var after: [UInt8]?
+    /// SHA-256 of the previous change, including its `previous` field. All zeros in the first change.
+    package var previous: SHA256Digest
+
+    package init(
+        number: UInt64 = 0,
+        at: Timestamp,
+        by: PrincipalID,
+        role: Role,
+        origin: String = "",
+        subject: DirectoryChange.Subject,
+        name: String = "",
+        isRemoval: Bool = false,
+        before: [UInt8]? = nil,
+        after: [UInt8]? = nil,
+        previous: SHA256Digest
+    ) {
+        self.number = number
+        self.at = at
+        self.by = by
+        self.role = role
+        self.origin = origin
+        self.subject = subject
+        self.name = name
+        self.isRemoval = isRemoval
+        self.before = before
+        self.after = after
+        self.previous = previous
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(11, self.previous)
+        writer.optional(10, self.after)
+        writer.optional(9, self.before)
+        writer.plain(8, self.isRemoval)
+        writer.plain(7, self.name)
+        writer.plain(6, self.subject)
+        writer.plain(5, self.origin)
+        writer.plain(4, self.role)
+        writer.plain(3, self.by)
+        writer.plain(2, self.at)
+        writer.plain(1, self.number)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.by = try reader.plain(3)
+        self.role = try reader.plain(4)
+        self.origin = try reader.plain(5)
+        self.subject = try reader.plain(6)
+        self.name = try reader.plain(7)
+        self.isRemoval = try reader.plain(8)
+        self.before = try reader.optional(9)
+        self.after = try reader.optional(10)
+        self.previous = try reader.plain(11)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.number == right.number else { return false }
+        guard left.at == right.at else { return false }
+        guard left.by == right.by else { return false }
+        guard left.role == right.role else { return false }
+        guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        guard left.subject == right.subject else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.isRemoval == right.isRemoval else { return false }
+        guard left.before == right.before else { return false }
+        guard left.after == right.after else { return false }
+        guard left.previous == right.previous else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.subject.versionNeeded)
+        return needed
+    }
+}
+
+/// A result stored under its idempotency key.
+package struct RememberedResult: Hashable, Sendable, ProtoMessage {
+    /// The hash that identifies the idempotency key. See `IdempotencyScope.digest`.
+    package var digest: SHA256Digest
+    package var requestHash: SHA256Digest
+    package var at: Timestamp
+    package var result: SystemResult
+
+    package init(
+        digest: SHA256Digest,
+        requestHash: SHA256Digest,
+        at: Timestamp,
+        result: SystemResult
+    ) {
+        self.digest = digest
+        self.requestHash = requestHash
+        self.at = at
+        self.result = result
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.result)
+        writer.plain(3, self.at)
+        writer.plain(2, self.requestHash)
+        writer.plain(1, self.digest)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.digest = try reader.plain(1)
+        self.requestHash = try reader.plain(2)
+        self.at = try reader.plain(3)
+        self.result = try reader.plain(4)
+    }
+}
+
+/// The result of a system command. If the command has an idempotency key, the result is stored for
+/// retries.
+package enum SystemResult: Hashable, Sendable, ProtoMessage {
+    /// The command was applied, either now or in an earlier attempt.
+    case accepted(SystemReceipt)
+    /// A rule refused the command. Nothing changed.
+    case refused(SystemRefusal)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .accepted: 1
+        case .refused: 2
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .accepted(let value1):
+            writer.put(1, value1)
+        case .refused(let value2):
+            writer.put(2, value2)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .accepted(try reader.take())
+        case 2:
+            self = .refused(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// The result of an accepted system command.
+package struct SystemReceipt: Hashable, Sendable, ProtoMessage {
+    /// The time of the command, by the system group's clock.
+    package var at: Timestamp
+    /// The directory's version after the command.
+    package var directoryVersion: UInt64
+    /// The ID of the changed entry. Empty if there is none.
+    package var subject: String
+
+    package init(
+        at: Timestamp,
+        directoryVersion: UInt64 = 0,
+        subject: String = ""
+    ) {
+        self.at = at
+        self.directoryVersion = directoryVersion
+        self.subject = subject
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.subject)
+        writer.plain(2, self.directoryVersion)
+        writer.plain(1, self.at)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.at = try reader.plain(1)
+        self.directoryVersion = try reader.plain(2)
+        self.subject = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.at == right.at else { return false }
+        guard left.directoryVersion == right.directoryVersion else { return false }
+        guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        return true
+    }
+}
+
+/// The reason why a rule refused a system command. The refusal is identical on every replica, and a
+/// retry gets the same result until the state changes. Its strings hold field names and IDs, never
+/// content.
+package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
+    /// The cluster is not bootstrapped yet. Retry after the bootstrap.
+    case notInitialized
+    /// The cluster is already bootstrapped. Drop the command.
+    case alreadyInitialized
+    /// The caller's role does not allow the command.
+    case forbidden(role: Role)
+    /// The entry does not exist. Correct the ID.
+    case notFound(field: String, id: String)
+    /// The directory has changed since the caller read it. Read it again before retrying.
+    case directoryChanged(current: UInt64)
+    /// The entry named in `id` already uses this value. Choose another value.
+    case exists(field: String, id: String)
+    /// A field has an invalid value. Correct it.
+    case invalid(field: String, reason: String)
+    /// A field exceeds `limit` bytes. Shorten it.
+    case tooLong(field: String, limit: UInt32)
+    /// There would be more than `limit` items. Remove some first.
+    case tooMany(field: String, limit: UInt32)
+    /// Another entry, named in `by`, still refers to this entry. Remove that reference first.
+    case inUse(field: String, id: String, by: String)
+    /// The change would remove the last admin or the last valid admin token. Issue another admin
+    /// token first.
+    case lastAdmin
+    /// A member does not support the version. Upgrade that member first.
+    case versionUnknown(to: NodeID, known: ClusterVersion)
+    /// The idempotency key was already used for a different request. Use a new key.
+    case keyReused
+    /// The sender is a coordinator of an older epoch and must stop coordinating.
+    case staleEpoch(current: Epoch)
+    /// The nightly run's cutoff time is still in the future. Plan the run again at that time.
+    case notDue(boundary: Timestamp)
+    /// The command has the wrong number for the next nightly run. Read the latest run's record and
+    /// plan again.
+    case wrongNight(expected: UInt64)
+    /// The previous nightly run is unfinished. Finish it first.
+    case nightRunning(number: UInt64)
+    /// Some shards have not finished the nightly run. Finish those shards first.
+    case nightIncomplete(shardsMissing: UInt32)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .notInitialized: 1
+        case .alreadyInitialized: 2
+        case .forbidden: 3
+        case .notFound: 4
+        case .directoryChanged: 5
+        case .exists: 6
+        case .invalid: 7
+        case .tooLong: 8
+        case .tooMany: 9
+        case .inUse: 10
+        case .lastAdmin: 11
+        case .versionUnknown: 12
+        case .keyReused: 13
+        case .staleEpoch: 14
+        case .notDue: 15
+        case .wrongNight: 16
+        case .nightRunning: 17
+        case .nightIncomplete: 18
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .notInitialized:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .alreadyInitialized:
+            let end = writer.count
+            writer.nest(2, since: end)
+        case .forbidden(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(3, since: end)
+        case .notFound(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .directoryChanged(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .exists(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .invalid(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .tooLong(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .tooMany(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .inUse(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .lastAdmin:
+            let end = writer.count
+            writer.nest(11, since: end)
+        case .versionUnknown(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .keyReused:
+            let end = writer.count
+            writer.nest(13, since: end)
+        case .staleEpoch(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(14, since: end)
+        case .notDue(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .wrongNight(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .nightRunning(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(17, since: end)
+        case .nightIncomplete(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(18, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .notInitialized
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .alreadyInitialized
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .forbidden(role: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .notFound(field: try reader.plain(1), id: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .directoryChanged(current: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .exists(field: try reader.plain(1), id: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .invalid(field: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .tooLong(field: try reader.plain(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .tooMany(field: try reader.plain(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .inUse(field: try reader.plain(1), id: try reader.plain(2), by: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .lastAdmin
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .versionUnknown(to: try reader.plain(1), known: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .keyReused
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .staleEpoch(current: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .notDue(boundary: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .wrongNight(expected: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .nightRunning(number: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 18:
+            let outer = try reader.enter()
+            self = .nightIncomplete(shardsMissing: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.forbidden(let left1), .forbidden(let right1)): return left1 == right1
+        case (.notFound(let left1, let left2), .notFound(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.directoryChanged(let left1), .directoryChanged(let right1)): return left1 == right1
+        case (.exists(let left1, let left2), .exists(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.invalid(let left1, let left2), .invalid(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.tooLong(let left1, let left2), .tooLong(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.tooMany(let left1, let left2), .tooMany(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.inUse(let left1, let left2, let left3), .inUse(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3.hasSameBytes(as: right3)
+        case (.versionUnknown(let left1, let left2), .versionUnknown(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.staleEpoch(let left1), .staleEpoch(let right1)): return left1 == right1
+        case (.notDue(let left1), .notDue(let right1)): return left1 == right1
+        case (.wrongNight(let left1), .wrongNight(let right1)): return left1 == right1
+        case (.nightRunning(let left1), .nightRunning(let right1)): return left1 == right1
+        case (.nightIncomplete(let left1), .nightIncomplete(let right1)): return left1 == right1
+        default: return true
+        }
+    }
+}
+
+/// All settings by name. Default values are stored too, so that a new default in a later release
+/// cannot change a running cluster.
+package struct SettingValues: Hashable, Sendable, ProtoMessage {
+    package var values: [NamedValue]
+
+    package init(
+        values: [NamedValue] = []
+    ) {
+        self.values = values
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.values)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.values = try reader.repeated(1)
+    }
+}
+
+/// A connected mailbox. Its mail goes to the queue that lists its address as a recipient. See
+/// `v1.Mailbox` for the fields.
+package struct Mailbox: Hashable, Sendable, ProtoMessage {
+    package var address: String
+    package var imap: String
+    package var smtp: String
+    package var user: String
+    package var provider: String
+    /// The password or refresh token, encrypted with a key that the nodes hold.
+    package var secret: [UInt8]
+    package var connectedAt: Timestamp
+    package var problem: String
+    package var takesTags: Bool
+    /// A recent time at which all mail in the inbox had been imported. It is updated a few times a
+    /// day.
+    package var emptiedAt: Timestamp
+    /// True after a restore from backup, until the mail that arrived since `emptied_at` has been
+    /// imported again.
+    package var needsRereading: Bool
+    package var smtpUser: String
+    /// The password for sending, encrypted like `secret`. Empty if `secret` serves for sending too.
+    package var smtpSecret: [UInt8]
+    package var usesRelay: Bool
+    /// The last time at which an admin proved the sign-in. A change ends the pause after a refusal.
+    package var signedInAt: Timestamp
+    /// Nil if every email in the inbox is imported.
+    package var backlog: InboxBacklog?
+    /// The emails whose import was begun and has not ended.
+    package var begun: [BegunMail]
+    /// The last time at which an email was refused because its import never finished.
+    package var gaveUpAt: Timestamp
+    /// The parts of `problem`. Different nodes report and clear them.
+    package var readingProblem: String
+    package var sendingProblem: String
+    package var sentFolderProblem: String
+
+    package init(
+        address: String = "",
+        imap: String = "",
+        smtp: String = "",
+        user: String = "",
+        provider: String = "",
+        secret: [UInt8] = [],
+        connectedAt: Timestamp,
+        problem: String = "",
+        takesTags: Bool = false,
+        emptiedAt: Timestamp = .zero,
+        needsRereading: Bool = false,
+        smtpUser: String = "",
+        smtpSecret: [UInt8] = [],
+        usesRelay: Bool = false,
+        signedInAt: Timestamp = .zero,
+        backlog: InboxBacklog? = nil,
+        begun: [BegunMail] = [],
+        gaveUpAt: Timestamp = .zero,
+        readingProblem: String = "",
+        sendingProblem: String = "",
+        sentFolderProblem: String = ""
+    ) {
+        self.address = address
+        self.imap = imap
+        self.smtp = smtp
+        self.user = user
+        self.provider = provider
+        self.secret = secret
+        self.connectedAt = connectedAt
+        self.problem = problem
+        self.takesTags = takesTags
+        self.emptiedAt = emptiedAt
+        self.needsRereading = needsRereading
+        self.smtpUser = smtpUser
+        self.smtpSecret = smtpSecret
+        self.usesRelay = usesRelay
+        self.signedInAt = signedInAt
+        self.backlog = backlog
+        self.begun = begun
+        self.gaveUpAt = gaveUpAt
+        self.readingProblem = readingProblem
+        self.sendingProblem = sendingProblem
+        self.sentFolderProblem = sentFolderProblem
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(21, self.sentFolderProblem)
+        writer.plain(20, self.sendingProblem)
+        writer.plain(19, self.readingProblem)
+        writer.plain(18, self.gaveUpAt)
+        writer.repeated(17, self.begun)
+        writer.optional(16, self.backlog)
+        writer.plain(15, self.signedInAt)
+        writer.plain(14, self.usesRelay)
+        writer.plain(13, self.smtpSecret)
+        writer.plain(12, self.smtpUser)
+        writer.plain(11, self.needsRereading)
+        writer.plain(10, self.emptiedAt)
+        writer.plain(9, self.takesTags)
+        writer.plain(8, self.problem)
+        writer.plain(7, self.connectedAt)
+        writer.plain(6, self.secret)
+        writer.plain(5, self.provider)
+        writer.plain(4, self.user)
+        writer.plain(3, self.smtp)
+        writer.plain(2, self.imap)
+        writer.plain(1, self.address)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.address = try reader.plain(1)
+        self.imap = try reader.plain(2)
+        self.smtp = try reader.plain(3)
+        self.user = try reader.plain(4)
+        self.provider = try reader.plain(5)
+        self.secret = try reader.plain(6)
+        self.connectedAt = try reader.plain(7)
+        self.problem = try reader.plain(8)
+        self.takesTags = try reader.plain(9)
+        self.emptiedAt = try reader.plain(10)
+        self.needsRereading = try reader.plain(11)
+        self.smtpUser = try reader.plain(12)
+        self.smtpSecret = try reader.plain(13)
+        self.usesRelay = try reader.plain(14)
+        self.signedInAt = try reader.plain(15)
+        self.backlog = try reader.optional(16)
+        self.begun = try reader.repeated(17)
+        self.gaveUpAt = try reader.plain(18)
+        self.readingProblem = try reader.plain(19)
+        self.sendingProblem = try reader.plain(20)
+        self.sentFolderProblem = try reader.plain(21)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.imap.hasSameBytes(as: right.imap) else { return false }
+        guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
+        guard left.user.hasSameBytes(as: right.user) else { return false }
+        guard left.provider.hasSameBytes(as: right.provider) else { return false }
+        guard left.secret == right.secret else { return false }
+        guard left.connectedAt == right.connectedAt else { return false }
+        guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.takesTags == right.takesTags else { return false }
+        guard left.emptiedAt == right.emptiedAt else { return false }
+        guard left.needsRereading == right.needsRereading else { return false }
+        guard left.smtpUser.hasSameBytes(as: right.smtpUser) else { return false }
+        guard left.smtpSecret == right.smtpSecret else { return false }
+        guard left.usesRelay == right.usesRelay else { return false }
+        guard left.signedInAt == right.signedInAt else { return false }
+        guard left.backlog == right.backlog else { return false }
+        guard left.begun == right.begun else { return false }
+        guard left.gaveUpAt == right.gaveUpAt else { return false }
+        guard left.readingProblem.hasSameBytes(as: right.readingProblem) else { return false }
+        guard left.sendingProblem.hasSameBytes(as: right.sendingProblem) else { return false }
+        guard left.sentFolderProblem.hasSameBytes(as: right.sentFolderProblem) else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.emptiedAt.isProtoDefault { needed = max(needed, 4) }
+        if !self.needsRereading.isProtoDefault { needed = max(needed, 4) }
+        if !self.smtpUser.isProtoDefault { needed = max(needed, 5) }
+        if !self.smtpSecret.isProtoDefault { needed = max(needed, 5) }
+        if !self.usesRelay.isProtoDefault { needed = max(needed, 5) }
+        if !self.signedInAt.isProtoDefault { needed = max(needed, 5) }
+        if self.backlog != nil { needed = max(needed, 5) }
+        if !self.begun.isEmpty { needed = max(needed, 5) }
+        if !self.gaveUpAt.isProtoDefault { needed = max(needed, 5) }
+        if !self.readingProblem.isProtoDefault { needed = max(needed, 5) }
+        if !self.sendingProblem.isProtoDefault { needed = max(needed, 5) }
+        if !self.sentFolderProblem.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// The emails that were in an inbox when it was connected.
+package struct InboxBacklog: Hashable, Sendable, ProtoMessage {
+    /// The inbox's UIDVALIDITY, and its highest UID.
+    package var uidValidity: UInt32
+    package var lastUid: UInt32
+    /// The admin's answer; see `v1.Mailbox.imports`.
+    package var imports: String
+    package var all: UInt32
+    package var unread: UInt32
+    package var today: UInt32
+
+    package init(
+        uidValidity: UInt32 = 0,
+        lastUid: UInt32 = 0,
+        imports: String = "",
+        all: UInt32 = 0,
+        unread: UInt32 = 0,
+        today: UInt32 = 0
+    ) {
+        self.uidValidity = uidValidity
+        self.lastUid = lastUid
+        self.imports = imports
+        self.all = all
+        self.unread = unread
+        self.today = today
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.today)
+        writer.plain(5, self.unread)
+        writer.plain(4, self.all)
+        writer.plain(3, self.imports)
+        writer.plain(2, self.lastUid)
+        writer.plain(1, self.uidValidity)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.uidValidity = try reader.plain(1)
+        self.lastUid = try reader.plain(2)
+        self.imports = try reader.plain(3)
+        self.all = try reader.plain(4)
+        self.unread = try reader.plain(5)
+        self.today = try reader.plain(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.uidValidity == right.uidValidity else { return false }
+        guard left.lastUid == right.lastUid else { return false }
+        guard left.imports.hasSameBytes(as: right.imports) else { return false }
+        guard left.all == right.all else { return false }
+        guard left.unread == right.unread else { return false }
+        guard left.today == right.today else { return false }
+        return true
+    }
+}
+
+/// An email whose import was begun. The record outlives a crash or a change of coordinator.
+package struct BegunMail: Hashable, Sendable, ProtoMessage {
+    package var uidValidity: UInt32
+    package var uid: UInt32
+    package var attempts: UInt32
+
+    package init(
+        uidValidity: UInt32 = 0,
+        uid: UInt32 = 0,
+        attempts: UInt32 = 0
+    ) {
+        self.uidValidity = uidValidity
+        self.uid = uid
+        self.attempts = attempts
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.attempts)
+        writer.plain(2, self.uid)
+        writer.plain(1, self.uidValidity)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.uidValidity = try reader.plain(1)
+        self.uid = try reader.plain(2)
+        self.attempts = try reader.plain(3)
+    }
+}
+
+/// An OAuth provider; `v1.MailProvider` explains the fields.
+package struct MailProvider: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var authorizeURL: String
+    package var tokenURL: String
+    package var scopes: String
+    package var imap: String
+    package var smtp: String
+    package var clientID: String
+    /// The OAuth client secret, encrypted with a key that the nodes hold. Empty if there is none.
+    package var secret: [UInt8]
+
+    package init(
+        name: String = "",
+        authorizeURL: String = "",
+        tokenURL: String = "",
+        scopes: String = "",
+        imap: String = "",
+        smtp: String = "",
+        clientID: String = "",
+        secret: [UInt8] = []
+    ) {
+        self.name = name
+        self.authorizeURL = authorizeURL
+        self.tokenURL = tokenURL
+        self.scopes = scopes
+        self.imap = imap
+        self.smtp = smtp
+        self.clientID = clientID
+        self.secret = secret
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.secret)
+        writer.plain(7, self.clientID)
+        writer.plain(6, self.smtp)
+        writer.plain(5, self.imap)
+        writer.plain(4, self.scopes)
+        writer.plain(3, self.tokenURL)
+        writer.plain(2, self.authorizeURL)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.authorizeURL = try reader.plain(2)
+        self.tokenURL = try reader.plain(3)
+        self.scopes = try reader.plain(4)
+        self.imap = try reader.plain(5)
+        self.smtp = try reader.plain(6)
+        self.clientID = try reader.plain(7)
+        self.secret = try reader.plain(8)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.authorizeURL.hasSameBytes(as: right.authorizeURL) else { return false }
+        guard left.tokenURL.hasSameBytes(as: right.tokenURL) else { return false }
+        guard left.scopes.hasSameBytes(as: right.scopes) else { return false }
+        guard left.imap.hasSameBytes(as: right.imap) else { return false }
+        guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
+        guard left.clientID.hasSameBytes(as: right.clientID) else { return false }
+        guard left.secret == right.secret else { return false }
+        return true
+    }
+}
+
+/// The configuration of the continuous backup, as set by an admin.
+package struct BackupPlan: Hashable, Sendable, ProtoMessage {
+    package var target: BackupTarget
+    /// The S3 secret and the backup's key, encrypted with a key that the nodes hold. Empty if unused.
+    package var secret: [UInt8]
+    package var key: [UInt8]
+    /// How far back a restore can reach.
+    package var keep: TimeSpan
+    /// The time at which the backup was first created, as recorded in its manifest.
+    package var begunAt: Timestamp
+    /// The time at which an admin last requested the backup. Every Raft group must write a copy of its
+    /// data after this time.
+    package var requestedAt: Timestamp
+    /// Backup objects written before this time may be damaged. New copies do not reuse them, and test
+    /// restores do not read them.
+    package var trustedFrom: Timestamp
+
+    package init(
+        target: BackupTarget,
+        secret: [UInt8] = [],
+        key: [UInt8] = [],
+        keep: TimeSpan,
+        begunAt: Timestamp,
+        requestedAt: Timestamp,
+        trustedFrom: Timestamp
+    ) {
+        self.target = target
+        self.secret = secret
+        self.key = key
+        self.keep = keep
+        self.begunAt = begunAt
+        self.requestedAt = requestedAt
+        self.trustedFrom = trustedFrom
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.trustedFrom)
+        writer.plain(6, self.requestedAt)
+        writer.plain(5, self.begunAt)
+        writer.plain(4, self.keep)
+        writer.plain(3, self.key)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.target)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.target = try reader.plain(1)
+        self.secret = try reader.plain(2)
+        self.key = try reader.plain(3)
+        self.keep = try reader.plain(4)
+        self.begunAt = try reader.plain(5)
+        self.requestedAt = try reader.plain(6)
+        self.trustedFrom = try reader.plain(7)
+    }
+}
+
+/// The configuration and health of the cluster's backup. The backup's progress changes every few
+/// seconds, so it is kept in the backup storage instead of here.
+package struct BackupRecord: Hashable, Sendable, ProtoMessage {
+    package var plan: BackupPlan
+    /// The errors that nodes report when writing the backup, sorted by node ID.
+    package var problems: [BackupProblem]
+    package var drillRequestedAt: Timestamp
+    package var drill: BackupDrill
+    /// The time of the last successful test restore.
+    package var verifiedAt: Timestamp
+
+    package init(
+        plan: BackupPlan,
+        problems: [BackupProblem] = [],
+        drillRequestedAt: Timestamp = .zero,
+        drill: BackupDrill = BackupDrill(),
+        verifiedAt: Timestamp = .zero
+    ) {
+        self.plan = plan
+        self.problems = problems
+        self.drillRequestedAt = drillRequestedAt
+        self.drill = drill
+        self.verifiedAt = verifiedAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.verifiedAt)
+        writer.plain(4, self.drill)
+        writer.plain(3, self.drillRequestedAt)
+        writer.repeated(2, self.problems)
+        writer.plain(1, self.plan)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.plan = try reader.plain(1)
+        self.problems = try reader.repeated(2)
+        self.drillRequestedAt = try reader.plain(3)
+        self.drill = try reader.plain(4)
+        self.verifiedAt = try reader.plain(5)
+    }
+}
+
+/// Records that the cluster was made from a backup, or from one disk of a former cluster.
+package struct Restoration: Hashable, Sendable, ProtoMessage {
+    /// The point in time that was restored. Changes from this time on may be missing.
+    package var cut: Timestamp
+    /// The time of the newest change in the restored data.
+    package var latest: Timestamp
+    package var isReadOnly: Bool
+    package var openedAt: Timestamp?
+    /// True if the admin chose to send the mails that were still unsent in the restored data.
+    package var sendsWaiting: Bool
+
+    package init(
+        cut: Timestamp,
+        latest: Timestamp,
+        isReadOnly: Bool = false,
+        openedAt: Timestamp? = nil,
+        sendsWaiting: Bool = false
+    ) {
+        self.cut = cut
+        self.latest = latest
+        self.isReadOnly = isReadOnly
+        self.openedAt = openedAt
+        self.sendsWaiting = sendsWaiting
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.sendsWaiting)
+        writer.optional(4, self.openedAt)
+        writer.plain(3, self.isReadOnly)
+        writer.plain(2, self.latest)
+        writer.plain(1, self.cut)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.cut = try reader.plain(1)
+        self.latest = try reader.plain(2)
+        self.isReadOnly = try reader.plain(3)
+        self.openedAt = try reader.optional(4)
+        self.sendsWaiting = try reader.plain(5)
+    }
+}

@@ -1,0 +1,455 @@
+import CaseModel
+import Primitives
+
+/// The schedule of the nightly job that archives closed cases.
+package enum NightSchedule: Hashable, Sendable, CustomStringConvertible {
+    /// Once a day at a local time, in minutes after midnight (0...1439), in the cluster's zone.
+    case daily(minute: Int)
+    /// At a fixed interval, counted from 1970 so that all nodes agree. Meant for tests and demos.
+    case every(seconds: Int64)
+
+    /// The longest period of `every`: a week.
+    static let everySecondsMax: Int64 = 7 * 86_400
+
+    /// Reads `02:00` or `every 5s`; nil for anything else.
+    package init?(_ text: String) {
+        let bytes = Array(text.utf8)
+        if bytes.count == 5, bytes[2] == UInt8(ascii: ":") {
+            let digits = [bytes[0], bytes[1], bytes[3], bytes[4]].map { Int($0) - 48 }
+            guard digits.allSatisfy({ (0...9).contains($0) }) else { return nil }
+            let hour = digits[0] * 10 + digits[1]
+            let minute = digits[2] * 10 + digits[3]
+            guard hour < 24, minute < 60 else { return nil }
+            self = .daily(minute: hour * 60 + minute)
+            return
+        }
+        guard text.utf8.starts(with: "every ".utf8), let span = TimeSpan(String(text.dropFirst(6))),
+            span.milliseconds % 1_000 == 0,
+            (1...Self.everySecondsMax).contains(span.milliseconds / 1_000)
+        else { return nil }
+        self = .every(seconds: span.milliseconds / 1_000)
+    }
+
+    /// The schedule in the format that `init` parses.
+    package var description: String {
+        switch self {
+        case .daily(let minute):
+            let hour = minute / 60
+            let rest = minute % 60
+            return "\(hour < 10 ? "0" : "")\(hour):\(rest < 10 ? "0" : "")\(rest)"
+        case .every(let seconds):
+            return "every \(TimeSpan.seconds(seconds))"
+        }
+    }
+}
+
+/// Cluster-wide settings that an admin can change at run time.
+package struct ClusterSettings: Hashable, Sendable {
+    /// How long the customer can reopen a resolved case before it closes.
+    package private(set) var reopenWindow = TimeSpan.days(7)
+    /// The schedule of the nightly job that archives closed cases.
+    package private(set) var night = NightSchedule.daily(minute: 120)
+    /// The cluster's time zone, by its name in the zone database.
+    package private(set) var zone = "Etc/UTC"
+    /// How long results are remembered under idempotency keys.
+    package private(set) var keyRetention = TimeSpan.days(1)
+    /// How long a shard keeps the items of its change feed.
+    package private(set) var feedRetention = TimeSpan.days(7)
+    /// The queue for incoming mails, chats and calls whose recipient address belongs to no queue.
+    package private(set) var defaultQueue = QueueID("default")
+
+    /// The country calling code that is assumed for incoming phone numbers without one. Empty if
+    /// not set.
+    package private(set) var countryCode = ""
+
+    /// The rate limit for each staff member or intake channel, in API calls per second per node.
+    package private(set) var staffRate: Int64 = 2_000
+    /// The rate limit for each requester, in calls per second per node.
+    package private(set) var requesterRate: Int64 = 50
+
+    /// The URL of the SMTP relay for all outgoing mail, without a password. If empty, no mail is
+    /// sent.
+    package private(set) var mailRelay = ""
+    /// The web UI's public URL, without a path. If empty, mails contain no link to the web UI.
+    package private(set) var deskAddress = ""
+    /// The help desk's name as shown to customers.
+    package private(set) var centreName = ""
+    /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
+    /// limit.
+    package private(set) var mailRate: Int64 = 0
+    /// Whether a reply's return address contains a tag that identifies the reply, as in
+    /// `support+ID@example.com`.
+    package private(set) var mailReturnTags = true
+    /// The maximum number of automatic mails per address and hour.
+    package private(set) var automaticMails: Int64 = 4
+    /// The maximum number of acknowledgement mails per hour for the whole help desk.
+    package private(set) var acknowledgements: Int64 = 200
+    /// The names that the help desk's mail server uses in Authentication-Results headers, in lower
+    /// case.
+    package private(set) var trustedMailServers: [String] = []
+    /// The help desk's mail domains, in lower case. If empty, the domains of the queues' addresses
+    /// are used.
+    package private(set) var mailDomains: [String] = []
+    /// The addresses of web forms and mailing groups that send mail on behalf of customers, in
+    /// lower case.
+    package private(set) var mailForms: [String] = []
+    /// How many years a closed case is kept before it is erased. 0 keeps cases forever.
+    package private(set) var eraseAfterYears: UInt32 = 0
+
+    /// Creates the default settings.
+    package init() {}
+
+    /// The documentation of one setting.
+    package struct Description: Hashable, Sendable {
+        /// The name to pass to `set`.
+        package var name: String
+        /// Describes the accepted values, including their unit and bounds.
+        package var form: String
+        /// The default value, in the format that `set` accepts.
+        package var defaultValue: String
+        /// Explains the setting to admins.
+        package var purpose: String
+    }
+
+    private struct Row: Sendable {
+        let description: Description
+        let read: @Sendable (ClusterSettings) -> String
+        /// Parses and stores a value. Returns false if the value is invalid.
+        let write: @Sendable (inout ClusterSettings, String) -> Bool
+    }
+
+    /// The maximum length of a time zone name in bytes. The longest name in the zone database has
+    /// 32.
+    static let zoneBytesMax = 64
+    /// The name of the setting for how long closed cases are kept. It requires cluster version 4 or
+    /// later.
+    package static let eraseAfter = "erase-after"
+    private static let yearBounds: ClosedRange<UInt32> = 1...100
+    private static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
+    private static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
+    private static let rateBounds: ClosedRange<Int64> = 1...1_000_000
+    private static let feedBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
+
+    private static let rows: [Row] = [
+        row(
+            "reopen-window",
+            "a duration from 1s to 365d",
+            "7d",
+            "How long a case resolved from now on waits for the customer before it closes.",
+            { $0.reopenWindow.description },
+            { assign(span($1, in: reopenBounds), to: &$0.reopenWindow) }
+        ),
+        row(
+            "night",
+            "a time of day, as 02:00, or a period, as every 5s (1s to 7d)",
+            "02:00",
+            "When the nightly run archives what was closed before.",
+            { $0.night.description },
+            { assign(NightSchedule($1), to: &$0.night) }
+        ),
+        row(
+            "zone",
+            "a name of the zone database, as Europe/Stockholm",
+            "Etc/UTC",
+            "The time zone of the night's time of day.",
+            { $0.zone },
+            { assign(zoneName($1), to: &$0.zone) }
+        ),
+        row(
+            "key-retention",
+            "a duration from 24h to 90d",
+            "1d",
+            "How long a command sent again under its idempotency key gets its first answer.",
+            { $0.keyRetention.description },
+            { assign(span($1, in: keyBounds), to: &$0.keyRetention) }
+        ),
+        row(
+            "feed-retention",
+            "a duration from 1s to 90d",
+            "7d",
+            "How far back a consumer of the feed may resume.",
+            { $0.feedRetention.description },
+            { assign(span($1, in: feedBounds), to: &$0.feedRetention) }
+        ),
+        row(
+            "default-queue",
+            "the id of a queue that exists",
+            "default",
+            "Where a contact goes that no queue's addresses, numbers or widgets claim.",
+            { $0.defaultQueue.rawValue },
+            { assign(queueID($1), to: &$0.defaultQueue) }
+        ),
+        row(
+            "country-code",
+            "one to three digits, as 46, or nothing",
+            "",
+            "The country that a number without + belongs to, in chats and calls taken in.",
+            { $0.countryCode },
+            { assign(countryCode($1), to: &$0.countryCode) }
+        ),
+        row(
+            "staff-rate",
+            "a number from 1 to 1000000",
+            "2000",
+            "Calls a second that each of the staff, and each channel, may make on a node; ten seconds' at once.",
+            { String($0.staffRate) },
+            { assign(rate($1), to: &$0.staffRate) }
+        ),
+        row(
+            "requester-rate",
+            "a number from 1 to 1000000",
+            "50",
+            "Calls a second that each requester may make on a node; ten seconds' at once.",
+            { String($0.requesterRate) },
+            { assign(rate($1), to: &$0.requesterRate) }
+        ),
+        row(
+            "mail-relay",
+            "smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing",
+            "",
+            "The mail server that answers to customers leave by; empty: none leave. See casenode --mail-secret-file.",
+            { $0.mailRelay },
+            { assign(relay($1), to: &$0.mailRelay) }
+        ),
+        row(
+            "desk-address",
+            "https://HOST or http://HOST, or nothing",
+            "",
+            "Where customers reach the desk: mails to them end with a link to their case; empty: without one.",
+            { $0.deskAddress },
+            { assign(site($1), to: &$0.deskAddress) }
+        ),
+        row(
+            "centre-name",
+            "a name of at most 256 bytes, or nothing",
+            "",
+            "What customers know the centre by: it stands above their pages.",
+            { $0.centreName },
+            { assign($1.utf8.count <= 256 ? $1 : nil, to: &$0.centreName) }
+        ),
+        row(
+            "mail-rate",
+            "a number from 0 to 1000000",
+            "0",
+            "Mails a minute that the mail relay gets at most, shared by the nodes; 0: as many as it takes.",
+            { String($0.mailRate) },
+            { assign($1 == "0" ? 0 : rate($1), to: &$0.mailRate) }
+        ),
+        row(
+            "mail-return-tags",
+            "on or off",
+            "on",
+            "Answers come back to support+ID@example.com, so that each report finds its case; off: your server takes no + there.",
+            { $0.mailReturnTags ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.mailReturnTags) }
+        ),
+        row(
+            "automatic-mails",
+            "a number from 1 to 1000",
+            "4",
+            "Acknowledgements that one mail address gets in an hour, at most.",
+            { String($0.automaticMails) },
+            { assign(rate($1).flatMap { $0 <= 1_000 ? $0 : nil }, to: &$0.automaticMails) }
+        ),
+        row(
+            "acknowledgements",
+            "a number from 1 to 1000000",
+            "200",
+            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by mail.",
+            { String($0.acknowledgements) },
+            { assign(rate($1), to: &$0.acknowledgements) }
+        ),
+        row(
+            "trusted-mail-server",
+            "host names, as mx.example.com, with spaces between them, or nothing",
+            "",
+            "The name at the head of the Authentication-Results that your mail server adds; empty: no sender counts as proved.",
+            { $0.trustedMailServers.joined(separator: " ") },
+            { assign(words($1) { isHost($0) }, to: &$0.trustedMailServers) }
+        ),
+        row(
+            "mail-domains",
+            "domains, as example.com, with spaces between them, or nothing",
+            "",
+            "Your own mail domains: their forms write for customers, whom Reply-To names; empty: those of the queues' addresses.",
+            { $0.mailDomains.joined(separator: " ") },
+            { assign(words($1) { isHost($0) }, to: &$0.mailDomains) }
+        ),
+        row(
+            "mail-forms",
+            "mail addresses with spaces between them, or nothing",
+            "",
+            "Forms and groups elsewhere that write for customers, whom Reply-To names.",
+            { $0.mailForms.joined(separator: " ") },
+            { assign(words($1) { ContactURI.mail($0) != nil }, to: &$0.mailForms) }
+        ),
+        row(
+            eraseAfter,
+            "whole years from 1y to 100y, or never",
+            "never",
+            "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) nightly runs.",
+            { $0.eraseAfterYears == 0 ? "never" : "\($0.eraseAfterYears)y" },
+            { assign(years($1), to: &$0.eraseAfterYears) }
+        ),
+    ]
+
+    /// The maximum number of items in a list setting, such as the list of mail domains.
+    private static let wordsMax = 32
+
+    /// Splits a list at spaces and lowercases the items for comparison. Returns nil unless all
+    /// items are valid.
+    private static func words(_ text: String, _ fits: (String) -> Bool) -> [String]? {
+        // Lowercase only ASCII, because nodes may use different Unicode versions.
+        let small = text.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
+        let words = String(decoding: small, as: UTF8.self).split(separator: " ").map(String.init)
+        let isShort = words.allSatisfy { $0.utf8.count <= SystemLimits.addressBytesMax }
+        return words.count <= wordsMax && isShort && words.allSatisfy(fits) ? words : nil
+    }
+
+    private static func isHost(_ text: String) -> Bool {
+        text.utf8.allSatisfy { (0x21...0x7E).contains($0) }
+            && !text.contains { "@/:;,<>()\"".contains($0) } && !text.hasPrefix(".")
+    }
+
+    private static func row(
+        _ name: String,
+        _ form: String,
+        _ defaultValue: String,
+        _ purpose: String,
+        _ read: @escaping @Sendable (ClusterSettings) -> String,
+        _ write: @escaping @Sendable (inout ClusterSettings, String) -> Bool
+    ) -> Row {
+        Row(
+            description: Description(
+                name: name,
+                form: form,
+                defaultValue: defaultValue,
+                purpose: purpose
+            ),
+            read: read,
+            write: write
+        )
+    }
+
+    private static func assign<Value>(_ value: Value?, to place: inout Value) -> Bool {
+        guard let value else { return false }
+        place = value
+        return true
+    }
+
+    /// Parses a retention period such as `7y` or `never`. Only years are accepted, so that `7d` or
+    /// `6m` typed by mistake can't erase the archived cases.
+    private static func years(_ text: String) -> UInt32? {
+        if text == "never" { return 0 }
+        guard text.hasSuffix("y"), let years = UInt32(text.dropLast()) else { return nil }
+        return yearBounds.contains(years) ? years : nil
+    }
+
+    private static func rate(_ text: String) -> Int64? {
+        Int64(text).flatMap { rateBounds.contains($0) ? $0 : nil }
+    }
+
+    private static func span(_ text: String, in bounds: ClosedRange<TimeSpan>) -> TimeSpan? {
+        TimeSpan(text).flatMap { bounds.contains($0) ? $0 : nil }
+    }
+
+    /// Validates a time zone name. It is used as a file path, so it must be relative and contain no
+    /// dots.
+    private static func zoneName(_ text: String) -> String? {
+        let signs = Array("/_+-".utf8)
+        let fits = text.utf8.allSatisfy { byte in
+            (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
+                || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
+                || signs.contains(byte)
+        }
+        guard fits, !text.isEmpty, text.utf8.count <= zoneBytesMax, text.utf8.first != signs[0]
+        else { return nil }
+        return text
+    }
+
+    /// Validates an HTTP(S) URL without a path, and removes a trailing slash.
+    private static func site(_ text: String) -> String? {
+        guard !text.isEmpty else { return text }
+        let site = text.hasSuffix("/") ? String(text.dropLast()) : text
+        let host = site.drop { $0 != "/" }.dropFirst(2)
+        let isURL = site.hasPrefix("https://") || site.hasPrefix("http://")
+        let isPlain = host.utf8.allSatisfy { (0x21...0x7E).contains($0) }
+        guard isURL, isPlain, !host.isEmpty, !host.contains("/"),
+            text.utf8.count <= SystemLimits.addressBytesMax
+        else { return nil }
+        return site
+    }
+
+    /// Validates a relay URL. It must not contain a password, because all staff can read the
+    /// settings.
+    private static func relay(_ text: String) -> String? {
+        guard !text.isEmpty else { return text }
+        let isURL = text.hasPrefix("smtp://") || text.hasPrefix("smtps://")
+        let rest = text.drop { $0 != "/" }.dropFirst(2)
+        let login = rest.lastIndex(of: "@").map { rest[..<$0] } ?? ""
+        let isPlain = rest.utf8.allSatisfy { (0x21...0x7E).contains($0) }
+        guard isURL, isPlain, !rest.isEmpty, !login.contains(":"),
+            text.utf8.count <= SystemLimits.addressBytesMax
+        else { return nil }
+        return text
+    }
+
+    /// ITU-T E.164: a country code has one to three digits and never begins with 0.
+    private static func countryCode(_ text: String) -> String? {
+        let isNumber = text.utf8.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
+        return isNumber && text.utf8.count <= 3 && !text.hasPrefix("0") ? text : nil
+    }
+
+    private static func queueID(_ text: String) -> QueueID? {
+        do {
+            try IDText.check(text, field: "default-queue")
+        } catch {
+            return nil
+        }
+        return QueueID(text)
+    }
+
+    /// The descriptions of all settings, in the order of `rows`.
+    package static var descriptions: [Description] { rows.map(\.description) }
+
+    /// Changes one setting. An empty value restores the default.
+    /// - Throws: `.notFound` for an unknown name, or `.invalid` with the setting's name and
+    ///   expected format. `SystemState` and the node check separately whether a queue or time zone
+    ///   exists.
+    package mutating func set(_ name: String, to value: String) throws(SystemRefusal) {
+        guard let row = Self.rows.first(where: { TextKey($0.description.name) == TextKey(name) })
+        else {
+            throw .notFound(field: "setting", id: String(name.prefix(64)))
+        }
+        let value = value.isEmpty ? row.description.defaultValue : value
+        guard row.write(&self, value) else {
+            throw .invalid(field: name, reason: "takes \(row.description.form)")
+        }
+    }
+
+    /// Returns a setting's value in the format that `set` accepts, or nil for an unknown name.
+    package func value(of name: String) -> String? {
+        Self.rows.first { TextKey($0.description.name) == TextKey(name) }?.read(self)
+    }
+
+    /// All settings in the format that `set` accepts, in the order of `rows`.
+    package var rendered: [NamedValue] {
+        Self.rows.map { NamedValue($0.description.name, $0.read(self)) }
+    }
+}
+
+extension ClusterSettings: ProtoWrapper {
+    package var rawValue: SettingValues {
+        // Omit `erase-after` unless it is set. Nodes older than cluster version 4 would reject it
+        // as an unknown setting.
+        SettingValues(values: rendered.filter { $0.name != Self.eraseAfter || eraseAfterYears > 0 })
+    }
+
+    /// Returns nil if a setting is unknown to this program or has an invalid value.
+    package init?(rawValue: SettingValues) {
+        self.init()
+        for pair in rawValue.values {
+            do { try set(pair.name, to: pair.value) } catch { return nil }
+        }
+    }
+}

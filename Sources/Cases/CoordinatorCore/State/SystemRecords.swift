@@ -1,0 +1,115 @@
+import CaseModel
+import Primitives
+
+/// The key of a row in the system group's store.
+package struct SystemRecordKey: Hashable, Sendable {
+    /// The row's `RecordKind`. The numbers are persisted and must never change.
+    package var kind: UInt8
+    /// The row's name, unique within its kind. Compared byte for byte.
+    package var key: String
+
+    package init(kind: UInt8, key: String) {
+        self.kind = kind
+        self.key = key
+    }
+}
+
+/// One change of the store: writes a row, or deletes it.
+package struct SystemMutation: Hashable, Sendable {
+    package var key: SystemRecordKey
+    /// The row's new value, or nil to delete the row.
+    package var value: [UInt8]?
+
+    package init(key: SystemRecordKey, value: [UInt8]?) {
+        self.key = key
+        self.value = value
+    }
+}
+
+/// The kinds of rows. The raw values are stored; never renumber.
+enum RecordKind: UInt8 {
+    case meta = 1
+    case cluster = 2
+    case member = 3
+    case shard = 4
+    case settings = 5
+    case team = 6
+    case queue = 7
+    case principal = 8
+    case presence = 9
+    case token = 10
+    case notice = 11
+    case night = 12
+    case result = 13
+    case formerName = 14
+    case reply = 15
+    case change = 16
+    case mailbox = 17
+    case provider = 18
+    case backup = 19
+    case restoration = 20
+}
+
+extension SystemRecord {
+    var key: SystemRecordKey {
+        switch self {
+        case .meta: Self.key(.meta, "")
+        case .cluster: Self.key(.cluster, "")
+        case .member(let record): Self.key(.member, "\(record.member.id)")
+        case .shard(let placement): Self.key(.shard, "\(placement.shard)")
+        case .settings: Self.key(.settings, "")
+        case .backup: Self.key(.backup, "")
+        case .restoration: Self.key(.restoration, "")
+        case .team(let team): Self.key(.team, team.id.rawValue)
+        case .queue(let queue): Self.key(.queue, queue.id.rawValue)
+        case .principal(let entry): Self.key(.principal, entry.id.rawValue)
+        case .presence(let record): Self.key(.presence, record.principal.rawValue)
+        case .token(let token): Self.key(.token, token.id)
+        case .notice(let notice): Self.key(.notice, notice.principal.rawValue)
+        case .night(let night): Self.key(.night, "\(night.number)")
+        case .result(let result): Self.key(.result, "\(result.digest)")
+        case .formerName(let id): Self.key(.formerName, id.rawValue)
+        case .mailbox(let mailbox): Self.key(.mailbox, mailbox.address)
+        case .provider(let provider): Self.key(.provider, provider.name)
+        case .reply(let reply): Self.key(.reply, reply.name)
+        case .change(let change): Self.changeKey(change.number)
+        }
+    }
+
+    static func key(_ kind: RecordKind, _ key: String) -> SystemRecordKey {
+        SystemRecordKey(kind: kind.rawValue, key: key)
+    }
+
+    /// Returns a change's key. It is zero-padded so that keys sort in numeric order.
+    static func changeKey(_ number: UInt64) -> SystemRecordKey {
+        let digits = "\(number)"
+        return key(.change, String(repeating: "0", count: 20 - digits.utf8.count) + digits)
+    }
+
+    /// Decodes a row. Throws if `key` does not match the row's content.
+    init(key: SystemRecordKey, value: [UInt8]) throws(ProtoDecodingError) {
+        try self.init(decoding: value)
+        guard self.key.kind == key.kind, TextKey(self.key.key) == TextKey(key.key) else {
+            throw ProtoDecodingError(
+                offset: 0,
+                reason: "a row of kind \(key.kind) under another row's key"
+            )
+        }
+    }
+}
+
+extension SystemState {
+    /// The cluster's active version.
+    package var clusterVersion: ClusterVersion { cluster?.version ?? .first }
+
+    /// Reads the cluster version from stored rows. Works even if a newer program wrote rows that
+    /// this program can't decode.
+    package static func clusterVersion(
+        in records: [(SystemRecordKey, [UInt8])]
+    ) throws(ProtoDecodingError) -> ClusterVersion {
+        guard let row = records.first(where: { $0.0.kind == RecordKind.cluster.rawValue }),
+            case .cluster(let identity) = try SystemRecord(decoding: row.1, from: .response)
+        else { return .first }
+        return identity.version
+    }
+}

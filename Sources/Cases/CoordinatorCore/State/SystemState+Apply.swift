@@ -1,0 +1,216 @@
+import CaseModel
+import Primitives
+
+extension SystemState {
+    /// Applies one committed command. Never fails, and gives the same result on every replica.
+    ///
+    /// - Parameters:
+    ///   - stamped: the entry's decoded payload.
+    ///   - index: the entry's index in the system group's log.
+    ///   - term: the entry's term. The term of the command's epoch must not exceed it.
+    /// - Returns: the result, and the rows to write in the same transaction as the applied index.
+    package mutating func apply(
+        _ stamped: StampedSystemCommand,
+        index: LogIndex,
+        term: Term
+    ) -> SystemOutcome {
+        assert(mutations.isEmpty)
+        let before = meta
+        meta.now = max(meta.now, stamped.at)
+        let result = answer(stamped, index: index, term: term)
+        assert(meta.now >= before.now && meta.epoch >= before.epoch)
+        assert(meta.directoryVersion >= before.directoryVersion)
+        if meta != before { store(.meta(meta)) }
+        let changes = mutations
+        mutations = []
+        return SystemOutcome(result: result, mutations: changes)
+    }
+
+    private mutating func answer(
+        _ stamped: StampedSystemCommand,
+        index: LogIndex,
+        term: Term
+    ) -> SystemResult {
+        guard let scope = stamped.scope, cluster != nil else {
+            return carryOut(stamped, index: index, term: term)
+        }
+        if let refusal = refusal(of: scope, by: stamped.by) { return .refused(refusal) }
+        let digest = scope.digest
+        if let known = results[digest], !isExpired(known) {
+            return known.requestHash == scope.requestHash ? known.result : .refused(.keyReused)
+        }
+        dropExpiredResults()
+        guard results.count < SystemLimits.resultsMax else {
+            return .refused(
+                .tooMany(field: "idempotency keys", limit: UInt32(SystemLimits.resultsMax))
+            )
+        }
+        let result = carryOut(stamped, index: index, term: term)
+        store(
+            .result(
+                RememberedResult(
+                    digest: digest,
+                    requestHash: scope.requestHash,
+                    at: meta.now,
+                    result: result
+                )
+            )
+        )
+        return result
+    }
+
+    /// Validates a command's idempotency key, and checks that the key belongs to the caller. If
+    /// this check fails, the refusal is not stored under the key.
+    private func refusal(of scope: IdempotencyScope, by principal: PrincipalID?) -> SystemRefusal? {
+        guard let principal, TextKey(principal.rawValue) == TextKey(scope.principal.rawValue) else {
+            return .invalid(field: "principal", reason: "is not the one whose key it is")
+        }
+        guard scope.key.utf8.count <= SystemLimits.keyBytesMax else {
+            return .tooLong(field: "idempotency key", limit: UInt32(SystemLimits.keyBytesMax))
+        }
+        guard scope.method.utf8.count <= SystemLimits.methodBytesMax else {
+            return .tooLong(field: "method", limit: UInt32(SystemLimits.methodBytesMax))
+        }
+        return nil
+    }
+
+    private func isExpired(_ result: RememberedResult) -> Bool {
+        result.at + settings.keyRetention <= meta.now
+    }
+
+    private mutating func dropExpiredResults() {
+        for _ in 0..<SystemLimits.resultsDroppedPerCommandMax {
+            guard let oldest = results.oldest, isExpired(oldest) else { return }
+            erase(.result(oldest))
+        }
+    }
+
+    private mutating func carryOut(
+        _ stamped: StampedSystemCommand,
+        index: LogIndex,
+        term: Term
+    ) -> SystemResult {
+        let changesBefore = mutations.count
+        do throws(SystemRefusal) {
+            try checkFounded(for: stamped.command)
+            if let refusal = refusal(of: stamped.command, by: stamped.by) { throw refusal }
+            if let epoch = stamped.command.epoch { try check(epoch, term: term) }
+            if let condition = stamped.condition { try check(condition, for: stamped.command) }
+            let row = stamped.by == nil ? nil : changedRow(by: stamped.command)
+            let role = stamped.by.flatMap { principal($0)?.role } ?? .system
+            let subject = try perform(
+                stamped.command,
+                by: stamped.by,
+                index: index,
+                returns: stamped.condition == .wasRemoved
+            )
+            if let row { recordChange(of: row, stamped, role: role) }
+            if let epoch = stamped.command.epoch { meta.epoch = epoch }
+            return .accepted(
+                SystemReceipt(
+                    at: meta.now,
+                    directoryVersion: meta.directoryVersion,
+                    subject: subject
+                )
+            )
+        } catch {
+            precondition(mutations.count == changesBefore, "a refused command changed something")
+            return .refused(error)
+        }
+    }
+
+    private func check(
+        _ condition: SystemCondition,
+        for command: SystemCommand
+    ) throws(SystemRefusal) {
+        switch (condition, command) {
+        case (.directoryVersion(let version), _):
+            guard version == meta.directoryVersion else {
+                throw .directoryChanged(current: meta.directoryVersion)
+            }
+        case (.isNew, .putPrincipal(let entry)):
+            guard principal(entry.id) == nil else {
+                throw .exists(field: "principal.name", id: entry.id.rawValue)
+            }
+        case (.isNew, .putQueue(let queue)):
+            guard self.queue(queue.id) == nil else {
+                throw .exists(field: "queue.name", id: queue.id.rawValue)
+            }
+        case (.isNew, .putTeam(let team)):
+            guard self.team(team.id) == nil else {
+                throw .exists(field: "team.name", id: team.id.rawValue)
+            }
+        case (.isNew, _): break  // No other command overwrites an entry.
+        case (.wasRemoved, .putPrincipal(let entry)):
+            guard formerNames[TextKey(entry.id.rawValue)] != nil else {
+                throw .notFound(field: "name", id: entry.id.rawValue)
+            }
+        case (.wasRemoved, _): try check(.isNew, for: command)
+        }
+    }
+
+    private func checkFounded(for command: SystemCommand) throws(SystemRefusal) {
+        if case .initialize = command { return }
+        guard cluster != nil else { throw .notInitialized }
+    }
+
+    /// Executes a command, or throws before changing anything. The flag `returns` allows the
+    /// command to bring back a principal that was removed.
+    /// - Returns: the id of the changed entry, or an empty string if there is none.
+    private mutating func perform(
+        _ command: SystemCommand,
+        by actor: PrincipalID?,
+        index: LogIndex,
+        returns: Bool
+    ) throws(SystemRefusal) -> String {
+        switch command {
+        case .initialize(let founding): try found(founding)
+        case .addMember(let member): try add(member)
+        case .updateMember(let member): try update(member)
+        case .removeMember(let id): try removeMember(id)
+        case .drainMember(let id, let isDrained): try drain(id, isDrained)
+        case .replaceMember(let lost, let member): try replace(lost, with: member)
+        case .placeShards(let targets, _): try place(targets)
+        case .reportShard(let shard, let voters, let learners, let configurationIndex):
+            try report(shard, voters, learners, configurationIndex)
+        case .setSettings(let pairs): try set(pairs)
+        case .putTeam(let team): try put(team)
+        case .removeTeam(let id): try remove(id)
+        case .putQueue(let queue): try put(queue)
+        case .removeQueue(let id): try remove(id)
+        case .putMailbox(let mailbox, let queue): try put(mailbox, for: queue)
+        case .removeMailbox(let address): try removeMailbox(address)
+        case .updateMailbox(let old, let new): try update(old, to: new)
+        case .putProvider(let provider): try put(provider)
+        case .putReply(let reply): try put(reply)
+        case .putBackup(let plan): put(plan)
+        case .stopBackup: stopBackup()
+        case .reportBackup(let problem): try report(problem)
+        case .reportProblems(let node, let problems): try report(problems, of: node)
+        case .requestDrill: try requestDrill()
+        case .reportDrill(let drill): try report(drill)
+        case .restore(let restoration, let id, let members, let keepsTokens):
+            try restore(restoration, as: id, members, keepsTokens: keepsTokens)
+        case .openCluster(let sendsWaiting): try open(sendsWaiting: sendsWaiting)
+        case .putPrincipal(let entry): try put(entry, index: index, returns: returns)
+        case .removePrincipal(let id): try remove(id, index: index)
+        case .setPresence(let id, let presence): try set(presence, of: id, by: actor)
+        case .issueToken(let token): try issue(token)
+        case .revokeToken(let id): try revoke(id)
+        case .beginSession(let token): try begin(session: token)
+        case .endSession(let id, let token): try end(session: token, of: id)
+        // Nothing to do here. `beginEpoch` only has to record the coordinator's epoch, which
+        // happens for every accepted command that carries an epoch.
+        case .beginEpoch: ""
+        case .beginIncarnation(let number): try begin(incarnation: number)
+        case .planNight(let number, let boundary, let epoch):
+            try plan(number, boundary: boundary, epoch: epoch)
+        case .nightShardDone(let number, let shard, _): try nightDone(number, shard: shard)
+        case .nightFinished(let number, _): try finish(number)
+        case .noticeShardDone(let principal, let generation, let shard, _):
+            try told(principal, generation: generation, shard: shard)
+        case .raiseClusterVersion(let version): try raise(to: version)
+        case .reportVersion(let node, let known): try report(known, of: node)
+        }
+    }
+}

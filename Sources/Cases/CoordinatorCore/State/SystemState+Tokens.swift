@@ -1,0 +1,204 @@
+import CaseModel
+import Primitives
+
+extension SystemState {
+    func accessToken(_ token: NewToken, role: Role) -> AccessToken {
+        AccessToken(
+            id: token.id,
+            secretHash: token.secretHash,
+            principal: token.principal,
+            role: role,
+            createdAt: meta.now,
+            expiresAt: token.expiresAt,
+            revokedAt: nil,
+            kind: token.kind,
+            begunWith: token.begunWith
+        )
+    }
+
+    /// Checks that a new token has a valid, unused ID and an unused secret, and has not already
+    /// expired.
+    func checkNew(_ token: NewToken) throws(SystemRefusal) {
+        try IDText.check(token.id, field: "token.id")
+        guard self.token(token.id) == nil else {
+            throw .exists(field: "token.id", id: token.id)
+        }
+        if let other = self.token(ofHash: token.secretHash) {
+            throw .exists(field: "token.secret_hash", id: other.id)
+        }
+        if let expiresAt = token.expiresAt, expiresAt <= meta.now {
+            throw .invalid(field: "token.expires_at", reason: "has passed")
+        }
+    }
+
+    mutating func issue(_ token: NewToken) throws(SystemRefusal) -> String {
+        guard token.kind != .session, token.begunWith.isEmpty else {
+            throw .invalid(field: "token.kind", reason: "a session begins by signing in")
+        }
+        guard let entry = principal(token.principal) else {
+            throw .notFound(field: "token.principal", id: token.principal.rawValue)
+        }
+        if let known = self.token(token.id), known.isRepeat(of: token), known.role == entry.role {
+            return token.id
+        }
+        try checkNew(token)
+        let held = tokens(of: entry.id).filter { $0.kind != .session }
+        var dropped = held.filter { !$0.isLive(at: meta.now) }
+        if held.count - dropped.count >= SystemLimits.tokensPerPrincipalMax {
+            // The principal has reached the token limit, so refuse the new token. The exception is
+            // a recovery token that a node issues for a locked-out admin. It replaces the oldest of
+            // the admin's lost tokens.
+            guard token.kind == .node, let oldest = held.oldest(at: meta.now) else {
+                throw .tooMany(
+                    field: "tokens of the principal",
+                    limit: UInt32(SystemLimits.tokensPerPrincipalMax)
+                )
+            }
+            dropped.append(oldest)
+        }
+        let makesRoom = held.count >= SystemLimits.tokensPerPrincipalMax
+        let count = tokenTable.count - sessionCount - (makesRoom ? dropped.count : 0)
+        guard count < SystemLimits.tokensMax || token.kind == .node else {
+            throw .tooMany(field: "tokens", limit: UInt32(SystemLimits.tokensMax))
+        }
+        if makesRoom {
+            for token in dropped {
+                if token.isLive(at: meta.now) { end(tokensBegun(with: token.id)) }
+                erase(.token(token))
+            }
+        }
+        store(.token(accessToken(token, role: entry.role)))
+        meta.directoryVersion += 1
+        return token.id
+    }
+
+    mutating func revoke(_ id: String) throws(SystemRefusal) -> String {
+        let known = token(id)
+        if let known, known.revokedAt == nil {
+            try checkAdmins { TextKey($0.id) == TextKey(id) }
+        }
+        // Also end all sessions that were started with this token. Do so even for a sign-in link
+        // that is already used or deleted, because an attacker may have signed in with it.
+        let ended = [known].compactMap { $0?.revokedAt == nil ? $0 : nil } + tokensBegun(with: id)
+        guard known != nil || !ended.isEmpty else { throw .notFound(field: "token.id", id: id) }
+        guard !ended.isEmpty else { return id }
+        end(ended)
+        meta.directoryVersion += 1
+        return id
+    }
+
+    /// Returns the unrevoked sessions that were started with the given token.
+    private func tokensBegun(with id: String) -> [AccessToken] {
+        tokenTable.sorted { $0.revokedAt == nil && TextKey($0.begunWith) == TextKey(id) }
+    }
+
+    private mutating func end(_ tokens: [AccessToken]) {
+        for var token in tokens {
+            token.revokedAt = meta.now
+            store(.token(token))
+        }
+    }
+
+    /// Refuses to invalidate an admin token unless another one is still valid tomorrow, so that the
+    /// admins are not all locked out. Sessions don't count, because they expire and signing in
+    /// again needs a token.
+    func checkAdmins(losing isLost: (AccessToken) -> Bool) throws(SystemRefusal) {
+        func opens(_ token: AccessToken, at time: Timestamp) -> Bool {
+            token.role == .admin && token.kind.isLasting && token.isLive(at: time)
+        }
+        let tomorrow = meta.now + SystemLimits.adminTokenLifeMin
+        guard tokenTable.count(where: { isLost($0) && opens($0, at: meta.now) }) > 0 else { return }
+        guard tokenTable.count(where: { !isLost($0) && opens($0, at: tomorrow) }) > 0 else {
+            throw .lastAdmin
+        }
+    }
+
+    /// Revokes all tokens of a principal whose role changed, so that they stay invalid if the old
+    /// role is restored.
+    mutating func endTokens(of principal: PrincipalID) {
+        for var token in tokens(of: principal) where token.revokedAt == nil {
+            token.revokedAt = meta.now
+            store(.token(token))
+        }
+    }
+}
+
+// Commands that start and end sessions. They change no permissions, so they leave the directory
+// version unchanged. A sign-in therefore does not invalidate a version that a client has read.
+extension SystemState {
+    mutating func begin(session token: NewToken) throws(SystemRefusal) -> String {
+        guard token.kind == .session, let expiresAt = token.expiresAt else {
+            throw .invalid(field: "token.kind", reason: "is no session that ends by itself")
+        }
+        // A command with the same secret is a retry. Do not compare expiry times, because a retry
+        // has a later one than the first attempt.
+        if let known = self.token(token.id), known.secretHash == token.secretHash,
+            known.isLive(at: meta.now)
+        {
+            return token.id
+        }
+        guard var opener = self.token(token.begunWith), opener.kind != .session,
+            opener.isLive(at: meta.now), let entry = principal(token.principal),
+            TextKey(opener.principal.rawValue) == TextKey(entry.id.rawValue),
+            opener.role == entry.role
+        else { throw .notFound(field: "token.begun_with", id: token.begunWith) }
+        guard !opener.kind.isLasting || opener.expiresAt.map({ expiresAt <= $0 }) ?? true else {
+            throw .invalid(field: "token.expires_at", reason: "is after its token's own end")
+        }
+        try checkNew(token)
+        let held = tokens(of: entry.id).filter { $0.kind == .session }
+        var dropped = held.filter { !$0.isLive(at: meta.now) }
+        if held.count - dropped.count >= SystemLimits.sessionsPerPrincipalMax,
+            let oldest = held.oldest(at: meta.now)
+        {
+            dropped.append(oldest)
+        }
+        guard sessionCount - dropped.count < SystemLimits.sessionsMax else {
+            throw .tooMany(field: "sessions", limit: UInt32(SystemLimits.sessionsMax))
+        }
+        for session in dropped { erase(.token(session)) }
+        if opener.kind == .signIn {
+            opener.revokedAt = meta.now
+            store(.token(opener))
+        }
+        store(.token(accessToken(token, role: entry.role)))
+        return token.id
+    }
+
+    mutating func end(session id: String, of principal: PrincipalID) throws(SystemRefusal) -> String
+    {
+        // The session was already ended by a duplicate of this command or by an admin.
+        guard let token = token(id) else { return id }
+        guard token.kind == .session,
+            TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
+        else { throw .invalid(field: "token.id", reason: "is no session of this principal") }
+        erase(.token(token))
+        return id
+    }
+
+    /// Deletes all expired and revoked sessions. A user's old sessions are normally deleted at
+    /// their next sign-in, but some users never sign in again.
+    mutating func dropEndedSessions() {
+        guard sessionCount > 0 else { return }
+        for token in tokenTable.sorted(where: { $0.kind == .session && !$0.isLive(at: meta.now) }) {
+            erase(.token(token))
+        }
+    }
+}
+
+extension [AccessToken] {
+    /// Returns the oldest token that is still valid.
+    fileprivate func oldest(at now: Timestamp) -> AccessToken? {
+        filter { $0.isLive(at: now) }
+            .min { ($0.createdAt, TextKey($0.id)) < ($1.createdAt, TextKey($1.id)) }
+    }
+}
+
+extension AccessToken {
+    /// Returns true if this token was issued by an earlier attempt of the same command.
+    fileprivate func isRepeat(of token: NewToken) -> Bool {
+        TextKey(id) == TextKey(token.id) && secretHash == token.secretHash
+            && TextKey(principal.rawValue) == TextKey(token.principal.rawValue)
+            && expiresAt == token.expiresAt && revokedAt == nil && kind == token.kind
+    }
+}

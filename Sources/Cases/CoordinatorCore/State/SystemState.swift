@@ -1,0 +1,254 @@
+import CaseModel
+import Primitives
+
+/// The system group's replicated state: the cluster's identity and members, the directory with its
+/// permissions, and the nightly runs.
+///
+/// It is deterministic and uses no clock, I/O, randomness or hash order. Replicas that apply the
+/// same commands have equal states and write the same rows.
+///
+/// Invariants: a refused command changes only the time and the result stored under its idempotency
+/// key. Reloading all rows gives an equal state. The time, directory version, map version and epoch
+/// never decrease.
+package struct SystemState: Sendable, Equatable {
+    var meta = SystemMeta()
+    /// The cluster's identity, or nil before bootstrap.
+    package internal(set) var cluster: ClusterIdentity?
+    package internal(set) var settings = ClusterSettings()
+    package internal(set) var shardMap: [ShardPlacement] = []
+    /// The most recent nightly runs, oldest first. Holds at most `SystemLimits.nightsKept`.
+    package internal(set) var nights: [NightRecord] = []
+    package internal(set) var backup: BackupRecord?
+    /// Nil if the cluster was never restored.
+    package internal(set) var restoration: Restoration?
+
+    var memberTable = Table<NodeID, MemberRecord>()
+    var teamTable = Table<TextKey, Team>()
+    var queueTable = Table<TextKey, WorkQueue>()
+    var principalTable = Table<TextKey, DirectoryEntry>()
+    var presenceTable = Table<TextKey, PresenceRecord>()
+    var tokenTable = Table<TextKey, AccessToken>()
+    var noticeTable = Table<TextKey, OwnerNotice>()
+    var mailboxTable = Table<TextKey, Mailbox>()
+    var providerTable = Table<TextKey, MailProvider>()
+    var replyTable = Table<TextKey, CannedReply>()
+    var results = ResultMemory()
+    /// The ids of removed principals.
+    var formerNames = Table<TextKey, PrincipalID>()
+
+    // The following indexes are derived from the tables. Only `store` and `erase` update them.
+    private var queueByRecipient = Table<TextKey, QueueID>()
+    /// The queues in which a case automatically becomes pending when its owner replies to the
+    /// customer, sorted. The list is cached because it is attached to every case command.
+    package private(set) var queuesWhereCommentPends: [QueueID] = []
+    private var principalByContact = Table<TextKey, PrincipalID>()
+    /// Maps a secret's hexadecimal hash to its token id.
+    private var tokenByHash = Table<TextKey, String>()
+    private var tokensByPrincipal = Table<TextKey, [String]>()
+    /// How many tokens are sessions.
+    private(set) var sessionCount = 0
+    /// The number of principals per role, indexed by the role's raw value.
+    private var principalsByRole = [Int](repeating: 0, count: 16)
+
+    /// The rows that the current command has written or deleted so far. Empty between commands.
+    var mutations: [SystemMutation] = []
+
+    package init() {}
+
+    /// Restores the state from all rows of a store, in any order.
+    /// - Throws: if a row is invalid. The node must then stop.
+    package init(records: [(SystemRecordKey, [UInt8])]) throws(ProtoDecodingError) {
+        var seen: Set<SystemRecordKey> = []
+        var shards: [ShardPlacement] = []
+        for (key, value) in records {
+            guard seen.insert(key).inserted else {
+                throw ProtoDecodingError(
+                    offset: 0,
+                    reason: "two rows of kind \(key.kind) have one key"
+                )
+            }
+            let record = try SystemRecord(key: key, value: value)
+            if case .shard(let placement) = record {
+                shards.append(placement)
+            } else {
+                store(record)
+            }
+        }
+        shardMap = shards.sorted { $0.shard < $1.shard }
+        guard shardMap.count == Int(cluster?.shardCount ?? 0),
+            shardMap.enumerated().allSatisfy({ $0.offset == Int($0.element.shard.rawValue) })
+        else {
+            throw ProtoDecodingError(
+                offset: 0,
+                reason: "the shard map does not list every shard once"
+            )
+        }
+        mutations = []
+    }
+
+    // MARK: Rows
+
+    /// Writes a record to the state and appends the write to `mutations`.
+    mutating func store(_ record: SystemRecord) {
+        switch record {
+        case .meta(let meta): self.meta = meta
+        case .cluster(let identity): cluster = identity
+        case .member(let record): memberTable[record.member.id] = record
+        case .shard(let placement): storeShard(placement)
+        case .settings(let settings): self.settings = settings
+        case .team(let team): teamTable[TextKey(team.id.rawValue)] = team
+        case .queue(let queue): storeQueue(queue)
+        case .principal(let entry): storePrincipal(entry)
+        case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = record
+        case .token(let token): storeToken(token)
+        case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = notice
+        case .night(let night): storeNight(night)
+        case .result(let result): results.insert(result)
+        case .formerName(let id): formerNames[TextKey(id.rawValue)] = id
+        case .reply(let reply): replyTable[TextKey(reply.name)] = reply
+        case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = mailbox
+        case .provider(let provider): providerTable[TextKey(provider.name)] = provider
+        case .backup(let record): backup = record
+        case .restoration(let record): restoration = record
+        case .change: break
+        }
+        mutations.append(SystemMutation(key: record.key, value: record.encodedBytes))
+    }
+
+    /// Removes a record from the state and appends the deletion to `mutations`.
+    mutating func erase(_ record: SystemRecord) {
+        switch record {
+        case .team(let team): teamTable[TextKey(team.id.rawValue)] = nil
+        case .queue(let queue): eraseQueue(queue)
+        case .principal(let entry): erasePrincipal(entry)
+        case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = nil
+        case .token(let token): eraseToken(token)
+        case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = nil
+        case .night(let night): nights.removeAll { $0.number == night.number }
+        case .result(let result): results.remove(result.digest)
+        case .reply(let reply): replyTable[TextKey(reply.name)] = nil
+        case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = nil
+        case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
+        case .backup: backup = nil
+        case .member(let record): memberTable[record.member.id] = nil
+        case .meta, .cluster, .restoration, .shard, .provider, .settings, .change:
+            preconditionFailure("these rows are never erased")
+        }
+        mutations.append(SystemMutation(key: record.key, value: nil))
+    }
+
+    private mutating func storeShard(_ placement: ShardPlacement) {
+        let position = Int(placement.shard.rawValue)
+        precondition(position <= shardMap.count, "shards are founded in order")
+        if position < shardMap.count {
+            shardMap[position] = placement
+        } else {
+            shardMap.append(placement)
+        }
+    }
+
+    private mutating func storeNight(_ night: NightRecord) {
+        let position = nights.firstIndex { $0.number >= night.number } ?? nights.count
+        if position < nights.count, nights[position].number == night.number {
+            nights[position] = night
+        } else {
+            nights.insert(night, at: position)
+        }
+    }
+
+    private mutating func storeQueue(_ queue: WorkQueue) {
+        let key = TextKey(queue.id.rawValue)
+        for recipient in queueTable[key]?.recipients ?? [] {
+            queueByRecipient[TextKey(recipient)] = nil
+        }
+        queueTable[key] = queue
+        noteCommentPends(queue.id, queue.commentPends)
+        for recipient in queue.recipients { queueByRecipient[TextKey(recipient)] = queue.id }
+    }
+
+    private mutating func eraseQueue(_ queue: WorkQueue) {
+        for recipient in queue.recipients { queueByRecipient[TextKey(recipient)] = nil }
+        queueTable[TextKey(queue.id.rawValue)] = nil
+        noteCommentPends(queue.id, false)
+    }
+
+    private mutating func noteCommentPends(_ id: QueueID, _ pends: Bool) {
+        queuesWhereCommentPends.removeAll { $0 == id }
+        guard pends else { return }
+        let key = TextKey(id.rawValue)
+        let later = queuesWhereCommentPends.firstIndex { key < TextKey($0.rawValue) }
+        queuesWhereCommentPends.insert(id, at: later ?? queuesWhereCommentPends.endIndex)
+    }
+
+    private mutating func storePrincipal(_ entry: DirectoryEntry) {
+        let key = TextKey(entry.id.rawValue)
+        if let old = principalTable[key] { unindex(old) }
+        principalTable[key] = entry
+        principalsByRole[Int(entry.role.rawValue)] += 1
+        for contact in entry.contacts { principalByContact[TextKey(contact)] = entry.id }
+    }
+
+    private mutating func erasePrincipal(_ entry: DirectoryEntry) {
+        unindex(entry)
+        principalTable[TextKey(entry.id.rawValue)] = nil
+    }
+
+    private mutating func unindex(_ entry: DirectoryEntry) {
+        principalsByRole[Int(entry.role.rawValue)] -= 1
+        assert(principalsByRole[Int(entry.role.rawValue)] >= 0)
+        for contact in entry.contacts { principalByContact[TextKey(contact)] = nil }
+    }
+
+    private mutating func storeToken(_ token: AccessToken) {
+        let key = TextKey(token.id)
+        if tokenTable[key] == nil {
+            if token.kind == .session { sessionCount += 1 }
+            let owner = TextKey(token.principal.rawValue)
+            tokensByPrincipal[owner] = ((tokensByPrincipal[owner] ?? []) + [token.id]).sortedOnce
+        }
+        tokenTable[key] = token
+        tokenByHash[TextKey("\(token.secretHash)")] = token.id
+    }
+
+    private mutating func eraseToken(_ token: AccessToken) {
+        if token.kind == .session { sessionCount -= 1 }
+        let owner = TextKey(token.principal.rawValue)
+        let rest = (tokensByPrincipal[owner] ?? []).filter { TextKey($0) != TextKey(token.id) }
+        tokensByPrincipal[owner] = rest.isEmpty ? nil : rest
+        tokenByHash[TextKey("\(token.secretHash)")] = nil
+        tokenTable[TextKey(token.id)] = nil
+    }
+
+    // MARK: Indexes
+
+    /// Returns the queue that has exactly this normalized recipient address.
+    func queueID(ofRecipient recipient: String) -> QueueID? {
+        queueByRecipient[TextKey(recipient)]
+    }
+
+    /// Returns the queue for a mail, call or chat to a normalized recipient. `billing+invoice-7@`
+    /// falls back to `billing@` unless a queue has the exact address.
+    func queueID(serving recipient: String) -> QueueID? {
+        queueID(ofRecipient: recipient)
+            ?? ContactURI.withoutTag(recipient).flatMap(queueID(ofRecipient:))
+    }
+
+    /// Returns the principal who has this normalized mail address or phone number.
+    func principalID(ofContact contact: String) -> PrincipalID? {
+        principalByContact[TextKey(contact)]
+    }
+
+    /// Returns the token whose secret has this hash.
+    package func token(ofHash hash: SHA256Digest) -> AccessToken? {
+        tokenByHash[TextKey("\(hash)")].flatMap { tokenTable[TextKey($0)] }
+    }
+
+    /// Returns a principal's tokens, including expired and revoked ones, sorted by id.
+    package func tokens(of principal: PrincipalID) -> [AccessToken] {
+        (tokensByPrincipal[TextKey(principal.rawValue)] ?? [])
+            .compactMap { tokenTable[TextKey($0)] }
+    }
+
+    /// Returns the number of principals with the role.
+    func principalCount(_ role: Role) -> Int { principalsByRole[Int(role.rawValue)] }
+}

@@ -1,0 +1,132 @@
+import Primitives
+
+/// Limits on the system group's data, all of which is kept in memory on every node.
+package enum SystemLimits {
+    /// The maximum size in bytes of a principal, team, queue or token id. It fits any mail address
+    /// (254 bytes, RFC 5321) with its scheme.
+    package static let idBytesMax = 320
+    /// The maximum size of a display name in bytes.
+    package static let titleBytesMax = 256
+    /// The maximum size of `host:port` in bytes. It fits a DNS name (255) and a port.
+    package static let addressBytesMax = 261
+    /// The maximum number of current and former members. Removed members stay on record so that
+    /// their ids are not reused.
+    package static let membersEverMax = 1_024
+    /// The maximum number of current members. Each adds heartbeats and a learner in the system
+    /// group.
+    package static let membersActiveMax = 128
+    /// The maximum number of replicas per shard, including learners. Moving a shard from three
+    /// nodes to three others needs six, and one is spare.
+    package static let replicasMax = 7
+    /// The number of replicas per shard if there are enough nodes. Three tolerate one failure.
+    package static let replicasTarget = 3
+    /// The maximum number of voters in the system group. Five tolerate two failures.
+    package static let systemVotersMax = 5
+    /// The maximum number of principals (about 400 bytes each, 40 MB in total).
+    package static let principalsMax = 100_000
+    /// The maximum number of removed principals whose names are remembered (about 100 bytes each,
+    /// 100 MB in total).
+    package static let formerNamesMax = 1_000_000
+    /// The maximum number of staff who have ever been allowed to own cases. Removed staff count
+    /// too: their records are kept so that the shards can be notified if they are added back.
+    package static let ownersEverMax = 20_000
+    /// The maximum number of teams. The list must stay manageable for users.
+    package static let teamsMax = 1_000
+    /// The maximum number of queues. The list must stay manageable for users.
+    package static let queuesMax = 1_000
+    /// The maximum number of teams per agent. The list is kept short because the permission check
+    /// of every read uses it.
+    package static let teamsPerPrincipalMax = 64
+    /// The maximum number of queues per AI agent. The list is kept short because the permission
+    /// check of every read uses it.
+    package static let queuesPerPrincipalMax = 64
+    /// The maximum number of skills that an agent has or a queue requires.
+    package static let skillsMax = 32
+    /// The maximum number of supervisors that a queue alerts when a case needs help. A typical
+    /// shift has fewer supervisors than this.
+    package static let helpersMax = 32
+    /// The maximum number of verified mail addresses and phone numbers per requester. Every read of
+    /// the requester's cases checks them.
+    package static let contactsMax = 16
+    /// The maximum number of mail addresses, phone numbers and chat widgets routed to one queue.
+    package static let recipientsMax = 64
+    /// The number of directory and settings changes kept in the audit chain. It allows ten per day
+    /// for five years.
+    package static let changesKept = 20_000
+    /// The maximum number of mailboxes. The same limit applies to OAuth providers. The coordinator
+    /// needs one thread and one connection per mailbox.
+    package static let mailboxesMax = 50
+    /// The maximum size in bytes of a mailbox record or an OAuth provider record. It must fit a
+    /// refresh token of up to 4 kB.
+    package static let mailboxBytesMax = 16 << 10
+    /// The maximum number of canned replies. Agents pick them from a list.
+    package static let repliesMax = 500
+    /// The maximum size of a canned reply in bytes.
+    package static let replyBytesMax = 8_192
+    /// The maximum size of a queue's signature in bytes.
+    package static let signatureBytesMax = 4_096
+    /// The maximum size in bytes of the text sent to customers who don't reply. Every shard stores
+    /// these texts for all queues.
+    package static let silenceWordsBytesMax = 1_024
+    /// The default time for which a case stays assigned to an absent agent while the customer waits
+    /// for a reply.
+    package static let absentTimeDefault = TimeSpan.seconds(1_800)
+    /// The maximum number of service levels per queue: three kinds of target, each with one value
+    /// per priority and one default.
+    package static let serviceLevelsMax = 15
+    /// The allowed range of a service level's target time.
+    package static let promiseBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
+    /// The maximum number of holidays per queue.
+    package static let holidaysMax = 200
+    /// The maximum size in bytes of the text that defines a queue's opening hours.
+    package static let hoursBytesMax = 1_024
+    /// The maximum number of opening periods per day.
+    package static let openingsMax = 8
+    /// The default limit of an agent's assigned and open cases. It is more than a person can
+    /// handle, so it acts only as a safety limit.
+    package static let caseMaximumDefault: UInt32 = 20
+    /// The default time that an agent has to accept an offered call or chat. Callers hang up if
+    /// they wait longer.
+    package static let offerTimeDefault = TimeSpan.seconds(60)
+    /// The allowed range of the time that an agent has to accept an offered case. Noticing an offer
+    /// takes a few seconds, and no offer needs more than a week.
+    package static let offerTimeBounds = TimeSpan.seconds(5)...TimeSpan.days(7)
+    /// The highest case limit that can be set for an agent.
+    package static let caseMaximumMax: UInt32 = 1_000
+    /// The maximum number of tokens per principal, enough for several machines and for rotation.
+    /// Expired and revoked tokens are kept until this limit is reached.
+    package static let tokensPerPrincipalMax = 16
+    /// The maximum total number of tokens, excluding sessions (about 200 bytes each, 20 MB in
+    /// total).
+    package static let tokensMax = 100_000
+    /// The maximum number of browser sessions per principal. A further sign-in ends the oldest
+    /// session.
+    package static let sessionsPerPrincipalMax = 16
+    /// The maximum total number of sessions (about 20 MB of memory).
+    package static let sessionsMax = 100_000
+    /// The lifetime of a session. A user who signed in with a one-time link needs a new link
+    /// afterwards.
+    package static let sessionLife = TimeSpan.days(30)
+    /// An admin token can be invalidated only if another admin token stays valid for at least this
+    /// long. Otherwise all admins could soon be locked out.
+    package static let adminTokenLifeMin = TimeSpan.days(1)
+    /// The maximum size of an idempotency key in bytes. It fits the longest legal Message-ID line
+    /// (998 bytes, RFC 5322).
+    package static let keyBytesMax = 1_000
+    /// The maximum size of an RPC method name in bytes.
+    package static let methodBytesMax = 128
+    /// The maximum number of results stored under idempotency keys, enough for one command per
+    /// second for a day. At the limit, commands with new keys are refused until old results expire.
+    package static let resultsMax = 100_000
+    /// The maximum number of expired idempotency results that each command removes. A command adds
+    /// at most one result, so removing several shrinks a backlog. The number is small so that
+    /// applying stays fast.
+    package static let resultsDroppedPerCommandMax = 16
+    /// The number of nightly runs kept on record (two months of daily runs).
+    package static let nightsKept = 64
+    /// The maximum number of settings in one command. It is several times the number of existing
+    /// settings.
+    package static let settingsPerCommandMax = 64
+    /// The maximum number of shard placements in one command, enough for all shards.
+    package static let placementsPerCommandMax = 1_024
+}

@@ -1,0 +1,46 @@
+import CaseProtocol
+import Primitives
+import RPC
+
+/// A request about a single case. The case ID determines the shard.
+protocol CaseBound {
+    var caseID: String { get }
+}
+
+extension PBExecuteRequest: CaseBound {}
+extension PBGetRequest: CaseBound {}
+extension PBHistoryRequest: CaseBound {}
+extension PBVerifyRequest: CaseBound {}
+extension PBGetRawRequest: CaseBound {}
+
+extension CaseBound {
+    /// The case's shard. Nil for an invalid ID, which is left to the server to report.
+    var shard: ShardID? {
+        do { return try CaseID(parsing: caseID).shard } catch { return nil }
+    }
+}
+
+/// Caches the last known leader of each shard. Leaders are learned from responses and never
+/// queried.
+///
+/// A stale entry costs one extra hop, because the contacted node names the real leader.
+struct ShardLeaders {
+    /// The response trailer that holds the leader's address if a non-leader responded.
+    static let trailer = "casecluster-leader"
+    /// Asks a node to name the leader instead of forwarding the call.
+    static let followHeader: RPCMetadata = ["casecluster-follow": "1"]
+
+    private var known: [ShardID: CaseEndpoint] = [:]
+
+    subscript(shard: ShardID) -> CaseEndpoint? { known[shard] }
+
+    /// Records a shard's leader. The cache needs no size limit, because the number of possible
+    /// shards is limited.
+    mutating func learn(_ shard: ShardID, _ endpoint: CaseEndpoint) { known[shard] = endpoint }
+
+    /// Removes the entries of a node that did not respond, because other nodes will take over its
+    /// shards.
+    mutating func forget(_ endpoint: CaseEndpoint) {
+        known = known.filter { $0.value != endpoint }
+    }
+}

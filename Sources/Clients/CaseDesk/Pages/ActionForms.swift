@@ -1,0 +1,198 @@
+import CaseClient
+import Foundation
+
+/// The buttons for the actions that the cluster currently allows the caller on a case. An action
+/// that needs input opens a small form.
+struct ActionForms {
+    /// The number of buttons shown directly. The rest are in the "More" menu.
+    private static let shown = 4
+    /// The maximum number of recent incoming messages that the "Forward" form offers.
+    private static let forwardChoicesMax = 10
+
+    let phrases: Phrases
+    let content: Desk.Content
+    let record: CaseDetails
+    let client: CaseClient
+    let fault: DeskPage.Fault?
+
+    var html: HTML {
+        let moves = Move.all.filter { move in
+            record.actions.contains(move.action) && (move.action != "assign-to-me" || mayTake)
+                && (!move.fields.contains(.agent) || !agents(for: move).isEmpty)
+                && (!move.fields.contains(.queue) || !queues.isEmpty)
+        }
+        let rest = moves.dropFirst(Self.shown)
+        let isOpen = rest.contains { $0.action == fault?.action }
+        let more: HTML =
+            rest.isEmpty
+            ? .nothing
+            : """
+            <details class="move more"\(isOpen ? " open" as HTML : .nothing)><summary title="\(phrases.more)" aria-label="\(phrases.more)">\
+            \(Icon.more.html())</summary><div>\(rest.map { button($0) })</div></details>
+            """
+        return "\(moves.prefix(Self.shown).map { button($0) })\(more)"
+    }
+
+    /// True if no colleague owns the case, or if its owner is offline or an AI agent.
+    private var mayTake: Bool {
+        guard let owner = content.colleagues.first(where: { $0.name == record.owner }) else {
+            return true
+        }
+        return owner.role == .aiAgent || owner.presence == .offline
+    }
+
+    /// Renders the hidden fields of a case's forms, including the idempotency key that makes
+    /// resubmitting safe.
+    ///
+    /// A form that sends a message also includes the case version (`hasVersion`), to detect
+    /// concurrent changes. A form that edits a property omits the version, so it succeeds even if
+    /// the case has changed.
+    static func frame(
+        _ record: CaseDetails,
+        _ view: DeskView,
+        _ client: CaseClient,
+        hasVersion: Bool = true
+    ) -> HTML {
+        """
+        \(Frame.hidden("key", client.makeKey()))\(Frame.hidden("view", view.address))\
+        \(hasVersion ? Frame.hidden("version", "\(record.version)") : .nothing)
+        """
+    }
+
+    /// Renders an action's fields and button for use elsewhere on the page. Returns nil if the
+    /// action is not available.
+    func fields(of action: String) -> HTML? {
+        guard record.actions.contains(action),
+            let move = Move.named(action),
+            !move.fields.contains(.queue) || !queues.isEmpty
+        else { return nil }
+        let title = move.title(phrases)
+        return
+            #"\#(move.fields.map { field($0, of: move, nil) })<button class="primary">\#(title)</button>"#
+    }
+
+    /// The queues that the case can be transferred to. Queues whose team has no members are
+    /// excluded.
+    private var queues: [QueueEntry] {
+        let served = Set(content.colleagues.flatMap(\.teams))
+        return content.allQueues.filter { $0.name != record.queue && served.contains($0.team) }
+    }
+
+    /// The colleagues who can receive the case. Supervisors may choose from all teams, agents only
+    /// from their own.
+    private func agents(for move: Move) -> [Principal] {
+        content.colleagues.filter { colleague in
+            colleague.name != record.owner
+                && (colleague.role == .agent || colleague.role == .supervisor)
+                && (move.action == "reassign" || colleague.teams.contains(record.team))
+        }
+    }
+
+    private func button(_ move: Move) -> HTML {
+        let key: HTML = move.key.isEmpty ? .nothing : " <kbd>\(move.key)</kbd>"
+        let title = move.title(phrases)
+        let label: HTML = "\(move.icon.html())<span>\(title)</span>\(key)"
+        let looks = !move.isNext ? "" : move.fields.isEmpty ? "next primary" : "next"
+        let hint: HTML = #"class="\#(looks)" data-key="\#(move.key)" title="\#(title)""#
+        let target = "/cases/\(record.id)/\(move.action)"
+        let frame = Self.frame(record, content.view, client)
+        guard !move.fields.isEmpty else {
+            return """
+                <form method="post" action="\(target)" data-live>\(frame)\(Frame.hidden("from", record.owner))
+                <button \(hint)>\(label)</button></form>
+                """
+        }
+        let isRefused = fault?.action == move.action
+        // The script resolves an answered case with one click, unless the agent has typed something.
+        let atOnce: HTML =
+            move.action == "propose-solution" && record.messageIsOptional
+            ? " data-at-once" : .nothing
+        return """
+            <details class="move" name="move"\(isRefused ? " open" : "" as HTML)><summary \(hint)\(atOnce)>\(label)</summary>
+            <form method="post" action="\(target)" id="do-\(move.action)" data-live>\(frame)
+            \(move.fields.map { field($0, of: move, isRefused ? fault?.form : nil) })
+            <button class="primary">\(title)</button>\(move.fields.contains(.message) || move.fields.contains(.text) ? MessageBody.filePicker(phrases) : .nothing)</form></details>
+            """
+    }
+
+    private func field(
+        _ field: Move.Field,
+        of move: Move,
+        _ typed: FormValues?
+    ) -> HTML {
+        let value = typed?[field.rawValue] ?? ""
+        func select(_ title: String, _ options: [(value: String, text: String)]) -> HTML {
+            let rows = options.map { option -> HTML in
+                let mark: HTML = option.value == value ? " selected" : .nothing
+                return #"<option value="\#(option.value)"\#(mark)>\#(option.text)</option>"#
+            }
+            return #"<label>\#(title)<select name="\#(field.rawValue)">\#(rows)</select></label>"#
+        }
+        func area(_ title: String, isRequired: Bool) -> HTML {
+            let mark: HTML = isRequired ? " required" : .nothing
+            return
+                #"<label>\#(title)<textarea name="\#(field.rawValue)"\#(mark)>\#(value)</textarea></label>"#
+        }
+        switch field {
+        case .message:
+            let people = Recipients(
+                phrases: phrases,
+                record: record,
+                view: content.view,
+                client: client,
+                typed: typed
+            )
+            let text = area(phrases.message, isRequired: !record.messageIsOptional)
+            return record.noWay
+                ? .nothing : "\(text)\(people.html(id: .nothing))"
+        case .note:
+            guard move.fields.contains(.message) else {
+                return area(phrases.closeNotes, isRequired: true)
+            }
+            return area(phrases.solutionNote, isRequired: false)
+        case .reason, .party:
+            let title = field == .party ? phrases.whom : phrases.reason
+            return
+                #"<label>\#(title)<input name="\#(field.rawValue)" value="\#(value)" required></label>"#
+        case .to:
+            return
+                #"<label>\#(phrases.address)<input name="to" type="email" value="\#(value)" required></label>"#
+        case .text:
+            return area(
+                phrases("Your text; the customer does not see it", "Din text; kunden ser den inte"),
+                isRequired: true
+            )
+        case .entry:
+            let incoming =
+                content.opened?.entries.filter {
+                    $0.kind == .created && !$0.isByStaff && !$0.staffOnly
+                        || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
+                } ?? []
+            let choices = incoming.suffix(Self.forwardChoicesMax).reversed().map {
+                ("\($0.number)", String($0.text.prefix(40)))
+            }
+            return select(
+                phrases("With this message and its files", "Med detta meddelande och dess filer"),
+                choices + [("0", phrases("None", "Inget"))]
+            )
+        case .mark:
+            return select(phrases.reviewMark, (1...5).reversed().map { ("\($0)", "\($0) / 5") })
+        case .remarks:
+            return area(phrases.remarks, isRequired: false)
+        case .sure:
+            return #"<label><input type="checkbox" required> \#(phrases.noWayBack)</label>"#
+        case .agent:
+            return select(phrases.whom, agents(for: move).map { ($0.name, $0.title) })
+        case .queue:
+            return select(phrases.queue, queues.map { ($0.name, $0.title) })
+        case .target:
+            let teams = Set(content.allQueues.map(\.team)).sorted()
+            return select(phrases.whom, [("", phrases.aSupervisor)] + teams.map { ($0, $0) })
+        case .until:
+            let spans =
+                [1, 4, 24].map { ("\($0)", "\($0) \(phrases.hours)") }
+                + [3, 7].map { ("\($0 * 24)", "\($0) \(phrases.days)") }
+            return select(phrases.until, [("", phrases.openEnd)] + spans)
+        }
+    }
+}

@@ -1,0 +1,197 @@
+import CaseClient
+import Foundation
+
+/// The desk's view of one case: title and buttons, conversation, reply field and side panel.
+struct CasePane {
+    let session: Session
+    let content: Desk.Content
+    let opened: Desk.Opened
+    let client: CaseClient
+    let fault: DeskPage.Fault?
+
+    private var phrases: Phrases { session.phrases }
+    private var record: CaseDetails { opened.record }
+
+    var html: HTML {
+        let log = ConversationLog(
+            phrases: phrases,
+            record: record,
+            customer: phrases.customer(of: record),
+            name: { content.name(of: $0) },
+            queues: content.allQueues,
+            senders: SenderButtons(
+                phrases: phrases,
+                record: record,
+                view: content.view,
+                client: client
+            ),
+            customerChangedAt: opened.entries.last { $0.kind == .field && $0.field == "requester" }?
+                .number ?? 0
+        )
+        let facts = CaseFacts(
+            session: session,
+            content: content,
+            opened: opened,
+            client: client,
+            moves: moves
+        )
+        let cut: HTML =
+            opened.entries.first.map { $0.number > 1 } ?? false
+            ? #"<li class="entry event"><a class="link" href="?all=1">\#(phrases.earlier)</a></li>"#
+            : .nothing
+        return """
+            <main class="talk">\(header(facts))
+            <div class="log" tabindex="0" role="region" aria-label="\(phrases.history)">
+            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries))</ol></div>\(notice(log))\(recipients.missing)\(composer)</main>
+            <aside class="about" id="about" aria-label="\(phrases.customer)"><a class="button icon bare close" href="#"
+            aria-label="\(phrases.hide)">\(Icon.close.html())</a>\(facts.html)</aside>
+            """
+    }
+
+    // MARK: Above the conversation
+
+    private var moves: ActionForms {
+        ActionForms(
+            phrases: phrases,
+            content: content,
+            record: record,
+            client: client,
+            fault: fault
+        )
+    }
+
+    private func header(_ facts: CaseFacts) -> HTML {
+        let owner = record.owner.isEmpty ? phrases.nobody : content.name(of: record.owner)
+        let channel = Icon.of(record.channel).html(phrases.word(for: record.channel))
+        return """
+            <header><a class="button icon bare back" href="/desk/\(content.view.address)" aria-label="\(phrases.cases)">\
+            \(Icon.back.html())</a><h1>\(facts.title)</h1>
+            <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
+            <div class="facts">\(channel)\(Frame.status(record.status, phrases)) · <b class="cut">\(owner)</b>
+            \(record.noAnswer ? #"<span class="soon">\#(phrases.noReplyCame)</span>"# as HTML : .nothing)
+            \(record.helpCalls.isEmpty ? CaseRow.promise(record, phrases, at: session.now) : CaseRow.help(record, phrases))</div><div class="moves">\(moves.html)</div></div>
+            <a class="button icon bare about-case" href="#about" aria-label="\(phrases.customer)" title="\(phrases.customer)">\
+            \(Icon.person.html())</a>\(readers)</header>
+            """
+    }
+
+    private var readers: HTML {
+        let names = opened.readers.map { content.name(of: $0) }.joined(separator: ", ")
+        let words: HTML =
+            names.isEmpty
+            ? .nothing
+            : #"\#(Icon.eye.html())\#(names)<span class="unseen"> \#(phrases.looksToo)</span>"#
+        return #"<small class="row" id="readers" role="status">\#(words)</small>"#
+    }
+
+    /// Shows why a form was rejected, next to the unsent text.
+    private func notice(_ log: ConversationLog) -> HTML {
+        guard let fault else { return #"<div id="notice" role="alert" hidden></div>"# }
+        let isStale = fault.error.kind == "stale-version"
+        let text =
+            isStale ? news(fault, log) : "<b>\(phrases.refusal(fault.error))</b>"
+        return #"<div id="notice" role="alert">\#(text)</div>"#
+    }
+
+    /// Shows the changes that others made while the agent was typing, and a button to submit
+    /// anyway.
+    private func news(_ fault: DeskPage.Fault, _ log: ConversationLog) -> HTML {
+        let news = CollisionCheck(fault.form, for: fault.action, by: session.me.name)
+        let entries = opened.entries.filter { news.contains($0) }
+        func names(_ isTheirs: (CaseEntry) -> Bool) -> String {
+            let all = entries.filter(isTheirs).map(log.author)
+            return Set(all).sorted().joined(separator: ", ")
+        }
+        let sentences = [
+            (names { $0.kind == .comment && $0.isByStaff }, phrases.answeredMeanwhile),
+            (names { $0.kind == .comment && !$0.isByStaff }, phrases.wroteMeanwhile),
+            (names { $0.kind != .comment && $0.isByStaff }, phrases.changedMeanwhile),
+        ].filter { !$0.0.isEmpty }.map { "\($0.0) \($0.1)" }
+        let isText = ["comment", "request-info"].contains(fault.action)
+        let form = isText ? "composer" : "do-\(fault.action)"
+        let anyway: HTML =
+            record.actions.contains(fault.action)
+            ? """
+            <button class="primary" form="\(form)" formaction="/cases/\(record.id)/\(fault.action)">\
+            \(isText ? phrases.sendAnyway : phrases.doAnyway)</button>
+            """ : .nothing
+        return """
+            <header><b>\(sentences.isEmpty ? phrases.someoneFaster : sentences.joined(separator: " "))</b>\(anyway)</header>
+            <ol class="entries">\(log.entries(entries))</ol>
+            """
+    }
+
+    // MARK: Writing
+
+    /// The form for replies and internal notes. To prevent mix-ups, note mode colours the whole
+    /// field and has its own button label. The script keeps the other kind's draft in `other`.
+    private var composer: HTML {
+        let mayReply = record.actions.contains("comment")
+        let mayNote = record.actions.contains("note")
+        guard mayReply || mayNote else { return Frame.keptDrafts(phrases) }
+        let written =
+            fault.map { ["comment", "note", "request-info"].contains($0.action) } ?? false
+        let text = written ? fault?.form["text"] ?? "" : ""
+        let isNote = !mayReply || (written && fault?.action == "note")
+        let wait: HTML =
+            record.actions.contains("request-info")
+            ? #"<button class="as-reply" formaction="/cases/\#(record.id)/request-info">\#(phrases.sendAndWait)</button>"#
+            : .nothing
+        let reply: HTML =
+            mayReply
+            ? """
+            <label class="kind"><input type="radio" name="kind" value="reply" id="as-reply"\(isNote ? .nothing : " checked" as HTML)>
+            \(phrases.reply) <kbd>R</kbd></label>
+            """ : .nothing
+        return """
+            <form class="composer" id="composer" method="post" action="/cases/\(record.id)/comment" data-live data-case="\(record.id)">
+            \(ActionForms.frame(record, content.view, client))
+            <header>\(reply)<label class="kind"><input type="radio" name="kind" value="note" id="as-note"\(isNote ? " checked" as HTML : .nothing)>
+            \(phrases.note) <kbd>N</kbd></label>
+            <span class="to cut as-note">\(phrases.noteMark)</span>\(replies)</header>\(mayReply ? suggestion : .nothing)
+            <textarea name="text" aria-label="\(phrases.message)" required>\(text)</textarea>\(Frame.hidden("other", ""))\(mayReply ? recipients.html(id: #" id="people""#) : .nothing)
+            <footer><small id="draft" hidden>\(phrases.draftKept)</small><span class="row" id="ways">\(wait)
+            <button class="primary as-reply" title="Ctrl Enter">\(phrases.send)</button>
+            <button class="primary as-note" formaction="/cases/\(record.id)/note" title="Ctrl Enter">\(phrases.keepNote)</button>
+            </span></footer>\(MessageBody.filePicker(phrases, formats: true))</form>
+            """
+    }
+
+    /// Shows an AI agent's suggested reply, with a button that adds it to the reply field.
+    private var suggestion: HTML {
+        guard let draft = record.draft else { return #"<div id="suggestion" hidden></div>"# }
+        return """
+            <div id="suggestion"><header>\(Icon.program.html())<b>\(content.name(of: draft.by))</b>
+            <small class="cut">\(phrases.suggestion) \(Frame.time(draft.at))</small>
+            <button type="button" class="push" data-text="\(draft.text)">\(phrases.useSuggestion)</button></header>
+            <p tabindex="0">\(draft.text)</p></div>
+            """
+    }
+
+    private var recipients: Recipients {
+        Recipients(
+            phrases: phrases,
+            record: record,
+            view: content.view,
+            client: client,
+            typed: fault?.form
+        )
+    }
+
+    /// The menu of canned replies, with names filled in. The script inserts the chosen reply at the
+    /// cursor.
+    private var replies: HTML {
+        guard !opened.replies.isEmpty else { return .nothing }
+        let buttons = opened.replies.map { reply -> HTML in
+            let name = record.requester.name
+            let text = reply.text
+                .replacing(" {customer}", with: name.isEmpty ? "" : " \(name)")
+                .replacing("{customer}", with: name).replacing("{agent}", with: session.me.title)
+            return #"<button type="button" data-text="\#(text)">\#(reply.name)</button>"#
+        }
+        return """
+            <details class="move replies push"><summary data-key="B" title="\(phrases.replies)  B">\(Icon.texts.html())
+            <span>\(phrases.replies)</span></summary><div>\(buttons)</div></details>
+            """
+    }
+}

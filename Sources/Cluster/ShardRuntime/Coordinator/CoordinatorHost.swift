@@ -1,0 +1,388 @@
+import CaseModel
+import CoordinatorCore
+import Logging
+import NIOCore
+import Primitives
+import RaftCore
+import ReplicaDriver
+import Synchronization
+
+/// Tells the coordinator how far the mailboxes have been read. A customer's reply that waits there
+/// would cancel a closing or a reminder.
+package protocol MailboxProgress: Sendable {
+    /// Below cluster version 5: true while a new coordinator waits for its first read of every
+    /// mailbox.
+    var awaitsMail: Bool { get }
+    /// One item for each mailbox.
+    var reads: [MailboxRead] { get }
+    /// Reads the working mailboxes at once, because a timer may be waiting for that.
+    func readNow()
+}
+
+/// Runs the coordinator while this node leads the system group. `Coordinator` itself does no I/O,
+/// so this class sends it ticks, proposes its commands and gives it the results. Confined to the
+/// system replica's event loop.
+///
+/// A new leader first waits until its `beginEpoch` command is applied, which makes the previous
+/// coordinator's epoch invalid. Only then does it send anything to the shards.
+package final class CoordinatorHost: ShardListener {
+    private struct LoopState {
+        var coordinator: Coordinator?
+        var term = Term.zero
+        var isBeginning = false
+        var isStopped = false
+        var zone: (name: String, rules: ZoneRules) = ("", .utc)
+        /// The next due time that each shard has reported. It is used only for metrics.
+        var due: [ShardID: Timestamp] = [:]
+        var looks = CaseViewers()
+    }
+
+    /// Reads one page of a shard's cases. Replies with nil if the page is currently unavailable.
+    package typealias Reading =
+        @Sendable (
+            _ shard: ShardID,
+            _ place: DispatchPlace,
+            _ reply: @escaping @Sendable (DispatchPage?) -> Void
+        ) -> Void
+
+    private let node: NodeID
+    private let shards: [any CoordinatedShard]
+    private let system: GroupRoute<SystemMachine>
+    private let clock: SystemClock
+    private let logger: Logger
+    private let peers: any PeerClient
+    private let meters: NodeMeters
+    private let zones: @Sendable (String) -> ZoneRules?
+    private let read: Reading
+    private let presenceTimes: PresenceTimes
+    private let eventLoop: any EventLoop
+    private let state: NIOLoopBoundBox<LoopState>
+
+    /// The mailboxes that closings and reminders wait for.
+    package let mailboxes = Mutex<(any MailboxProgress)?>(nil)
+
+    /// - Parameters:
+    ///   - node: This node's ID.
+    ///   - shards: All shards, indexed by shard number.
+    ///   - system: The system group, whose leader is the coordinator.
+    ///   - clock: The node's clock.
+    ///   - peers: The client for calling other nodes.
+    ///   - meters: The metrics that count sweeps.
+    ///   - logger: Logs coordinator changes.
+    ///   - zones: Looks up a time zone's rules by name. Returns nil for an unknown zone.
+    ///   - read: Reads a shard's cases, regardless of which node leads it.
+    ///   - presenceTimes: How long an agent counts as present.
+    package init(
+        node: NodeID,
+        shards: [any CoordinatedShard],
+        system: GroupRoute<SystemMachine>,
+        clock: SystemClock,
+        peers: any PeerClient,
+        meters: NodeMeters,
+        logger: Logger,
+        zones: @escaping @Sendable (String) -> ZoneRules?,
+        read: @escaping Reading,
+        presenceTimes: PresenceTimes = PresenceTimes()
+    ) {
+        self.node = node
+        self.shards = shards
+        self.system = system
+        self.clock = clock
+        self.peers = peers
+        self.meters = meters
+        self.logger = logger
+        self.zones = zones
+        self.read = read
+        self.presenceTimes = presenceTimes
+        eventLoop = system.replica.eventLoop
+        state = .makeBoxSendingValue(LoopState(), eventLoop: system.replica.eventLoop)
+    }
+
+    /// Starts the periodic tick.
+    package func start() {
+        let delay = TimeAmount.milliseconds(PlannerLimits.tickMillisecondsMax)
+        eventLoop.execute { [self] in
+            _ = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: delay) {
+                [weak self] task in
+                guard let self, !self.state.value.isStopped else { return task.cancel() }
+                self.tick()
+            }
+        }
+    }
+
+    /// Stops the coordinator. It performs no further effects.
+    package func stop() {
+        eventLoop.execute { [self] in
+            state.value.isStopped = true
+            state.value.coordinator = nil
+        }
+    }
+
+    /// Passes a shard's changes to the coordinator. Called on the store's thread.
+    package func coordinatorNews(_ shard: ShardID, _ news: ShardChange) {
+        heard(shard, news)
+        // A coordinator on another node normally learns of the change from its own replica of this
+        // shard. Notify it directly if it has no such replica. Also do so if the change affects
+        // case assignment, because that replica lags and a free agent should not have to wait.
+        let group = shards[Int(shard.rawValue)]
+        guard group.isLeader, let leader = system.leader, leader != node,
+            let placement = system.machine.state.placement(of: shard),
+            news.movesCases || !system.machine.state.belongs(leader, to: placement)
+        else { return }
+        let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
+        peers.announce(news, of: group.group, to: leader, within: time)
+    }
+
+    /// Handles a shard's change notification from this node or a peer.
+    package func heard(_ shard: ShardID, _ news: ShardChange) {
+        eventLoop.execute { [self] in
+            if let due = news.due {
+                state.value.due[shard] = min(state.value.due[shard] ?? due, due)
+                step(.dueAt(shard, due))
+            }
+            if news.movesCases { step(.shardChanged(shard)) }
+        }
+    }
+
+    /// Sends a query to the coordinator, on this node or another. Fails if there is currently no
+    /// coordinator.
+    package func ask(
+        _ question: CoordinatorQuestion,
+        _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
+    ) {
+        let leader = system.leader
+        guard leader != node else { return answer(question, reply) }
+        guard let leader else { return reply(.failure(.notLeader(leader: leader))) }
+        let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
+        peers.read(question.encodedBytes, group: .system, at: leader, within: time, reply: reply)
+    }
+
+    /// Handles a query as the coordinator. Fails if this node is not the coordinator or is not
+    /// ready yet.
+    package func answer(
+        _ question: CoordinatorQuestion,
+        _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
+    ) {
+        eventLoop.execute { [self] in
+            let isNobody = ReplicaFailure.notLeader(leader: nil)
+            switch question {
+            case .room(let agent, let id, let owner):
+                guard let room = state.value.coordinator?.reserve(for: agent, id) else {
+                    return reply(.failure(isNobody))
+                }
+                let answer = AssignmentFacts(room: room, owner: owner.map { facts(of: $0, on: id) })
+                reply(.success(answer.encodedBytes))
+            case .used(let reservation, let wasAccepted):
+                step(.reservationUsed(reservation, wasAccepted: wasAccepted))
+                reply(.success([]))
+            case .board:
+                guard let board else {
+                    return reply(.failure(isNobody))
+                }
+                reply(.success(board.encodedBytes))
+            case .look(let reader, let id):
+                let now = clock.now()
+                let others = state.value.looks.note(reader, at: id, now: now)
+                reply(.success(LookerNames(names: others).encodedBytes))
+            case .presence(let report):
+                step(.presence(report))
+                guard let presence = state.value.coordinator?.presence else {
+                    return reply(.failure(isNobody))
+                }
+                let absences = presence.absences(system.machine.state, at: clock.now())
+                reply(.success(absences.encodedBytes))
+            }
+        }
+    }
+
+    // MARK: On the loop
+
+    /// Returns the owner's presence, which determines whether a colleague may take over the case.
+    private func facts(of owner: PrincipalID, on id: CaseID) -> OwnerFacts {
+        let (known, now) = (system.machine.state, clock.now())
+        // An owner who was removed from the directory counts as absent.
+        guard let presence = state.value.coordinator?.presence, known.agentFacts(owner) != nil
+        else { return OwnerFacts(id: owner, isThere: false) }
+        let isThere = presence.absence(of: owner, known, at: now) == nil
+        return OwnerFacts(
+            id: owner,
+            isThere: isThere || presence.isTyping(owner, on: id, known, at: now)
+        )
+    }
+
+    /// The number of cases per agent and the waiting cases. Nil unless this node is the
+    /// coordinator.
+    package var board: DispatchBoard? { state.value.coordinator?.board(system.machine.state) }
+
+    private func tick() {
+        let leadership = system.replica.leadership
+        guard leadership.isReady, leadership.leader == node else {
+            state.value.coordinator = nil
+            return
+        }
+        let known = system.machine.state
+        guard let cluster = known.cluster else { return }
+        if leadership.term != state.value.term {
+            state.value.coordinator = nil
+            beginEpoch(Epoch(incarnation: cluster.incarnation, term: leadership.term))
+            return
+        }
+        step(.tick(now: clock.now(), state: known, zone: zone(known.settings.zone)))
+    }
+
+    private func beginEpoch(_ epoch: Epoch) {
+        guard !state.value.isBeginning else { return }
+        state.value.isBeginning = true
+        let command = StampedSystemCommand(at: .zero, command: .beginEpoch(epoch))
+        system.propose(command) { [self] outcome in
+            eventLoop.execute { [self] in
+                state.value.isBeginning = false
+                guard case .success(.accepted) = outcome, !state.value.isStopped else { return }
+                state.value.term = epoch.term
+                state.value.coordinator = Coordinator(
+                    epoch: epoch,
+                    shardCount: shards.count,
+                    presence: presenceTimes
+                )
+                logger.info(
+                    "coordinates",
+                    metadata: [
+                        "node": "\(node)", "incarnation": "\(epoch.incarnation)",
+                        "term": "\(epoch.term)",
+                    ]
+                )
+            }
+        }
+    }
+
+    private func step(_ event: CoordinatorEvent) {
+        guard var coordinator = state.value.coordinator else { return }
+        state.value.coordinator = nil
+        let effects = coordinator.step(event)
+        state.value.coordinator = coordinator
+        for effect in effects { perform(effect) }
+    }
+
+    private func perform(_ effect: CoordinatorEffect) {
+        switch effect {
+        case .stop:
+            logger.notice("a later coordinator was here", metadata: ["node": "\(node)"])
+            state.value.coordinator = nil
+        case .tell(let shard, var command, let attemptID):
+            if case .sweep(let epoch, let asOf, let limit) = command {
+                command = sweep(epoch, asOf: asOf, limit: limit)
+            }
+            let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
+            shards[Int(shard.rawValue)].propose(command, within: time) {
+                [self, command] outcome in
+                let answer = outcome.value.map { ShardAnswer($0) } ?? .failed
+                eventLoop.execute { [self] in
+                    count(answer, of: shard, command)
+                    step(.shardAnswered(attemptID, answer))
+                }
+            }
+        case .read(let shard, let place, let attemptID):
+            read(shard, place) { [self] page in
+                eventLoop.execute { [self] in step(.shardRead(attemptID, page)) }
+            }
+        case .propose(let command, let attemptID):
+            let stamped = StampedSystemCommand(at: .zero, command: command)
+            system.propose(stamped) { [self] outcome in
+                let answer = outcome.value.map { ProposalAnswer($0) } ?? .failed
+                eventLoop.execute { [self] in step(.proposalAnswered(attemptID, answer)) }
+            }
+        }
+    }
+
+    /// Chooses the command that fires due timers. Customer replies may be missing while mail has
+    /// not been fetched yet, or after a restore. The command then skips the timers that such a
+    /// reply could have cancelled.
+    private func sweep(_ epoch: Epoch, asOf: Timestamp, limit: UInt32) -> ShardCommand {
+        let mailboxes = mailboxes.withLock { $0 }
+        if system.machine.state.clusterVersion >= 5, let reads = mailboxes?.reads, !reads.isEmpty {
+            return .sweepReadMail(
+                epoch: epoch,
+                asOf: asOf,
+                limit: limit,
+                heldThrough: system.machine.state.recentOpening(at: asOf) ?? .zero,
+                reads: reads
+            )
+        }
+        let awaitsMail = mailboxes?.awaitsMail == true
+        if let opened = system.machine.state.recentOpening(at: asOf) {
+            return .sweepAfterRestore(
+                epoch: epoch,
+                asOf: asOf,
+                limit: limit,
+                heldThrough: awaitsMail ? max(opened, asOf) : opened
+            )
+        }
+        return awaitsMail
+            ? .sweepBeforeMail(epoch: epoch, asOf: asOf, limit: limit)
+            : .sweep(epoch: epoch, asOf: asOf, limit: limit)
+    }
+
+    private func count(_ answer: ShardAnswer, of shard: ShardID, _ command: ShardCommand) {
+        switch command {
+        case .offer, .endReservations: return
+        default: break
+        }
+        guard case .page(let count, _, let next) = answer else { return meters.sweepsFailed.add() }
+        meters.sweepsTold.add()
+        meters.sweptCases.add(UInt64(count))
+        switch command {
+        case .sweep: break
+        case .sweepReadMail(_, let asOf, _, _, _):
+            // A shard asks to be swept again this soon if a timer waits for a working mailbox.
+            if let next, next < asOf + .seconds(1) { mailboxes.withLock { $0 }?.readNow() }
+        default: return
+        }
+        if count > 0, let due = state.value.due[shard] {
+            let late = max(0, clock.now().rawValue - due.rawValue)
+            meters.sweepLateness.observe(nanoseconds: UInt64(late) * 1_000_000)
+        }
+        state.value.due[shard] = next
+    }
+
+    /// Returns the time zone's rules, which are cached until the setting changes. If the zone is no
+    /// longer in the system database, logs an error and uses UTC.
+    private func zone(_ name: String) -> ZoneRules {
+        if state.value.zone.name != name {
+            let rules = zones(name)
+            if rules == nil {
+                logger.error(
+                    "the zone database has no such zone; UTC is used",
+                    metadata: ["zone": "\(name)"]
+                )
+            }
+            state.value.zone = (name, rules ?? .utc)
+        }
+        return state.value.zone.rules
+    }
+}
+
+extension Result {
+    /// The success value, or nil on failure.
+    fileprivate var value: Success? {
+        if case .success(let value) = self { return value }
+        return nil
+    }
+}
+
+/// The coordinator's interface to a shard.
+package protocol CoordinatedShard: Sendable {
+    var group: GroupID { get }
+    /// Whether this node leads the shard.
+    var isLeader: Bool { get }
+
+    /// Proposes a command to the shard's leader, on any node. The command is not proposed after
+    /// `time` has elapsed.
+    func propose(
+        _ command: ShardCommand,
+        within time: TimeAmount?,
+        reply: @escaping @Sendable (Result<ShardResult, ReplicaFailure>) -> Void
+    )
+}
+
+extension GroupRoute: CoordinatedShard
+where Machine.Command == ShardCommand, Machine.Answer == ShardResult {}

@@ -1,0 +1,252 @@
+import CoordinatorCore
+import Logging
+import NIOCore
+import Primitives
+import RaftCore
+import ReplicaDriver
+import Synchronization
+
+/// Moves each group that this node leads towards its desired membership, one step at a time, and
+/// reports the actual membership to the system group.
+///
+/// It is stateless: each step follows from the group's membership and the replicated shard map, so
+/// any leader can continue a move. It reads the map linearizably before each change, because a
+/// leader with a stale map could add back a removed member.
+package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
+    /// The interval between reconciliation passes. It is short because every replica move takes
+    /// several passes.
+    package static var milliseconds: Int64 { 100 }
+    /// The maximum number of groups in which this leader brings new members up to date at once. It
+    /// equals the limit on snapshot transfers. A transfer above that limit would be refused, and
+    /// its retry would wait a second.
+    static var catchingUpMax: Int { PeerLimits.snapshotsMax }
+
+    /// A completion callback. `room` is the number of members that may still be added in this
+    /// reconciliation pass.
+    private typealias Next = @Sendable (_ room: Int) -> Void
+    private typealias Members = (voters: [NodeID], learners: [NodeID])
+
+    private let shards: [GroupRoute<Machine>]
+    private let system: GroupRoute<SystemMachine>
+    private let logger: Logger
+    private let isLooking = Atomic(false)
+    private let isStopped = Atomic(false)
+
+    /// - Parameters:
+    ///   - shards: All shards, indexed by shard number.
+    ///   - system: The system group, which stores the shard map.
+    ///   - logger: Logs membership changes.
+    package init(
+        shards: [GroupRoute<Machine>],
+        system: GroupRoute<SystemMachine>,
+        logger: Logger
+    ) {
+        self.shards = shards
+        self.system = system
+        self.logger = logger
+    }
+
+    /// Starts periodic reconciliation.
+    package func start() {
+        let eventLoop = system.replica.eventLoop
+        eventLoop.execute { [self] in
+            _ = eventLoop.scheduleRepeatedTask(
+                initialDelay: .zero,
+                delay: .milliseconds(Self.milliseconds)
+            ) { [weak self] task in
+                guard let self, !isStopped.load(ordering: .relaxed) else { return task.cancel() }
+                look()
+            }
+        }
+    }
+
+    /// Stops reconciliation. A change that is already in flight may still complete.
+    package func stop() { isStopped.store(true, ordering: .relaxed) }
+
+    private func look() {
+        guard system.machine.state.cluster != nil,
+            !isLooking.exchange(true, ordering: .relaxed)
+        else { return }
+        moveSystem { [self] room in look(at: 0, room) }
+    }
+
+    /// Reconciles the shards one at a time, starting at index `first`.
+    private func look(at first: Int, _ room: Int) {
+        let state = system.machine.state
+        for (position, placement) in state.shardMap.enumerated().dropFirst(first)
+        where shards[position].isLeader && !isStopped.load(ordering: .relaxed) {
+            guard state.isInPlace(placement) else {
+                return move(shards[position], placement.shard, room) { [self] room in
+                    look(at: position + 1, room)
+                }
+            }
+        }
+        isLooking.store(false, ordering: .relaxed)
+    }
+
+    private func moveSystem(_ next: @escaping Next) {
+        guard system.isLeader else { return next(Self.catchingUpMax) }
+        system.status { [self] seen in
+            guard let seen else { return next(Self.catchingUpMax) }
+            let wanted: @Sendable (RaftStatus) -> Members = { [system] status in
+                let state = system.machine.state
+                let voting = status.configuration.voters.incoming.voters
+                let voters = Placement.systemVoters(state, voting: voting)
+                // A node that is leaving the cluster stays in the system group as a learner. It
+                // needs the current shard map to hand over the shards that it still leads.
+                let others = state.nodesForReplicas.filter { !voters.contains($0) }
+                return (voters, others + state.nodesLeaving)
+            }
+            step(system, seen, Self.catchingUpMax, wanted) { [self] room in
+                removeReplaced(seen) { next(room) }
+            }
+        }
+    }
+
+    private func move(
+        _ route: GroupRoute<Machine>,
+        _ shard: ShardID,
+        _ room: Int,
+        _ next: @escaping Next
+    ) {
+        route.status { [self] seen in
+            guard let seen else { return next(room) }
+            report(shard, seen) { [self] in
+                step(
+                    route,
+                    seen,
+                    room,
+                    { [system] _ in
+                        let state = system.machine.state
+                        // Change nothing while updates to the shard map are pending. Otherwise this
+                        // step could remove a replica that a newly joined node needs.
+                        guard Placement.changes(state).isEmpty,
+                            let placement = state.placement(of: shard)
+                        else { return ([], []) }
+                        return (placement.target, state.learnersWanted(of: placement))
+                    },
+                    next
+                )
+            }
+        }
+    }
+
+    private func step<Group: RoutedMachine>(
+        _ route: GroupRoute<Group>,
+        _ seen: RaftStatus,
+        _ room: Int,
+        _ wanted: @escaping @Sendable (RaftStatus) -> Members,
+        _ next: @escaping Next
+    ) {
+        let room = seen.isCatchingUp ? room - 1 : room
+        guard let first = seen.move(to: wanted(seen)), !first.adds || room > 0 else {
+            return next(room)
+        }
+        system.read { [self] failure in
+            guard failure == nil else { return next(room) }
+            route.status { [self] status in
+                guard let status, let change = status.move(to: wanted(status)) else {
+                    return next(room)
+                }
+                carryOut(change, route) { next(change.adds ? room - 1 : room) }
+            }
+        }
+    }
+
+    private func carryOut<Group: RoutedMachine>(
+        _ change: ConfigurationChange,
+        _ route: GroupRoute<Group>,
+        _ next: @escaping @Sendable () -> Void
+    ) {
+        guard let replica = route.local else { return next() }
+        replica.changeMembership(change) { [logger] result in
+            switch result {
+            case .success(let configuration):
+                logger.info(
+                    "membership changes",
+                    metadata: ["group": "\(route.group)", "now": "\(configuration)"]
+                )
+            case .failure(let failure):
+                // No error handling is needed, because the next pass starts from the actual
+                // membership.
+                logger.debug(
+                    "a change of membership did not come about",
+                    metadata: ["group": "\(route.group)", "reason": "\(failure)"]
+                )
+            }
+            next()
+        }
+    }
+
+    /// Records a shard's Raft membership in the shard map. The command includes a log index, so
+    /// that an outdated membership can be recognized.
+    ///
+    /// Does nothing until `isMembershipSettled` is true, because a removed node deletes its replica
+    /// as soon as the map omits it. By then the remaining members no longer need that replica, even
+    /// after a crash.
+    private func report(
+        _ shard: ShardID,
+        _ status: RaftStatus,
+        _ next: @escaping @Sendable () -> Void
+    ) {
+        let now = status.configuration
+        guard status.isMembershipSettled,
+            let known = system.machine.state.placement(of: shard),
+            Set(known.voters) != Set(now.voters.voters) || known.learners != now.learners
+        else { return next() }
+        let report = SystemCommand.reportShard(
+            shard: shard,
+            voters: now.voters.voters,
+            learners: now.learners,
+            configurationIndex: status.applied
+        )
+        propose(report, next)
+    }
+
+    /// Removes a replaced node from the cluster once it holds no more replicas.
+    private func removeReplaced(_ status: RaftStatus, _ next: @escaping @Sendable () -> Void) {
+        let state = system.machine.state
+        let leaving = state.nodesLeaving
+        let replaced = state.members.first { record in
+            let id = record.member.id
+            return record.isActive && record.successor != nil && !leaving.contains(id)
+                && !status.configuration.contains(id)
+        }
+        guard status.isMembershipSettled, let replaced else { return next() }
+        propose(.removeMember(replaced.member.id), next)
+    }
+
+    private func propose(_ command: SystemCommand, _ next: @escaping @Sendable () -> Void) {
+        system.propose(StampedSystemCommand(at: .zero, command: command)) { [logger] outcome in
+            if case .success(.accepted) = outcome {
+            } else {
+                logger.debug(
+                    "the system group did not take a report",
+                    metadata: ["outcome": "\(outcome)"]
+                )
+            }
+            next()
+        }
+    }
+}
+
+extension RaftStatus {
+    /// Whether an active learner is still catching up.
+    fileprivate var isCatchingUp: Bool {
+        configuration.learners.contains { learner in
+            progress.contains { $0.id == learner && $0.progress.recentActive }
+                && isCaughtUp(learner) != true
+        }
+    }
+
+    fileprivate func move(
+        to members: (voters: [NodeID], learners: [NodeID])
+    ) -> ConfigurationChange? {
+        MembershipMove.next(self, voters: members.voters, learners: members.learners)
+    }
+}
+
+extension ConfigurationChange {
+    /// Whether this change adds a new member.
+    fileprivate var adds: Bool { transition == .single && steps.first?.action == .addLearner }
+}

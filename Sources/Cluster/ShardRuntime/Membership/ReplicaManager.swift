@@ -1,0 +1,361 @@
+import CaseModel
+import CaseStore
+import CoordinatorCore
+import Logging
+import NIOCore
+import Primitives
+import RaftCore
+import ReplicaDriver
+import ReplicationLog
+import Synchronization
+
+/// Creates a node's shard replicas, and provides their file locations and threads. The server and
+/// the simulator each implement it.
+package protocol ShardFactory: Sendable {
+    associatedtype Machine: RoutedMachine where Machine.Command == ShardCommand
+
+    var recovery: ReplicaRecovery { get }
+    /// The event loop to use for the next replica or `GroupRoute`.
+    var eventLoop: any EventLoop { get }
+
+    /// Returns the location of a shard's store file.
+    func location(of shard: ShardID) -> StoreLocation
+
+    /// Opens or creates a shard's store file.
+    func machine(of shard: ShardID, at location: StoreLocation) throws -> Machine
+
+    /// Creates a replica. `count` is the maximum number of shard replicas on this node.
+    func host(
+        _ machine: Machine,
+        of shard: ShardID,
+        from start: (log: MemoryLog, hardState: HardState),
+        count: Int
+    ) throws -> ReplicaHost<Machine>
+
+    /// Registers a replica, so that it receives messages from peers and reports changes to its
+    /// shard's listeners. Called just before the replica starts.
+    func introduce(_ replica: ReplicaHost<Machine>)
+
+    /// Unregisters a replica.
+    func dismiss(_ replica: ReplicaHost<Machine>)
+
+    /// Reports a fatal disk error. The node must stop.
+    func failed(_ error: any Error)
+}
+
+extension ShardFactory {
+    /// Whether the log has any records for the shard.
+    fileprivate func isKnown(_ shard: ShardID) throws -> Bool {
+        try recovery.found(GroupID(shard: shard)) != nil
+    }
+
+    /// Recovers a shard's replica from the log and the store. `founding` is the initial membership,
+    /// used if neither has data for the shard.
+    package func recovered(
+        _ shard: ShardID,
+        of count: Int,
+        founding: Configuration
+    ) throws -> ReplicaHost<Machine> {
+        let (id, location) = (GroupID(shard: shard), location(of: shard))
+        try recovery.finishInstallation(of: id, at: location, .shard(shard))
+        let machine = try machine(of: shard, at: location)
+        let start = try recovery.start(
+            of: id,
+            applied: machine.applied,
+            membership: machine.file?.membership ?? [],
+            founding: founding
+        )
+        return try host(machine, of: shard, from: start, count: count)
+    }
+
+    /// Creates an empty replica, which waits for the leader to send it the shard's data.
+    fileprivate func fresh(_ shard: ShardID, of count: Int) throws -> ReplicaHost<Machine> {
+        // Delete any store left by an earlier attempt, because the log has no records for it.
+        try removeStore(of: shard)
+        let machine = try machine(of: shard, at: location(of: shard))
+        let nobody = Configuration()
+        recovery.log.submit(LogWriter.Job(founding: nobody, of: GroupID(shard: shard)))
+        let start = (log: MemoryLog(configuration: nobody), hardState: HardState())
+        return try host(machine, of: shard, from: start, count: count)
+    }
+
+    fileprivate func removeStore(of shard: ShardID) throws(StoreError) {
+        let location = location(of: shard)
+        try SnapshotInstaller(location: location, kind: .shard(shard), files: recovery.files)
+            .removeStore()
+    }
+}
+
+/// Manages this node's shard replicas. It opens those that the shard map assigns to the node, and
+/// removes those that the map takes away.
+///
+/// The local copy of the map may lag. Opening a replica too early is safe, because an empty replica
+/// just waits for its leader. Removing one is not safe, because the shard may have been assigned
+/// back and the group may rely on its data.
+///
+/// The manager therefore reads the map linearizably before it stops a replica, and again before it
+/// deletes any data. This suffices because a leader also reads the map linearizably before it
+/// changes members (`MembershipReconciler`). The work runs in order on a dedicated lane, because it
+/// does file I/O.
+package final class ReplicaManager<Factory: ShardFactory>: Sendable {
+    package typealias Machine = Factory.Machine
+
+    /// The delay before retrying after a failed map read or a full disk. It is about the duration
+    /// of an election.
+    private static var askMilliseconds: Int64 { 500 }
+
+    private struct State {
+        var mapVersion: UInt64?
+        /// The shards whose replica is being opened or removed.
+        var busy: Set<ShardID> = []
+        var isStopped = false
+    }
+
+    /// The routes to all shards, indexed by shard number.
+    package let routes: [GroupRoute<Machine>]
+    private let factory: Factory
+    private let system: GroupRoute<SystemMachine>
+    private let logger: Logger
+    private let lane: any Lane
+    private let left: LeftShards
+    private let state = Mutex(State())
+
+    /// Opens the node's existing replicas and bootstraps its initial ones. They do not run until
+    /// `start`.
+    package init(
+        _ factory: Factory,
+        system: GroupRoute<SystemMachine>,
+        lane: any Lane = SerialThread(name: "replicas"),
+        logger: Logger
+    ) throws {
+        self.factory = factory
+        self.system = system
+        self.logger = logger
+        self.lane = lane
+        let left = LeftShards(files: factory.recovery.files)
+        self.left = left
+        let machine = system.machine
+        let state = machine.state
+        routes = try state.shardMap.map { placement in
+            let shard = placement.shard
+            return GroupRoute(
+                GroupID(shard: shard),
+                replica: try Self.known(placement, state, factory, left),
+                node: factory.recovery.node,
+                eventLoop: factory.eventLoop,
+                peers: system.peers
+            ) { machine.state.placement(of: shard)?.voters ?? [] }
+        }
+    }
+
+    /// Recovers the node's replica of a shard, or bootstraps it if the node is an initial voter.
+    /// Returns nil if the node holds no replica.
+    private static func known(
+        _ placement: ShardPlacement,
+        _ state: SystemState,
+        _ factory: Factory,
+        _ left: LeftShards
+    ) throws -> ReplicaHost<Machine>? {
+        let shard = placement.shard
+        let location = factory.location(of: shard)
+        guard try !left.isLeaving(location) else {
+            // Finish a removal that was interrupted.
+            if try factory.isKnown(shard) { try factory.recovery.log.forget(GroupID(shard: shard)) }
+            try factory.removeStore(of: shard)
+            try left.finish(location)
+            return nil
+        }
+        let first = state.firstVoters(of: shard)
+        let begins = try first.contains(factory.recovery.node) && !left.hasLeft(location)
+        guard try factory.isKnown(shard) || begins else { return nil }
+        return try factory.recovered(
+            shard,
+            of: state.shardCount,
+            founding: Configuration(voters: first)
+        )
+    }
+
+    /// Starts the replicas and begins following changes to the shard map.
+    package func start() {
+        for route in routes {
+            if let replica = route.local { run(replica) }
+        }
+        system.machine.listen { [weak self] state in self?.follow(state) }
+        follow(system.machine.state)
+    }
+
+    private func run(_ replica: ReplicaHost<Machine>) {
+        factory.introduce(replica)
+        replica.start()
+    }
+
+    private func follow(_ state: SystemState) {
+        let isNewer = self.state.withLock { known in
+            guard known.mapVersion.map({ state.mapVersion > $0 }) ?? true else { return false }
+            known.mapVersion = state.mapVersion
+            return true
+        }
+        if isNewer { look() }
+    }
+
+    private func look() { lane.submit { [self] in settle(system.machine.state) } }
+
+    private func settle(_ map: SystemState) {
+        for (route, placement) in zip(routes, map.shardMap) {
+            let isFree = state.withLock { !$0.isStopped && !$0.busy.contains(placement.shard) }
+            guard isFree else { continue }
+            if route.local != nil, mayGo(placement, map) {
+                release(placement.shard, route)
+            } else if route.local == nil, belongs(placement, map) {
+                open(placement.shard, route) { [factory] in
+                    try factory.fresh(placement.shard, of: map.shardCount)
+                }
+            }
+            route.local?.prefer(placement.target.first)
+        }
+    }
+
+    private func belongs(_ placement: ShardPlacement, _ map: SystemState) -> Bool {
+        map.belongs(factory.recovery.node, to: placement)
+    }
+
+    /// Whether this node may remove its replica of a shard. The shard map must not list this node
+    /// for the shard, and no replica moves may be pending. During a move, this node could already
+    /// be a member although the map does not show it yet.
+    private func mayGo(_ placement: ShardPlacement, _ map: SystemState) -> Bool {
+        #if CASECLUSTER_FAULTS
+        if DeliberateFault.letsGoBeforeItsGroup.isOn {
+            return !placement.target.contains(factory.recovery.node)
+        }
+        #endif
+        return !belongs(placement, map) && map.isInPlace(placement)
+            && Placement.changes(map).isEmpty
+    }
+
+    /// Creates a replica with `make` and starts it. Retries while the disk is full.
+    private func open(
+        _ shard: ShardID,
+        _ route: GroupRoute<Machine>,
+        _ make: @escaping @Sendable () throws -> ReplicaHost<Machine>
+    ) {
+        state.withLock { _ = $0.busy.insert(shard) }
+        withRoom { [self] in
+            let replica = try make()
+            logger.info("holds a shard from now on", metadata: ["shard": "\(shard)"])
+            run(replica)
+            route.open(replica)
+            settled(shard)
+        }
+    }
+
+    /// Runs a file operation on the manager's serial queue, and retries it while the disk is full.
+    /// A full disk does not stop the node.
+    private func withRoom(_ job: @escaping @Sendable () throws -> Void) {
+        lane.submit { [self] in
+            do {
+                return try job()
+            } catch StoreError.diskFull {
+            } catch LogError.diskFull {
+            } catch {
+                return factory.failed(error)
+            }
+            guard state.withLock({ !$0.isStopped }) else { return }
+            system.eventLoop.scheduleTask(in: .milliseconds(Self.askMilliseconds)) { [self] in
+                withRoom(job)
+            }
+        }
+    }
+
+    // MARK: Letting go
+
+    private func release(_ shard: ShardID, _ route: GroupRoute<Machine>) {
+        state.withLock { _ = $0.busy.insert(shard) }
+        askMap(shard) { [self] mayGo in
+            guard mayGo, let replica = route.close() else { return settled(shard) }
+            factory.dismiss(replica)
+            replica.retire { [self] in
+                // The replica has stopped. Read the shard map again before deleting its data, in
+                // case the shard was assigned back to this node meanwhile.
+                askMap(shard) { [self] mayGo in
+                    mayGo ? remove(replica, shard) : takeBack(replica, shard, route)
+                }
+            }
+        }
+    }
+
+    /// Reads the shard map linearizably and replies whether the replica may be removed. Retries
+    /// until the read succeeds.
+    private func askMap(_ shard: ShardID, _ reply: @escaping @Sendable (Bool) -> Void) {
+        system.read { [self] failure in
+            guard failure != nil else {
+                let map = system.machine.state
+                return reply(map.placement(of: shard).map { mayGo($0, map) } ?? false)
+            }
+            guard state.withLock({ !$0.isStopped }) else { return }
+            system.eventLoop.scheduleTask(in: .milliseconds(Self.askMilliseconds)) { [self] in
+                askMap(shard, reply)
+            }
+        }
+    }
+
+    /// Reopens a replica that was stopped for removal. Used if the shard is assigned to this node
+    /// again before any data is deleted.
+    private func takeBack(
+        _ replica: ReplicaHost<Machine>,
+        _ shard: ShardID,
+        _ route: GroupRoute<Machine>
+    ) {
+        withRoom { [self] in
+            // Wait for the group's queued log writes, because one of them may install a snapshot
+            // over the store.
+            _ = try factory.recovery.found(replica.group)
+            guard !factory.recovery.log.isFull else { throw StoreError.diskFull }
+            behind(replica.storeLanes) { [self] in
+                withRoom { try replica.machine.file?.close() }
+                open(shard, route) { [self] in
+                    let count = system.machine.state.shardCount
+                    return try factory.recovered(shard, of: count, founding: Configuration())
+                }
+            }
+        }
+    }
+
+    /// Deletes a replica's data. First waits for all queued log and store work, so that the files
+    /// are no longer in use.
+    private func remove(_ replica: ReplicaHost<Machine>, _ shard: ShardID) {
+        let location = factory.location(of: shard)
+        withRoom { [self] in
+            try left.begin(location)
+            logger.info("holds a shard no more", metadata: ["shard": "\(shard)"])
+            let job = LogWriter.Job(remove: replica.group) { [self] in
+                behind(replica.storeLanes) { [self] in
+                    withRoom { try replica.machine.file?.close() }
+                    withRoom { [self] in
+                        try factory.removeStore(of: shard)
+                        try left.finish(location)
+                        settled(shard)
+                    }
+                }
+            }
+            factory.recovery.log.submit(job)
+        }
+    }
+
+    private func behind(_ lanes: [any Lane], _ job: @escaping @Sendable () -> Void) {
+        guard let first = lanes.first else { return job() }
+        first.submit { [self] in behind(Array(lanes.dropFirst()), job) }
+    }
+
+    /// Marks the work on a shard as finished, and checks the map again because it may have changed
+    /// meanwhile.
+    private func settled(_ shard: ShardID) {
+        state.withLock { _ = $0.busy.remove(shard) }
+        look()
+    }
+
+    /// Stops opening and removing replicas, and waits for the work in progress.
+    package func stop() {
+        state.withLock { $0.isStopped = true }
+        lane.close()
+    }
+}

@@ -1,0 +1,270 @@
+import CaseProtocol
+import CoordinatorCore
+import NIOCore
+import Primitives
+import RPC
+import RaftCore
+import ReplicaDriver
+import Synchronization
+
+/// Handles other nodes' requests for one group.
+package protocol GroupAnswering: Sendable {
+    /// Proposes a command locally, or replies that this node is not the leader. It never forwards
+    /// the command.
+    func answerPropose(
+        _ command: [UInt8],
+        within time: TimeAmount,
+        reply: @escaping @Sendable (Result<RemoteAnswer, ReplicaFailure>) -> Void
+    ) throws(ProtoDecodingError)
+
+    /// Replies with a read index, after a quorum has confirmed again that this node is the leader.
+    func answerReadIndex(
+        reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
+    )
+
+    /// Returns the members' replication progress, or nil if this node does not lead the group.
+    func led() async -> PBLedGroup?
+}
+
+extension GroupRoute: GroupAnswering {
+    /// Returns the members' replication progress, or nil if this node does not lead the group.
+    package func led() async -> PBLedGroup? {
+        guard isLeader else { return nil }
+        let status: RaftStatus? = await withCheckedContinuation { waiter in
+            self.status { waiter.resume(returning: $0) }
+        }
+        guard let status, status.role == .leader else { return nil }
+        return PBLedGroup.with {
+            $0.group = group.rawValue
+            $0.commit = status.commit.rawValue
+            $0.members = status.progress.map { member in
+                PBMemberProgress.with {
+                    $0.node = member.id.rawValue
+                    $0.match = member.progress.match.rawValue
+                    $0.votes = !member.progress.isLearner
+                    $0.caughtUp = member.id == node || MembershipMove.mayVote(member.id, status)
+                }
+            }
+        }
+    }
+}
+
+/// Implements the unary methods of `casecluster.v1.Peer`, through which other nodes call this
+/// node's groups.
+package final class PeerGroupService: Sendable {
+    private let peers: PeerService
+    private let groups = Mutex<[GroupID: any GroupAnswering]>([:])
+    private let system: SystemMachine
+    private let reading = Mutex<ShardAnswering?>(nil)
+    private let coordinator = Mutex<CoordinatorHost?>(nil)
+
+    private let links: PeerLinks
+    private let log: LogWriter
+    private let isLeaving = Atomic(false)
+
+    package init(peers: PeerService, system: SystemMachine, links: PeerLinks, log: LogWriter) {
+        self.peers = peers
+        self.system = system
+        self.links = links
+        self.log = log
+    }
+
+    /// Reports to polling peers that this node no longer accepts leadership, because it is shutting
+    /// down.
+    package func leadsNoMore() { isLeaving.store(true, ordering: .relaxed) }
+
+    /// Runs another node's query on a shard's store.
+    package typealias ShardAnswering =
+        @Sendable (
+            _ shard: ShardID,
+            _ question: [UInt8],
+            _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
+        ) throws(ProtoDecodingError) -> Void
+
+    /// Sets the handler for shard queries.
+    package func answer(_ reading: @escaping ShardAnswering) {
+        self.reading.withLock { $0 = reading }
+    }
+
+    /// Sets the local coordinator, to which other nodes' queries and shard change notifications are
+    /// passed.
+    package func hear(_ coordinator: CoordinatorHost) {
+        self.coordinator.withLock { $0 = coordinator }
+    }
+
+    /// Registers a group, so that other nodes can call it.
+    package func add(_ group: any GroupAnswering, _ id: GroupID) {
+        groups.withLock { $0[id] = group }
+    }
+
+    package func register(in router: inout RPCRouter) {
+        unary(&router, PeerMethods.propose, \.hello, propose)
+        unary(&router, PeerMethods.readIndex, \.hello, readIndex)
+        unary(&router, PeerMethods.look, \.hello, look)
+        unary(&router, PeerMethods.read, \.hello, read)
+        unary(&router, PeerMethods.announce, \.hello, announce)
+        unary(&router, PeerMethods.led, \.hello, led)
+    }
+
+    /// Registers a unary method that only cluster members may call.
+    private func unary<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ hello: KeyPath<Request, PBPeerHello> & Sendable,
+        _ handle: @escaping @Sendable (Request, MessageReply<Response>) -> Void
+    ) {
+        router.unary(method) { [peers] request, reply in
+            do throws(RPCStatus) {
+                _ = try peers.check(request[keyPath: hello], reply.context)
+                handle(request, reply)
+            } catch {
+                reply.fail(error)
+            }
+        }
+    }
+
+    @Sendable
+    private func led(_ request: PBLedRequest, _ reply: MessageReply<PBLedResponse>) {
+        let asked = groups.withLock { $0 }
+        Task {
+            var response = PBLedResponse()
+            for id in asked.keys.sorted() {
+                if let group = await asked[id]?.led() { response.groups.append(group) }
+            }
+            reply.complete(response)
+        }
+    }
+
+    @Sendable
+    private func look(_ request: PBLookRequest, _ reply: MessageReply<PBLookResponse>) {
+        reply.complete(
+            PBLookResponse.with {
+                $0.wallMs = SystemClock.wall().rawValue
+                $0.knowsCaller = system.state.hasTakenPart(NodeID(request.hello.from))
+                $0.hears = links.alive.map(\.rawValue)
+                $0.takesLeadership = !isLeaving.load(ordering: .relaxed) && !log.lacksRoom
+            }
+        )
+    }
+
+    private func group(_ number: UInt32) -> (any GroupAnswering)? {
+        groups.withLock { $0[GroupID(rawValue: number)] }
+    }
+
+    @Sendable
+    private func propose(_ request: PBProposeRequest, _ reply: MessageReply<PBProposeResponse>) {
+        // The node is still starting, so it does not lead the group.
+        guard let group = group(request.group) else {
+            return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })
+        }
+        do throws(ProtoDecodingError) {
+            try group.answerPropose(
+                [UInt8](request.command),
+                within: .milliseconds(Int64(request.withinMs))
+            ) { result in
+                reply.complete(
+                    PBProposeResponse.with {
+                        switch result {
+                        case .success(let answer):
+                            $0.answer = .init(answer.bytes)
+                            $0.appliedIndex = answer.applied.rawValue
+                        case .failure(let failure): $0.failure = failure.wire
+                        }
+                    }
+                )
+            }
+        } catch {
+            // This node cannot decode the command, which must come from a newer version. It was
+            // definitely not proposed.
+            reply.fail(RPCStatus(.failedPrecondition, "command: \(error)"))
+        }
+    }
+
+    @Sendable
+    private func announce(
+        _ request: PBAnnounceRequest,
+        _ reply: MessageReply<PBAnnounceResponse>
+    ) {
+        if let shard = GroupID(rawValue: request.group).shard {
+            let due = request.dueAt == 0 ? nil : Timestamp(rawValue: request.dueAt)
+            let news = ShardChange(due: due, movesCases: request.movesCases)
+            coordinator.withLock { $0 }?.heard(shard, news)
+        }
+        reply.complete(PBAnnounceResponse())
+    }
+
+    @Sendable
+    private func read(_ request: PBReadRequest, _ reply: MessageReply<PBReadResponse>) {
+        if request.group == GroupID.system.rawValue {
+            return ask([UInt8](request.question), reply)
+        }
+        guard let reading = reading.withLock({ $0 }),
+            let shard = GroupID(rawValue: request.group).shard
+        else {
+            return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })
+        }
+        do throws(ProtoDecodingError) {
+            try reading(shard, [UInt8](request.question)) { reply.complete(PBReadResponse($0)) }
+        } catch {
+            reply.fail(RPCStatus(.invalidArgument, "question: \(error)"))
+        }
+    }
+
+    /// Handles a query for the coordinator.
+    private func ask(_ question: [UInt8], _ reply: MessageReply<PBReadResponse>) {
+        guard let coordinator = coordinator.withLock({ $0 }) else {
+            return reply.complete(PBReadResponse(.failure(.notLeader(leader: nil))))
+        }
+        do throws(ProtoDecodingError) {
+            coordinator.answer(try CoordinatorQuestion(decoding: question)) {
+                reply.complete(PBReadResponse($0))
+            }
+        } catch {
+            reply.fail(RPCStatus(.invalidArgument, "question: \(error)"))
+        }
+    }
+
+    @Sendable
+    private func readIndex(
+        _ request: PBReadIndexRequest,
+        _ reply: MessageReply<PBReadIndexResponse>
+    ) {
+        guard let group = group(request.group) else {
+            return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })
+        }
+        group.answerReadIndex { result in
+            reply.complete(
+                PBReadIndexResponse.with {
+                    switch result {
+                    case .success(let index): $0.index = index.rawValue
+                    case .failure(let failure): $0.failure = failure.wire
+                    }
+                }
+            )
+        }
+    }
+}
+
+extension PBGroupStatus {
+    package init(_ status: RaftStatus) {
+        self.init()
+        group = status.group.rawValue
+        leader = status.lead.rawValue
+        term = status.term.rawValue
+        commitIndex = status.commit.rawValue
+        appliedIndex = status.applied.rawValue
+        voters = status.configuration.voters.voters.map(\.rawValue)
+        learners = status.configuration.learners.map(\.rawValue)
+        held = true
+    }
+}
+
+extension PBReadResponse {
+    fileprivate init(_ result: Result<[UInt8], ReplicaFailure>) {
+        self.init()
+        switch result {
+        case .success(let answer): self.answer = .init(answer)
+        case .failure(let failure): self.failure = failure.wire
+        }
+    }
+}

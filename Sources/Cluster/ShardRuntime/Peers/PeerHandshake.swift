@@ -1,0 +1,109 @@
+import CaseProtocol
+import Foundation
+import Primitives
+import RPC
+
+/// Identifies this node to its peers and verifies their identities.
+package struct PeerHandshake: Sendable {
+    /// The cluster's id, 16 bytes.
+    package let cluster: [UInt8]
+    package let node: NodeID
+    /// The cluster's name, as it appears in the nodes' certificates.
+    package let token: String
+    /// The shared secret that authenticates nodes on unencrypted connections. Nil if certificates
+    /// are used.
+    package let secret: SHA256Digest?
+
+    package init(cluster: [UInt8], node: NodeID, token: String, secret: SHA256Digest?) {
+        self.cluster = cluster
+        self.node = node
+        self.token = token
+        self.secret = secret
+    }
+
+    private static let nodeHeader = "casecluster-node"
+
+    /// The authentication metadata that this node sends with each call.
+    package var metadata: RPCMetadata {
+        guard let secret else { return [:] }
+        return [Self.nodeHeader: "\(node)", "authorization": "Bearer \(secret)"]
+    }
+
+    /// Authenticates the calling node by its certificate or headers, before the request body is
+    /// read.
+    /// - Throws: PERMISSION_DENIED if the caller is not a node of this cluster.
+    package func caller(of call: RPCContext) throws(RPCStatus) -> NodeID {
+        guard let secret else {
+            guard let node = PeerName.node(in: token, call.peer.identity) else {
+                throw RPCStatus(.permissionDenied, "the certificate names no node of \(token)")
+            }
+            return node
+        }
+        guard call.metadata["authorization"] == "Bearer \(secret)",
+            let node = call.metadata[Self.nodeHeader].flatMap({ UInt64($0) }), node > 0
+        else {
+            throw RPCStatus(.permissionDenied, "the caller does not know this cluster's secret")
+        }
+        return NodeID(node)
+    }
+
+    /// Returns the hello message that introduces this node to `peer`.
+    func hello(to peer: NodeID) -> PBPeerHello {
+        PBPeerHello.with {
+            $0.clusterID = cluster
+            $0.from = node.rawValue
+            $0.to = peer.rawValue
+            $0.versionNewest = PeerLimits.versionNewest
+            $0.versionOldest = PeerLimits.versionOldest
+        }
+    }
+
+    /// Validates a caller's hello against its authenticated identity.
+    /// - Returns: The caller's node ID.
+    /// - Throws: A status that describes the mismatch. Retrying the same request does not help.
+    package func check(caller hello: PBPeerHello, _ call: RPCContext) throws(RPCStatus) -> NodeID {
+        let from = try check(hello)
+        let caller = try caller(of: call)
+        guard from == caller else {
+            throw RPCStatus(
+                .permissionDenied,
+                "node \(caller) calls and says that it is node \(from)"
+            )
+        }
+        return from
+    }
+
+    /// Validates the hello returned by the called node. Its certificate was already verified while
+    /// connecting.
+    package func check(answer hello: PBPeerHello, of peer: NodeID) throws(RPCStatus) {
+        guard try check(hello) == peer else {
+            throw RPCStatus(
+                .failedPrecondition,
+                "node \(hello.from) answers in node \(peer)'s place"
+            )
+        }
+    }
+
+    private func check(_ hello: PBPeerHello) throws(RPCStatus) -> NodeID {
+        guard Array(hello.clusterID) == cluster else {
+            throw RPCStatus(.failedPrecondition, "node \(hello.from) is of another cluster")
+        }
+        guard hello.to == node.rawValue else {
+            throw RPCStatus(.failedPrecondition, "this is node \(node), not \(hello.to)")
+        }
+        guard hello.from != 0, hello.from != node.rawValue else {
+            throw RPCStatus(.invalidArgument, "from: \(hello.from) is no other node")
+        }
+        guard hello.versionOldest <= PeerLimits.versionNewest,
+            hello.versionNewest >= PeerLimits.versionOldest
+        else {
+            throw RPCStatus(
+                .failedPrecondition,
+                "node \(hello.from) speaks versions \(hello.versionOldest) to "
+                    + "\(hello.versionNewest), this one \(PeerLimits.versionOldest) to "
+                    + "\(PeerLimits.versionNewest): upgrade one node after the other"
+            )
+        }
+        return NodeID(hello.from)
+    }
+}

@@ -1,0 +1,220 @@
+import HTTP2Transport
+import Logging
+import NIOCore
+import NIOPosix
+import Primitives
+import RPC
+import RaftCore
+import Synchronization
+
+/// This node's links to all its peers.
+package final class PeerLinks: PeerTransport {
+    private struct State {
+        var links: [NodeID: PeerLink] = [:]
+        var isStopped = false
+        var isRemoved = false
+        var onRemoved: (@Sendable () -> Void)?
+    }
+
+    package let handshake: PeerHandshake
+    private let told: [NodeID: String]
+    private let tls: TLSContext?
+    private let group: any EventLoopGroup
+    private let logger: Logger
+    private let snapshots: SnapshotSender
+    private let state = Mutex(State())
+
+    /// `told` holds the peer addresses from this node's options, which are tried in addition to the
+    /// registered ones. `tls` holds this node's certificate, or is nil for unencrypted loopback
+    /// connections. `files` is the thread pool that reads snapshots.
+    package init(
+        handshake: PeerHandshake,
+        told: [NodeID: String] = [:],
+        tls: TLSContext?,
+        group: any EventLoopGroup,
+        files: NIOThreadPool,
+        logger: Logger
+    ) {
+        self.handshake = handshake
+        self.told = told
+        self.tls = tls
+        self.group = group
+        self.logger = logger
+        snapshots = SnapshotSender(handshake: handshake, tls: tls, group: group, files: files)
+    }
+
+    /// Sets the peers' addresses. Opens links to new peers, reconnects those whose address changed,
+    /// and closes links to removed peers.
+    package func update(_ addresses: [NodeID: String]) {
+        var wanted = addresses
+        wanted[handshake.node] = nil
+        let (started, ended) = state.withLock { state -> ([PeerLink], [PeerLink]) in
+            guard !state.isStopped else { return ([], []) }
+            var ended: [PeerLink] = []
+            for (node, link) in state.links where wanted[node] != link.address {
+                ended.append(link)
+                state.links[node] = nil
+            }
+            var started: [PeerLink] = []
+            for (node, address) in wanted where state.links[node] == nil {
+                let targets = targets(node, address)
+                guard !targets.isEmpty else { continue }
+                let link = PeerLink(
+                    to: node,
+                    address: address,
+                    targets: targets,
+                    handshake: handshake,
+                    tls: tls,
+                    eventLoop: group.next(),
+                    logger: logger
+                ) { [weak self] in self?.removed() }
+                state.links[node] = link
+                started.append(link)
+            }
+            return (started, ended)
+        }
+        for link in started { link.start() }
+        for link in ended { Task { await link.stop() } }
+    }
+
+    /// Calls `action` once when a peer reports that this node was removed from the cluster.
+    package func whenRemoved(_ action: @escaping @Sendable () -> Void) {
+        let isRemoved = state.withLock { state in
+            if !state.isRemoved { state.onRemoved = action }
+            return state.isRemoved
+        }
+        if isRemoved { action() }
+    }
+
+    /// Whether a peer has reported that this node was removed from the cluster.
+    package var isRemoved: Bool { state.withLock { $0.isRemoved } }
+
+    /// Records that this node was removed from the cluster, and runs the `whenRemoved` action.
+    package func removed() {
+        let action = state.withLock { state in
+            defer { state.onRemoved = nil }
+            state.isRemoved = true
+            return state.onRemoved
+        }
+        action?()
+    }
+
+    private func targets(_ node: NodeID, _ address: String) -> [RPCTarget] {
+        let other = told[node].flatMap { $0 == address ? nil : $0 }
+        return [address, other].compactMap { $0 }.compactMap { address in
+            guard let target = RPCTarget(address) else {
+                logger.error("a member's address can't be read", metadata: ["node": "\(node)"])
+                return nil
+            }
+            guard tls != nil || target.isLoopback else {
+                logger.error(
+                    "plain text does not leave this machine",
+                    metadata: ["node": "\(node)"]
+                )
+                return nil
+            }
+            return RPCTarget(
+                host: target.host,
+                port: target.port,
+                // Verify the node's name, so that another host that reuses its old address is not
+                // mistaken for it.
+                serverName: tls == nil ? nil : PeerName.of(node, in: handshake.token)
+            )
+        }
+    }
+
+    private func link(_ node: NodeID) -> PeerLink? { state.withLock { $0.links[node] } }
+
+    /// The IDs of all peers, connected or not, in ascending order.
+    package var peers: [NodeID] { state.withLock { $0.links.keys.sorted() } }
+
+    /// The peers that have responded within the keepalive time, sorted by ID.
+    package var alive: [NodeID] {
+        state.withLock { $0.links }.filter { $0.value.isOpen }.keys.sorted()
+    }
+
+    /// Whether `node` is a known peer, whose messages are accepted.
+    package func knows(_ node: NodeID) -> Bool { link(node) != nil }
+
+    /// Whether a node was heard from within the transport's keepalive time.
+    package func isAlive(_ node: NodeID) -> Bool {
+        node == handshake.node || link(node)?.isOpen == true
+    }
+
+    /// The metrics of each link, sorted by peer.
+    package var figures:
+        [(node: NodeID, sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool)]
+    {
+        state.withLock { $0.links }.sorted { $0.key < $1.key }.map { node, link in
+            let figures = link.figures
+            return (node, figures.sentBytes, figures.opened, figures.dropped, figures.isOpen)
+        }
+    }
+
+    /// Makes a unary call to a node. `reply` is called once, on any thread. Fails with `.notSent`
+    /// if the node is unknown or disconnected.
+    package func call(
+        _ node: NodeID,
+        _ method: String,
+        _ message: [UInt8],
+        within time: TimeAmount,
+        reply: @escaping @Sendable (Result<[UInt8], PeerCallFailure>) -> Void
+    ) {
+        guard let link = link(node), link.isOpen else { return reply(.failure(.notSent)) }
+        link.call(method, message, within: time) { result in
+            reply(result.mapError { $0.isNeverSent ? .notSent : .answered($0) })
+        }
+    }
+
+    package func stop() async {
+        let links = state.withLock { state in
+            state.isStopped = true
+            defer { state.links = [:] }
+            return Array(state.links.values)
+        }
+        await snapshots.stop()
+        for link in links { await link.stop() }
+    }
+
+    // MARK: PeerTransport
+
+    package func send(_ messages: [Message], group: GroupID) {
+        for message in messages {
+            guard let link = link(message.to) else { continue }
+            let isBulk = message.entries.contains { !$0.payload.isEmpty }
+            link.send(PeerBatch.encode(message, group: group), isBulk: isBulk)
+        }
+    }
+
+    package func sendSnapshot(
+        _ message: Message,
+        group: GroupID,
+        path: String,
+        progressed: @escaping @Sendable () -> Void,
+        reply: @escaping @Sendable (Bool) -> Void
+    ) {
+        guard let link = link(message.to), link.isOpen else { return reply(false) }
+        let targets = targets(message.to, link.address)
+        snapshots.send(message, group: group, path: path, to: targets, progressed: progressed) {
+            [logger] failure in
+            if let failure {
+                logger.notice(
+                    "a snapshot did not arrive",
+                    metadata: [
+                        "group": "\(group)", "peer": "\(message.to)", "reason": "\(failure)",
+                    ]
+                )
+            }
+            reply(failure == nil)
+        }
+    }
+}
+
+/// The reason why a call to a peer failed.
+package enum PeerCallFailure: Error, Equatable {
+    /// The peer definitely did not receive the request.
+    case notSent
+    /// The call ended with this error status. Either the peer refused the request, or it is unknown
+    /// whether the request took effect.
+    case answered(RPCStatus)
+}

@@ -1,0 +1,385 @@
+import NIOCore
+import Primitives
+import RaftCore
+import ReplicaDriver
+import ReplicationLog
+import Synchronization
+
+/// Writes the node's log on a single thread. Pending writes of all groups are combined into one
+/// write and one sync.
+///
+/// Group commit needs no timer, because new writes accumulate while a sync runs. Records that no
+/// caller waits for, such as commit indexes and compactions, are flushed with the next sync or when
+/// the log goes idle.
+///
+/// A full disk is not fatal. Refused writes stay queued in order and are retried on each tick.
+/// Meanwhile `isFull` stops new proposals.
+///
+/// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `looksQuiet` and `overwriting` are accessed
+/// only on `lane`. A mutex protects the other state.
+package final class LogWriter: @unchecked Sendable {
+    /// How long the log must be idle before it saves its last synced position in the metadata file.
+    package static let idleMarkMilliseconds: Int64 = 200
+    /// The number of idle ticks after which the log is shrunk (five seconds).
+    static let quietLooks = 25
+    /// The minimum number of ticks between two purges of erased data from the log (fifteen
+    /// seconds). One purge covers all erasures in that time.
+    static let overwritingLooks = 75
+    /// The maximum number of queued jobs. Only a bug can reach it: a replica has one write and an
+    /// occasional compaction in flight, so even 1,025 groups stay far below it.
+    static let jobsMax = 1 << 16
+
+    /// One log operation and its completion callback.
+    package struct Job: Sendable {
+        package var write: ReplicaWrite?
+        var compact: (group: GroupID, through: LogIndex)?
+        /// A group to remove from the log after all its earlier writes.
+        package var remove: GroupID?
+        /// The initial membership of `write.group`.
+        package var founding: Configuration?
+        package var reply: (@Sendable (StorageReceipt) -> Void)?
+        /// Called once the group's removal is durable.
+        package var removed: (@Sendable () -> Void)?
+
+        /// Whether a callback is waiting for this job to become durable.
+        package var isAwaited: Bool { reply != nil || removed != nil }
+        /// The group that this job writes to or removes. Jobs of one group must run in order. Nil
+        /// for a compaction, which may run out of order.
+        package var group: GroupID? { write?.group ?? remove }
+    }
+
+    private struct Queue {
+        var jobs: [Job] = []
+        var isScheduled = false
+        /// True after the writer has failed or was closed. It then writes nothing more.
+        var isEnded = false
+        var isFull = false
+        /// The number of stores that cannot apply entries because the disk is full.
+        var fullStores = 0
+        /// True if the log was written to since its last synced position was saved in the metadata
+        /// file.
+        var isDirty = false
+
+        var lacksRoom: Bool { isFull || fullStores > 0 }
+    }
+
+    private let log: ReplicationLog
+    private let lane: any Lane
+    private let queue = Mutex(Queue())
+    private let onFailure: @Sendable (any Error) -> Void
+    private let onFull: @Sendable (Bool) -> Void
+    private let observer: (any ReplicaObserver)?
+    private let segments: Atomic<Int>
+    private let holders = Mutex<Set<GroupID>>([])
+    private let isHeldByAny = Atomic(false)
+    /// Jobs that the log refused because the disk is full, in submission order.
+    private var stalled: [Job] = []
+    /// Jobs that were appended to the log but not yet synced. They stay here if the sync fails
+    /// because the disk is full.
+    private var unsynced: [Job] = []
+    /// The number of consecutive ticks without writes.
+    private var looksQuiet = 0
+    /// Whether a purge of erased data is pending, and the ticks since the last purge began.
+    private var overwriting = (isWanted: false, looks: LogWriter.overwritingLooks)
+
+    /// - Parameters:
+    ///   - log: An open log. The writer takes exclusive ownership of it.
+    ///   - lane: The lane on which all log I/O runs.
+    ///   - observer: Notified of each sync.
+    ///   - onFailure: Called once, on the writer's thread, after a fatal error. Nothing is written
+    ///     afterwards.
+    ///   - onFull: Called when the disk becomes full, and when it has space again.
+    package init(
+        log: ReplicationLog,
+        lane: any Lane = SerialThread(name: "log-writer"),
+        observer: (any ReplicaObserver)? = nil,
+        onFailure: @escaping @Sendable (any Error) -> Void,
+        onFull: @escaping @Sendable (Bool) -> Void
+    ) {
+        self.log = log
+        self.lane = lane
+        self.observer = observer
+        segments = Atomic(log.segmentCount)
+        segmentBytesEach = log.configuration.segmentBytes
+        self.onFailure = onFailure
+        self.onFull = onFull
+    }
+
+    /// Whether the disk is too full for log entries. Writes then wait, and nothing new should be
+    /// proposed.
+    package var isFull: Bool { queue.withLock { $0.isFull } }
+
+    /// Whether the log or any store is out of disk space.
+    package var lacksRoom: Bool { queue.withLock { $0.lacksRoom } }
+
+    /// Reports that a store on the same disk has no space to apply entries. Thread-safe.
+    func storeRanFull() { report { $0.fullStores += 1 } }
+
+    /// Reports that a store is no longer waiting for disk space. It undoes `storeRanFull`.
+    func storeHasRoom() { report { $0.fullStores -= 1 } }
+
+    /// Queues a job for the next batch. It can be called from any thread, and the reply runs on the
+    /// writer's thread. After a failure or `close`, jobs are dropped without a reply, because the
+    /// node is stopping.
+    package func submit(_ job: Job) {
+        let mustSchedule = queue.withLock { queue in
+            guard !queue.isEnded else { return false }
+            precondition(queue.jobs.count < Self.jobsMax, "the log's queue grew past its limit")
+            queue.jobs.append(job)
+            defer { queue.isScheduled = true }
+            return !queue.isScheduled
+        }
+        if mustSchedule { lane.submit { [self] in writeBatch() } }
+    }
+
+    /// Saves the log's last synced position if it has changed, and retries writes that failed
+    /// because the disk was full. Called by a timer.
+    package func tick() {
+        lane.submit { [self] in
+            let (isDirty, isBusy, isFull) = queue.withLock {
+                ($0.isDirty, $0.isScheduled, $0.isFull)
+            }
+            goOnOverwriting()
+            if isFull { return writeBatch() }
+            looksQuiet = isDirty || isBusy ? 0 : looksQuiet + 1
+            if looksQuiet == Self.quietLooks {
+                write {
+                    try log.shrink()
+                    segments.store(log.segmentCount, ordering: .relaxed)
+                }
+            }
+            guard isDirty, !isBusy else { return }
+            write {
+                _ = try log.mark()
+                queue.withLock { $0.isDirty = false }
+                // Record which groups keep old segments in use, even if `retireAll` fails on a full
+                // disk. Those groups must then compact their logs urgently.
+                defer { noteHolders(isIdle: true) }
+                try log.retireAll()
+                segments.store(log.segmentCount, ordering: .relaxed)
+            }
+        }
+    }
+
+    /// Requests that the log's current files be replaced, so that erased data does not remain in
+    /// them. Groups are asked to compact their logs, and the records that are still needed are
+    /// copied to new segments. Thread-safe.
+    func overwrite() { lane.submit { [self] in overwriting.isWanted = true } }
+
+    private func goOnOverwriting() {
+        overwriting.looks += 1
+        if overwriting.isWanted, !log.isBeingOverwritten,
+            overwriting.looks >= Self.overwritingLooks
+        {
+            overwriting = (false, 0)
+            log.beginOverwriting()
+        }
+        guard log.isBeingOverwritten else { return }
+        write {
+            defer { noteHolders(isIdle: true) }
+            try log.overwrite()
+            segments.store(log.segmentCount, ordering: .relaxed)
+        }
+    }
+
+    /// The number of segments in use after the last write. The value is cached, so a stalled disk
+    /// cannot block the caller.
+    package var segmentsKnown: Int { segments.load(ordering: .relaxed) }
+
+    /// The size of one segment.
+    package let segmentBytesEach: Int
+
+    /// Replies with the total size of the segments in use, or 0 if the writer is closed.
+    package func segmentBytes(_ reply: @escaping @Sendable (UInt64) -> Void) {
+        let isTaken = lane.submit { [self] in
+            reply(UInt64(log.segmentCount) * UInt64(log.configuration.segmentBytes))
+        }
+        if !isTaken { reply(0) }
+    }
+
+    /// Runs `body` on the writer's thread and waits for the result. Recovery uses it to read the
+    /// log while other replicas are running. `body` must not write.
+    /// - Throws: Any error from `body`, or `LogError.closed` if the writer is closed.
+    func withLog<Value: Sendable>(
+        _ body: @escaping @Sendable (ReplicationLog) throws -> Value
+    ) throws -> Value {
+        let result = lane.perform { [self] in Result { try body(log) } }
+        guard let result else { throw LogError.closed(directory: "log") }
+        return try result.get()
+    }
+
+    /// Durably removes a group from the log during recovery. It blocks, so do not call it on an
+    /// event loop.
+    /// - Throws: `LogError.diskFull` if there is no space to record the removal.
+    package func forget(_ group: GroupID) throws {
+        let isDone = Mutex(false)
+        submit(Job(remove: group) { isDone.withLock { $0 = true } })
+        let done = lane.perform { isDone.withLock { $0 } }
+        guard done == true else { throw LogError.diskFull(file: "log") }
+    }
+
+    /// Writes the queued jobs, saves the last synced position and closes the log. Later jobs are
+    /// dropped.
+    package func close() {
+        lane.submit { [self] in
+            writeBatch()
+            write { _ = try log.mark() }
+            queue.withLock { $0.isEnded = true }
+            log.close()
+        }
+        lane.close()
+    }
+
+    // MARK: On the lane
+
+    /// Runs a write operation. After a full disk, the next tick retries. Any other error is fatal.
+    private func write(_ body: () throws -> Void) {
+        guard !queue.withLock({ $0.isEnded }) else { return }
+        do {
+            try body()
+        } catch LogError.diskFull {
+            setFull(true)
+        } catch {
+            let isFirst = queue.withLock { queue in
+                defer { queue.isEnded = true }
+                return !queue.isEnded
+            }
+            if isFirst { onFailure(error) }
+        }
+    }
+
+    private func setFull(_ isFull: Bool) { report { $0.isFull = isFull } }
+
+    /// Applies `change`, and calls `onFull` if `lacksRoom` changed as a result.
+    private func report(_ change: (inout Queue) -> Void) {
+        let (before, after) = queue.withLock { queue in
+            let before = queue.lacksRoom
+            change(&queue)
+            return (before, queue.lacksRoom)
+        }
+        if before != after { onFull(after) }
+    }
+
+    private func writeBatch() {
+        let jobs = queue.withLock { queue in
+            defer { queue.jobs = [] }
+            queue.isScheduled = false
+            return stalled + queue.jobs
+        }
+        stalled = []
+        guard !jobs.isEmpty || !unsynced.isEmpty else { return setFull(false) }
+        queue.withLock { $0.isDirty = true }
+        write {
+            for job in jobs { try append(job) }
+            // Skip the sync if no caller is waiting for it.
+            if unsynced.contains(where: \.isAwaited) || !stalled.isEmpty { try sync() }
+            if !unsynced.contains(where: \.isAwaited) { unsynced = [] }
+            setFull(!stalled.isEmpty)
+        }
+        // If the disk is full, treat the log as idle. An idle log may keep fewer segments, so more
+        // space is freed.
+        noteHolders(isIdle: isFull)
+        segments.store(log.segmentCount, ordering: .relaxed)
+    }
+
+    /// Appends a job to the open batch. If a full disk has stalled earlier jobs of the same group,
+    /// queues the job after them. A compaction does not wait for stalled jobs, because it affects
+    /// only older entries and frees space.
+    private func append(_ job: Job) throws(LogError) {
+        let waits = job.group != nil && stalled.contains { $0.group == job.group }
+        guard !waits else { return stalled.append(job) }
+        do {
+            try log.append(records(of: job))
+            unsynced.append(job)
+        } catch {
+            guard case .diskFull = error else { throw error }
+            stalled.append(job)
+        }
+    }
+
+    private func sync() throws(LogError) {
+        try log.sync { receipts in
+            observer?.synced(receipts)
+            let byGroup = Dictionary(uniqueKeysWithValues: receipts.map { ($0.group, $0) })
+            let jobs = unsynced
+            unsynced = []
+            // The log confirms a sync with one receipt per Raft group. Each group has only one
+            // write in flight, so the group ID is enough to match a receipt to its write.
+            for job in jobs {
+                if let group = job.remove { observer?.forgot(group) }
+                job.removed?()
+                guard let reply = job.reply, let group = job.write?.group else { continue }
+                guard let receipt = byGroup[group] else {
+                    // The log does not confirm a write if its group was removed while the write was
+                    // queued. No reply is needed, because the group's replica has already stopped.
+                    precondition(
+                        jobs.contains { $0.remove == group },
+                        "a group that was written to gets a receipt"
+                    )
+                    continue
+                }
+                reply(receipt)
+            }
+        }
+    }
+
+    // MARK: Log retention
+
+    /// Whether the log has too many segments and `group` still needs the oldest one. The group's
+    /// replica should then checkpoint its store and compact its log. Thread-safe.
+    func isHeld(by group: GroupID) -> Bool {
+        isHeldByAny.load(ordering: .relaxed) && holders.withLock { $0.contains(group) }
+    }
+
+    private func noteHolders(isIdle: Bool) {
+        let found = Set(log.compactionWanted(isIdle: isIdle).map(\.group))
+        holders.withLock { $0 = found }
+        isHeldByAny.store(!found.isEmpty, ordering: .relaxed)
+    }
+
+    private func records(of job: Job) -> [LogWrite] {
+        var records: [LogWrite] = []
+        if let write = job.write {
+            if let founding = job.founding {
+                records.append(.configuration(write.group, founding.encodedBytes))
+            }
+            if let snapshot = write.snapshot {
+                records.append(.snapshot(write.group, snapshot.id))
+                // Record the snapshot's membership in the log. The store does not contain the
+                // membership if it has never changed.
+                records.append(
+                    .configuration(write.group, snapshot.configuration.encodedBytes)
+                )
+            }
+            if !write.entries.isEmpty { records.append(.entries(write.group, write.entries)) }
+            // Write the hard state after the entries, because its commit index must not exceed the
+            // last entry.
+            if let state = write.hardState { records.append(.hardState(write.group, state)) }
+        }
+        if let group = job.remove { records.append(.removeGroup(group)) }
+        if let compact = job.compact {
+            records.append(.compact(compact.group, through: compact.through))
+        }
+        return records
+    }
+}
+
+extension LogWriter.Job {
+    /// Creates a job that removes a group from the log. `removed` is called once the removal is
+    /// durable.
+    package init(remove group: GroupID, removed: (@Sendable () -> Void)? = nil) {
+        self.init()
+        remove = group
+        self.removed = removed
+    }
+
+    /// Creates a job that writes a group's initial membership as its first record. The job needs no
+    /// confirmation: the log is written in order, so this record is durable once any later record
+    /// is.
+    package init(founding: Configuration, of group: GroupID) {
+        self.init(
+            write: ReplicaWrite(group: group, hardState: nil, entries: [], needsReceipt: false),
+            founding: founding
+        )
+    }
+}

@@ -1,0 +1,363 @@
+import CaseStore
+import NIOCore
+import Primitives
+import RaftCore
+import ReplicaDriver
+import Synchronization
+
+/// The parts of the replica that run on its event loop.
+extension ReplicaHost {
+    @specialized(where Machine == ShardMachine)
+    package func drain() {
+        eventLoop.assertInEventLoop()
+        // Before `start`, leave all inputs in the inbox. `start` calls this method again.
+        guard let cell = state.value else { return }
+        let inputs = inbox.withLock { inbox in
+            let inputs = inbox.inputs
+            inbox.inputs = []
+            inbox.requests = 0
+            inbox.messages = 0
+            inbox.isScheduled = false
+            return inputs
+        }
+        drain(inputs, &cell.state)
+    }
+
+    private func drain(_ inputs: [Input], _ state: inout LoopState) {
+        for input in inputs {
+            if state.isRetired { pass(input, state) } else { take(input, &state) }
+        }
+        guard !state.isRetired else { return }
+        state.driver.flush()
+        if state.driver.waitsForStore { ports.bringStoreUp(olderThan: 0) }
+        updateLeadership(&state)
+        if let observer { observer.stepped(state.driver.status) }
+        startCheckpointIfDue(&state)
+    }
+
+    private func take(_ input: Input, _ state: inout LoopState) {
+        switch input {
+        case .request(let request): take(request, &state)
+        case .whenApplied(let index, let reply):
+            state.driver.waitUntilApplied(index, ticket: .read(reply))
+        case .persisted(let receipt): state.driver.persisted(receipt)
+        case .applied(let index, let tickets, let bytes):
+            let before = state.driver.appliedIndex
+            state.driver.applied(through: index, tickets: tickets)
+            age.withLock { $0.applied(through: index) }
+            state.sinceCheckpoint += index.rawValue - before.rawValue
+            noteUncovered()
+            state.bytesSinceCheckpoint += bytes
+        case .checkpointed(let outcome): finishCheckpoint(outcome, &state)
+        case .message(let message): receive(message, &state)
+        case .snapshotReceived(let message, let reply):
+            receiveSnapshot(message, reply, &state)
+        case .installed(let id, let receipt): install(id, receipt, &state)
+        case .snapshotMade(let info): take(copy: info, &state)
+        case .snapshotProgressed(let node): state.driver.snapshotProgressed(to: node)
+        case .snapshotSent(let id, let node, let arrived):
+            (arrived ? meters.snapshotsArrived : meters.snapshotsFailed).add()
+            state.driver.snapshotSent(id, to: node, arrived: arrived)
+        case .unreachable(let node): state.driver.reportUnreachable(node)
+        case .transfer(let node, let reply): reply(state.driver.transferLeadership(to: node))
+        case .keep(let unshipped): state.driver.unshipped = unshipped
+        case .handOver: state.driver.handOver()
+        case .prefer(let node): state.preferred = node
+        case .resign:
+            state.isResigning = true
+            state.driver.handOver()
+        case .tick(let number): tick(number, &state)
+        case .status(let reply): reply(state.driver.status)
+        case .inspect(let body): body(state.driver.log)
+        case .retire(let reply):
+            // The node keeps running, so fail with `.notLeader` to make callers retry on another
+            // node.
+            failWaiting(.notLeader(leader: nil), &state)
+            stop(&state)
+            ports.retire()
+            state.isRetired = true
+            leadershipCell.withLock { $0 = Leadership(term: $0.term, leader: nil, isReady: false) }
+            reply()
+        case .stop: stop(&state)
+        }
+    }
+
+    /// Handles an input after this node has left the Raft group. Requests fail with `.notLeader`
+    /// without being proposed, so that callers try another node.
+    private func pass(_ input: Input, _ state: LoopState) {
+        switch input {
+        case .request(let request): request.fail(.notLeader(leader: nil))
+        case .whenApplied(_, let reply), .transfer(_, let reply): reply(.notLeader(leader: nil))
+        case .snapshotReceived(_, let reply): reply(false)
+        case .status(let reply): reply(state.driver.status)
+        case .inspect(let body): body(state.driver.log)
+        case .retire(let reply): reply()
+        default: break
+        }
+    }
+
+    private func tick(_ number: Int, _ state: inout LoopState) {
+        guard !state.isStopped else { return }
+        state.ticksSinceCheckpoint += 1
+        if log.isHeld(by: group) { releaseLog(&state) }
+        // If a case was erased, checkpoint now instead of at the regular interval, so that its data
+        // leaves the disk soon.
+        if machine.erasedIndex > state.erasedIndex { hastenCheckpoint(&state) }
+        state.driver.holdBack(!clock.mayLead)
+        preferLeader(&state)
+        passTick(number, &state)
+        standFirst(&state)
+        ports.tick()
+        noteTime(state, isTick: true)
+        giveWayIfFull(&state)
+        guard !state.waiting.isEmpty else { return }
+        state.waitingTicks += 1
+        // Fail requests that have waited too long, so that callers try another node. A single-voter
+        // group has no other node, so its requests keep waiting.
+        if state.waitingTicks >= Self.waitingTicksMax,
+            !state.driver.membership.isSingleVoter
+        {
+            failWaiting(.notLeader(leader: nil), &state)
+        }
+    }
+
+    private func preferLeader(_ state: inout LoopState) {
+        let preferred = state.preferred.flatMap { $0 == node ? nil : $0 }
+        let isLed = state.driver.currentLeadership.leader == preferred
+        // Ignore the preferred leader unless it already leads or is currently allowed to take over
+        // leadership.
+        state.driver.preferredLeader = preferred.flatMap {
+            isLed || transferTargets.contains($0) ? $0 : nil
+        }
+    }
+
+    /// Updates the estimate of how stale the store is. Even a leader's store can lag, so a leader
+    /// compares the store with its own commit index.
+    private func noteTime(_ state: LoopState, isTick: Bool) {
+        let now = monotonic
+        let leads = state.isReady && state.driver.leads
+        age.withLock { age in
+            if isTick { age.ticked(at: now) }
+            guard leads else { return }
+            let isAlone = state.driver.membership.isSingleVoter
+            age.heard(state.driver.commitIndex, at: now, isSure: isAlone)
+        }
+    }
+
+    /// Makes the preferred leader campaign early after startup, and retry until it hears from a
+    /// leader or the term changes. Otherwise, after a full cluster restart, all election timers
+    /// would fire together and could split the vote.
+    private func standFirst(_ state: inout LoopState) {
+        guard state.ticksAlone < ReplicaTicker.electionTicks, clock.mayLead else { return }
+        let now = state.driver.currentLeadership
+        let term = state.termAlone ?? now.term
+        state.termAlone = term
+        let isAlone = heardAt.withLock { $0 == .min } && now.leader == nil && now.term == term
+        guard isAlone, !state.isResigning else {
+            return state.ticksAlone = ReplicaTicker.electionTicks
+        }
+        state.ticksAlone += 1
+        guard state.ticksAlone % ReplicaTicker.firstStandTicks == 0 else { return }
+        // The system group has no preferred leader, so use the voter with the lowest ID.
+        let first = state.preferred ?? state.driver.membership.voters.voters.min()
+        if first == node { state.driver.campaign() }
+    }
+
+    /// Advances the Raft driver by one tick. A follower that is shutting down gets no ticks, so it
+    /// never starts an election.
+    private func passTick(_ number: Int, _ state: inout LoopState) {
+        guard state.isResigning else { return state.driver.tick(number) }
+        guard state.driver.leads else { return }
+        state.driver.tick(number)
+        state.driver.handOver()
+    }
+
+    /// Transfers leadership if the disk stays full. This leader would refuse every write, while
+    /// another node may have space.
+    private func giveWayIfFull(_ state: inout LoopState) {
+        guard log.isFull || ports.isStoreFull, state.driver.leads else {
+            state.ticksFull = 0
+            return
+        }
+        // If no node can take over leadership, do not advance the counter, so that the next tick
+        // tries again.
+        let isDue = (state.ticksFull + 1) % Self.fullTicks == Self.fullTicksMin
+        if !isDue || state.driver.handOver() { state.ticksFull += 1 }
+    }
+
+    // MARK: Requests
+
+    private func take(_ request: Request, _ state: inout LoopState) {
+        if let failure = failure(state) { return fail(request, failure) }
+        if state.isReady, !mustWait(request, state) {
+            perform(request, &state)
+        } else {
+            state.waiting.append(request)
+        }
+    }
+
+    /// Whether a request must wait for the current leadership transfer. Proposals wait briefly, so
+    /// that callers can be redirected to the new leader instead of retrying here. Reads are still
+    /// served.
+    private func mustWait(_ request: Request, _ state: LoopState) -> Bool {
+        guard state.driver.isHandingOver else { return false }
+        switch request {
+        case .command, .change: return true
+        case .read, .readIndex: return false
+        }
+    }
+
+    /// Returns the reason to refuse a request now, or nil if it can be served or queued. Requests
+    /// are queued while this replica may be about to lead.
+    private func failure(_ state: LoopState) -> ReplicaFailure? {
+        if state.isStopped { return .stopping }
+        if state.isReady, !state.driver.isHandingOver { return nil }
+        if let leader = state.driver.currentLeadership.leader, leader != node {
+            return .notLeader(leader: leader)
+        }
+        let count = state.waiting.count
+        return count < Self.waitingMax ? nil : .overloaded(inFlight: count, limit: Self.waitingMax)
+    }
+
+    private func perform(_ request: Request, _ state: inout LoopState) {
+        switch request {
+        case .command(let command, let deadline, let reply):
+            if let deadline, deadline < eventLoop.now {
+                return reply(.failure(.notLeader(leader: nil)))
+            }
+            // If the disk is full, refuse the command before proposing it, so that it cannot block
+            // other work. Reads are still served.
+            if log.isFull || ports.isStoreFull { return fail(request, .diskFull) }
+            state.lastStamp = max(state.lastStamp, clock.now(), machine.time)
+            let payload = machine.encode(command, at: state.lastStamp)
+            meters.proposed.add()
+            state.driver.propose(payload, ticket: .command(reply, at: NodeMeters.now()))
+        case .read(let reply): state.driver.read(ticket: .read(reply))
+        case .readIndex(let reply): state.driver.readIndex(ticket: .readIndex(reply))
+        case .change(let change, let reply): state.driver.propose(change, ticket: .change(reply))
+        }
+    }
+
+    private func updateLeadership(_ state: inout LoopState) {
+        let now = state.driver.currentLeadership
+        let before = leadershipCell.withLock { cell in
+            defer { cell = now }
+            return cell
+        }
+        if now.isReady, !before.isReady {
+            // This replica has just become leader. Advance its clock to at least the last applied
+            // timestamp, so that new commands are not stamped earlier.
+            clock.raise(to: machine.time)
+        }
+        state.isReady = now.isReady && !state.isStopped
+        if state.isReady, !before.isReady { noteTime(state, isTick: false) }
+        if let leader = now.leader, leader != node {
+            failWaiting(.notLeader(leader: leader), &state)
+        }
+        if now.leader != before.leader, now.leader != nil { meters.leadershipChanges.add() }
+        if state.isReady, !state.driver.isHandingOver, !state.waiting.isEmpty {
+            for request in takeWaiting(&state) { perform(request, &state) }
+            state.driver.flush()
+        }
+        guard now != before else { return }
+        onLeadership(now)
+        let listener = leadershipListener.withLock { $0 }
+        listener?(now)
+    }
+
+    private func stop(_ state: inout LoopState) {
+        state.isStopped = true
+        state.isReady = false
+        failWaiting(.stopping, &state)
+        state.driver.stop()
+        ports.link.cut()
+    }
+
+    private func takeWaiting(_ state: inout LoopState) -> [Request] {
+        defer {
+            state.waiting = []
+            state.waitingTicks = 0
+        }
+        return state.waiting
+    }
+
+    private func fail(_ request: Request, _ failure: ReplicaFailure) {
+        meters.count(failure)
+        request.fail(failure)
+    }
+
+    /// Fails the requests that were waiting for this replica to lead. They were definitely not
+    /// proposed.
+    private func failWaiting(_ failure: ReplicaFailure, _ state: inout LoopState) {
+        for request in takeWaiting(&state) { fail(request, failure) }
+    }
+
+    // MARK: Peers
+
+    private func receive(_ message: Message, _ state: inout LoopState) {
+        // A node that is shutting down ignores leadership transfers, because it would have to
+        // transfer again immediately.
+        if message.kind == .timeoutNow, state.isResigning { return }
+        if message.kind == .append || message.kind == .heartbeat {
+            hear(message, state)
+        }
+        state.driver.receive(message)
+    }
+
+    private func hear(_ message: Message, _ state: LoopState) {
+        let now = monotonic
+        heardAt.withLock { $0 = now }
+        // Ignore heartbeats from older terms, and from a leader that has not committed in its term
+        // yet (index 0).
+        guard message.kind == .heartbeat, message.index > .zero,
+            message.term >= state.driver.currentLeadership.term
+        else { return }
+        age.withLock { $0.heard(message.index, at: now) }
+    }
+
+    private func receiveSnapshot(
+        _ message: Message,
+        _ reply: @Sendable (Bool) -> Void,
+        _ state: inout LoopState
+    ) {
+        guard let id = message.snapshot?.id else { return reply(false) }
+        heardAt.withLock { $0 = monotonic }
+        let isWanted = state.driver.receiveSnapshot(message)
+        if !isWanted { ports.snapshots.discard(id) }
+        // Report a successful transfer even if the snapshot was discarded. The leader learns which
+        // entries this replica has from the Raft core's own response.
+        reply(true)
+    }
+
+    private func install(
+        _ id: SnapshotID,
+        _ receipt: StorageReceipt,
+        _ state: inout LoopState
+    ) {
+        state.driver.persisted(receipt)
+        meters.snapshotsInstalled.add()
+        age.withLock { $0.applied(through: id.index) }
+        // The installed snapshot file is fully durable, so it counts as a checkpoint.
+        state.lastCheckpointIndex = max(state.lastCheckpointIndex, id.index)
+        checkpointIndexCell.withLock { $0 = max($0, id.index) }
+        state.sinceCheckpoint = 0
+        state.bytesSinceCheckpoint = 0
+        // The log may still hold data that was erased while this node was offline.
+        eraseFromLog(MachineCheckpoint(durable: id.index), &state)
+    }
+
+    private func take(copy info: SnapshotInfo?, _ state: inout LoopState) {
+        guard let info else {
+            return state.driver.snapshotMade(nil, configuration: foundingConfiguration)
+        }
+        do {
+            let kept = try Configuration(stored: info.configuration)
+            state.driver.snapshotMade(
+                SnapshotID(index: info.index, term: info.term),
+                configuration: kept ?? foundingConfiguration
+            )
+        } catch {
+            onFailure(error)
+        }
+    }
+}

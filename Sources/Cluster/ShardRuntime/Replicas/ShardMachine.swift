@@ -1,0 +1,178 @@
+import CaseModel
+import CaseStore
+import Primitives
+import RaftCore
+import Synchronization
+
+/// A shard's state machine, backed by its SQLite file.
+package final class ShardMachine: StoredMachine {
+    package let shard: ShardID
+    package let stores: ReplaceableStore<ShardStore>
+    private let listeners: Mutex<[any ShardListener]> = Mutex([])
+    private let isClosed = Atomic(false)
+    /// True if the open transaction has changes that must be reported to listeners on commit.
+    private let hasChanges = Atomic(false)
+    private let files: any StoreFiles
+    private let onDamage: @Sendable (StoreError) -> Void
+
+    /// - Parameters:
+    ///   - store: The shard's store.
+    ///   - files: The file system that holds the store.
+    ///   - onDamage: Called on the reader's thread if the file is unreadable or corrupt. The whole
+    ///     file is then suspect and must not be used to serve requests.
+    package init(
+        store: ShardStore,
+        files: any StoreFiles = SystemFiles(),
+        onDamage: @escaping @Sendable (StoreError) -> Void
+    ) {
+        stores = ReplaceableStore(store)
+        self.files = files
+        shard = store.shard
+        self.onDamage = onDamage
+    }
+
+    /// The current store. It may be closed at any moment if a snapshot replaces it. See `read`.
+    package var store: ShardStore { stores.now }
+
+    /// Adds a listener that is notified of changes after each transaction. It is called on the
+    /// store's serial queue.
+    package func listen(_ listener: any ShardListener) {
+        listeners.withLock { $0.append(listener) }
+    }
+
+    package var applied: SnapshotID {
+        let state = store.state
+        return SnapshotID(index: state.appliedIndex, term: state.appliedTerm)
+    }
+
+    package var time: Timestamp { store.state.shardTime }
+
+    package var erasedIndex: LogIndex { store.state.erasedIndex }
+
+    /// Runs `body` on a consistent view of the store. Retries once if the file was replaced during
+    /// the read.
+    package func read<Value>(
+        _ body: (ShardReader) throws(StoreError) -> Value
+    ) throws(StoreError) -> Value {
+        try onStore { store throws(StoreError) in try store.read(body) }
+    }
+
+    package func replicaChecksum() throws(StoreError) -> SHA256Digest {
+        try onStore { store throws(StoreError) in try store.replicaChecksum() }
+    }
+
+    private func onStore<Value>(
+        _ body: (ShardStore) throws(StoreError) -> Value
+    ) throws(StoreError) -> Value {
+        let store = self.store
+        do {
+            return try body(store)
+        } catch {
+            // If a snapshot has replaced the store, retry once on the new store. If the retry fails
+            // too, do not call `onDamage`, because the store may just have been replaced again.
+            if let now = stores.successor(of: store) { return try body(now) }
+            if error.isDamage, !isClosed.load(ordering: .acquiring) { onDamage(error) }
+            throw error
+        }
+    }
+
+    package func encode(_ command: ShardCommand, at: Timestamp) -> [UInt8] {
+        StampedShardCommand(at: at, command: command).encodedBytes
+    }
+
+    package func apply(_ entries: [Entry]) throws -> [ShardResult?] {
+        answers(try store.extend(entries))
+    }
+
+    /// Notifies listeners of applied changes that concern the coordinator.
+    /// - Returns: One result per entry.
+    package func answers(_ results: [AppliedResult]) -> [ShardResult?] {
+        var answers: [ShardResult?] = []
+        answers.reserveCapacity(results.count)
+        var news = ShardChange()
+        for result in results {
+            if !result.changes.isEmpty { hasChanges.store(true, ordering: .relaxed) }
+            if let at = result.dueAt { news.due = min(news.due ?? at, at) }
+            if result.changes.contains(where: \.movesCase) { news.movesCases = true }
+            if case .answered(let answer, _) = result.outcome {
+                answers.append(answer)
+            } else {
+                answers.append(nil)
+            }
+        }
+        if news != ShardChange() { tell(news) }
+        return answers
+    }
+
+    /// Notifies listeners of a change whose transaction is not committed yet. To see the change,
+    /// they must use a linearizable read, which waits for the commit.
+    private func tell(_ news: ShardChange) {
+        for listener in listeners.withLock({ $0 }) { listener.coordinatorNews(shard, news) }
+    }
+
+    package func commit() throws {
+        let hasChanges = hasChanges.exchange(false, ordering: .relaxed)
+        let hasErased = try store.commit()
+        guard hasChanges || hasErased else { return }
+        for listener in listeners.withLock({ $0 }) {
+            if hasErased { listener.feedRewritten(shard) }
+            listener.shardChanged(shard)
+        }
+    }
+
+    package var isCommitWanted: Bool {
+        store.isCommitWanted || listeners.withLock { $0 }.contains { $0.isWatching }
+    }
+
+    package func close() throws {
+        isClosed.store(true, ordering: .releasing)
+        try store.close()
+    }
+}
+
+extension ShardMachine {
+    package var installer: SnapshotInstaller {
+        SnapshotInstaller(location: store.location, kind: .shard(shard), files: files)
+    }
+
+    package var membership: [UInt8] { store.state.configuration }
+
+    package func replace(_ swap: () throws -> Void) throws {
+        try stores.replace(swap)
+        // Report the snapshot's earliest case timer to the coordinator. Timers are normally
+        // reported when commands are applied, but installing the snapshot skipped those commands.
+        let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }
+        tell(ShardChange(due: due, movesCases: true))
+        for listener in listeners.withLock({ $0 }) { listener.shardChanged(shard) }
+    }
+}
+
+/// Receives a shard's change notifications on the store's serial queue. Its methods must not block.
+package protocol ShardListener: Sendable {
+    /// Whether a client is watching the feeds and needs every change without delay.
+    var isWatching: Bool { get }
+    /// Called when the shard's feed has new items.
+    func shardChanged(_ shard: ShardID)
+    /// Called when erasing a case has removed a person's name from existing items of the change
+    /// feed. Cached copies of those items are now outdated.
+    func feedRewritten(_ shard: ShardID)
+    /// Called when an applied change concerns the coordinator. The transaction is not committed
+    /// yet, so read linearizably to see it.
+    func coordinatorNews(_ shard: ShardID, _ news: ShardChange)
+}
+
+extension ShardListener {
+    package var isWatching: Bool { false }
+    package func shardChanged(_ shard: ShardID) {}
+    package func feedRewritten(_ shard: ShardID) {}
+    package func coordinatorNews(_ shard: ShardID, _ news: ShardChange) {}
+}
+
+/// A summary of a shard's changes for the coordinator.
+package struct ShardChange: Hashable, Sendable {
+    /// The earliest expiry of any case timer that the changes set. The coordinator may have to wake
+    /// up earlier than planned.
+    package var due: Timestamp?
+    /// True if cases were created, or changed in a way that affects their assignment.
+    var movesCases = false
+}

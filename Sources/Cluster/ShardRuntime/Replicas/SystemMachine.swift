@@ -1,0 +1,149 @@
+import CaseStore
+import CoordinatorCore
+import Primitives
+import RaftCore
+import Synchronization
+
+/// The system group's state machine. It keeps its state in memory and persists it in a separate
+/// SQLite file.
+package final class SystemMachine: StoredMachine {
+    /// An immutable copy of the state after a batch of entries. It is a class so that readers can
+    /// share it. Copying the struct would retain about twenty references, and every RPC reads the
+    /// state several times.
+    package final class Version: Sendable {
+        package let state: SystemState
+        package let applied: SnapshotID
+
+        package init(state: SystemState, applied: SnapshotID) {
+            self.state = state
+            self.applied = applied
+        }
+    }
+
+    private let files: any StoreFiles
+    package let stores: ReplaceableStore<SystemStore>
+    private let cell: Mutex<Version>
+    private let listeners: Mutex<[@Sendable (SystemState) -> Void]> = Mutex([])
+
+    /// Loads all rows of the store. `files` is the file system that holds the store's files.
+    package init(store: SystemStore, files: any StoreFiles = SystemFiles()) throws {
+        self.files = files
+        stores = ReplaceableStore(store)
+        cell = Mutex(try Self.load(store))
+    }
+
+    private static func load(_ store: SystemStore) throws -> Version {
+        let image = try store.loadAll()
+        try StoreError.require(
+            SystemState.clusterVersion(in: image.records),
+            known: store.versionKnown
+        )
+        return Version(
+            state: try SystemState(records: image.records),
+            applied: SnapshotID(index: image.state.appliedIndex, term: image.state.appliedTerm)
+        )
+    }
+
+    private var store: SystemStore { stores.now }
+
+    /// The newest cluster version that this node supports.
+    package var versionKnown: ClusterVersion { store.versionKnown }
+
+    /// A copy of the state as of the last applied command. Safe to read from any thread.
+    package var state: SystemState { version.state }
+
+    /// The state as of the last applied command, without copying it. Use this in code that runs for
+    /// every RPC.
+    package var version: Version { cell.withLock { $0 } }
+
+    /// Registers a listener that is called on the store's serial queue after each batch is applied.
+    package func listen(_ listener: @escaping @Sendable (SystemState) -> Void) {
+        listeners.withLock { $0.append(listener) }
+    }
+
+    package var applied: SnapshotID { version.applied }
+
+    package var time: Timestamp { version.state.now }
+
+    package func encode(_ command: StampedSystemCommand, at: Timestamp) -> [UInt8] {
+        var command = command
+        command.at = at
+        return command.encodedBytes
+    }
+
+    package func apply(_ entries: [Entry]) throws -> [SystemResult?] {
+        let version = version
+        var (state, applied) = (version.state, version.applied)
+        var answers: [SystemResult?] = []
+        var batch: [(entry: Entry, mutations: [SystemMutation])] = []
+        for entry in entries {
+            guard entry.index > applied.index else {
+                answers.append(nil)
+                continue
+            }
+            precondition(entry.index == applied.index.next, "the system group's log has a gap")
+            var mutations: [SystemMutation] = []
+            if let bytes = entry.command {
+                let command = try StampedSystemCommand(decoding: bytes)
+                let outcome = state.apply(command, index: entry.index, term: entry.term)
+                try StoreError.require(
+                    max(command.versionNeeded, state.clusterVersion),
+                    known: versionKnown
+                )
+                mutations = outcome.mutations
+                answers.append(outcome.result)
+            } else {
+                answers.append(nil)
+            }
+            batch.append((entry, mutations))
+            applied = SnapshotID(index: entry.index, term: entry.term)
+        }
+        try store.apply(batch)
+        let next = Version(state: state, applied: applied)
+        cell.withLock { $0 = next }
+        tellListeners(state)
+        return answers
+    }
+
+    /// Does nothing, because `apply` already commits each batch. Permission checks read this state,
+    /// so changes must be visible immediately.
+    package func commit() {}
+
+    package var isCommitWanted: Bool { true }
+
+    package func close() throws { try store.close() }
+}
+
+extension SystemMachine {
+    package var installer: SnapshotInstaller {
+        SnapshotInstaller(location: store.location, kind: .system, files: files)
+    }
+
+    package var membership: [UInt8] { store.state.configuration }
+
+    /// Returns the changes in the directory's audit chain that are numbered below `number`, newest
+    /// first. Reads the store, so call it on a reader thread.
+    package func changes(below number: UInt64, limit: Int) throws -> [DirectoryChange] {
+        try store.records(
+            ofKind: DirectoryChange.recordKind,
+            below: DirectoryChange.recordKey(number),
+            limit: limit
+        ).map { try DirectoryChange(record: $0.1) }
+    }
+
+    package func replicaChecksum() throws(StoreError) -> SHA256Digest {
+        try store.replicaChecksum()
+    }
+
+    package func replace(_ swap: () throws -> Void) throws {
+        try stores.replace(swap) { store in
+            let loaded = try Self.load(store)
+            cell.withLock { $0 = loaded }
+        }
+        tellListeners(state)
+    }
+
+    private func tellListeners(_ state: SystemState) {
+        for listener in listeners.withLock({ $0 }) { listener(state) }
+    }
+}

@@ -1,0 +1,156 @@
+import HTTP2Transport
+import HTTPTypes
+import Hummingbird
+import NIOCore
+import Synchronization
+
+/// Gives a request handler access to the connection on which its request arrived.
+package struct HTTP1Connection: Sendable {
+    /// The connection of the request that the current task handles, or nil outside a request.
+    @TaskLocal package static var current: HTTP1Connection?
+
+    /// The memory for the request bodies of one server. Staff have their own, which customers and
+    /// strangers can't use up.
+    struct Budgets: Sendable {
+        /// The limit of each budget. It fits sixty messages of maximum length.
+        private static let bytesMax = 64 << 20
+        /// The share of one sender: the largest file, and a message beside it.
+        private static let shareBytes = 26 << 20
+
+        let staff = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
+        let others = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
+    }
+
+    /// The sender of a request.
+    package struct Sender: Sendable {
+        let caller: ConnectionTable.Caller
+        let name: String
+
+        /// Requests of the same `name` have one share of the memory for bodies.
+        package init(_ caller: ConnectionTable.Caller, name: String) {
+            (self.caller, self.name) = (caller, name)
+        }
+    }
+
+    private final class SenderBox: Sendable {
+        let value = Mutex(Sender(.stranger, name: ""))
+    }
+
+    /// Bodies up to this many bytes don't count toward a budget, so large requests never block
+    /// small ones. The number of connections limits their memory.
+    static let smallBodyBytes = 16 << 10
+
+    /// The local port that the browser connected to, or nil once the connection is closed.
+    package var localPort: Int? { channel.localAddress?.port }
+
+    private let channel: any Channel
+    private let connections: ConnectionTable
+    private let memory: Budgets
+    private let sender = SenderBox()
+    private let turns: AnonymousThrottle
+    /// The request's Cookie header.
+    private let cookie: String?
+
+    init(
+        _ channel: any Channel,
+        _ connections: ConnectionTable,
+        _ memory: Budgets,
+        _ turns: AnonymousThrottle,
+        cookie: String?
+    ) {
+        self.channel = channel
+        self.turns = turns
+        self.cookie = cookie
+        self.connections = connections
+        self.memory = memory
+    }
+
+    /// Authenticates the current request, and records the kind of caller on the connection. The
+    /// connection can't be evicted during the check.
+    /// - Parameters:
+    ///   - sender: returns the kind of caller, such as staff, and their name, for an identity.
+    ///   - ask: checks the request's token, and throws if it is rejected.
+    /// - Returns: the identity returned by `ask`.
+    /// - Throws: any error from `ask`.
+    package static func identify<Identity>(
+        as sender: (Identity) -> Sender,
+        _ ask: () async throws -> Identity
+    ) async throws -> Identity {
+        guard let current else { return try await ask() }
+        let (connections, channel) = (current.connections, current.channel)
+        connections.keepsPlace(channel, true)
+        do {
+            let identity = try await ask()
+            let known = sender(identity)
+            current.sender.value.withLock { $0 = known }
+            connections.isKnown(channel, as: known.caller)
+            if let cookie = current.cookie { current.turns.remember(cookie) }
+            return identity
+        } catch {
+            connections.keepsPlace(channel, false)
+            throw error
+        }
+    }
+
+    /// Reads a request's body. A small body must arrive within the listener's timeout, which
+    /// restarts with this call. A larger one is subject to an `ArrivalBudget`, which closes the
+    /// connection if the body is too slow.
+    /// - Throws: an HTTP error: 413 if the body is too long, 503 if the memory budget is exhausted,
+    ///   or 400 if the body is incomplete or malformed.
+    package static func body(of request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
+        try await withBody(of: request, upTo: bytesMax) { $0 }
+    }
+
+    /// Like `body`, and counts the bytes against the memory budget until `use` returns.
+    package static func withBody<Value>(
+        of request: Request,
+        upTo bytesMax: Int,
+        _ use: (ByteBuffer) async throws -> Value
+    ) async throws -> Value {
+        let bytes = request.headers[.contentLength].flatMap { Int($0) } ?? bytesMax
+        guard bytes <= bytesMax else { throw HTTPError(.contentTooLarge) }
+        guard let current else { return try await use(request.body.collect(upTo: bytesMax)) }
+        guard bytes > smallBodyBytes else {
+            return try await use(current.collect(request, upTo: bytes) { _ in true })
+        }
+        let (channel, sender) = (current.channel, current.sender.value.withLock { $0 })
+        let budget = sender.caller == .staff ? current.memory.staff : current.memory.others
+        let ticket = budget.begin(for: sender.name, now: .now()) { channel.close(promise: nil) }
+        defer { budget.end(ticket) }
+        budget.watch(ticket, on: channel.eventLoop)
+        let body = try await current.collect(request, upTo: bytes) { count in
+            count <= smallBodyBytes || budget.grow(ticket, to: count, of: bytes, now: .now())
+        }
+        budget.complete(ticket)
+        return try await use(body)
+    }
+
+    /// Reads the request body, and asks `hasRoom` for each new size. The connection may be evicted
+    /// during the read, so that slow clients cannot occupy all connection slots.
+    private func collect(
+        _ request: Request,
+        upTo bytesMax: Int,
+        hasRoom: (Int) -> Bool
+    ) async throws -> ByteBuffer {
+        connections.keepsPlace(channel, false)
+        defer { connections.keepsPlace(channel, connections.caller(channel) != .stranger) }
+        var body = ByteBuffer()
+        do {
+            for try await part in request.body {
+                let count = body.readableBytes + part.readableBytes
+                guard count <= bytesMax else { throw HTTPError(.contentTooLarge) }
+                guard hasRoom(count) else { throw HTTPError(.serviceUnavailable) }
+                // Restart the idle timeout while a large file makes progress on a slow line.
+                if count / ArrivalBudget.stepBytes > body.readableBytes / ArrivalBudget.stepBytes {
+                    connections.heard(channel)
+                }
+                body.writeImmutableBuffer(part)
+            }
+        } catch let error as any HTTPResponseError {
+            throw error
+        } catch {
+            throw HTTPError(.badRequest)
+        }
+        return body
+    }
+}

@@ -1,0 +1,158 @@
+import Glibc
+import HTTP2Transport
+import HTTPTypes
+import Hummingbird
+import HummingbirdCore
+import Logging
+import NIOCore
+
+/// Serves web pages and health probes over HTTP/1.1, using Hummingbird's router with this project's
+/// listener and TLS.
+///
+/// Hummingbird's own server is not used, because idle connections could block it. They cost it as
+/// much as active ones, and at its connection limit it stops accepting new ones.
+package final class HTTP1Server: Sendable {
+    /// The maximum size of a request's headers in bytes, enough for cookies and the usual browser
+    /// headers.
+    static let headBytesMax = 16 << 10
+    /// The size of one socket read in bytes. At most ten such chunks are buffered until the handler
+    /// reads the body.
+    static let readBytes = 4 << 10
+    /// How long a connection may stay unwritable, because the browser is not reading, before it is
+    /// closed.
+    static let stallTime = TimeAmount.seconds(60)
+
+    /// A server's address, certificates and connection limits.
+    package struct Configuration: Sendable {
+        package var host: String
+        /// The port to bind to, or 0 for any free port.
+        package var port: Int
+        /// The TLS context, or nil for unencrypted HTTP.
+        package var tls: TLSContext?
+        /// The table that tracks and limits connections.
+        package var connections: ConnectionTable
+        package var group: any EventLoopGroup
+
+        package init(
+            host: String,
+            port: Int,
+            tls: TLSContext? = nil,
+            connections: ConnectionTable,
+            group: any EventLoopGroup
+        ) {
+            self.host = host
+            self.port = port
+            self.tls = tls
+            self.connections = connections
+            self.group = group
+        }
+    }
+
+    /// The port that the server listens on.
+    package let port: Int
+    private let channel: any Channel
+    private let connections: ConnectionTable
+
+    private init(_ channel: any Channel, _ configuration: Configuration) {
+        self.channel = channel
+        connections = configuration.connections
+        port = channel.localAddress?.port ?? configuration.port
+    }
+
+    /// Starts listening and serving requests.
+    /// - Throws: the system's error if the address can't be bound.
+    package static func start(
+        _ configuration: Configuration,
+        router: Router<BasicRequestContext>,
+        logger: Logger
+    ) async throws -> HTTP1Server {
+        var quiet = logger
+        // Silence the HTTP library, which would log every step and every connection error. Those
+        // errors do not mean that the node has a problem.
+        quiet.logLevel = .critical
+        let (tls, turns) = (configuration.tls, AnonymousThrottle())
+        let http = HTTP1Channel(
+            responder: responder(router, configuration.connections, turns, quiet),
+            configuration: HTTP1Channel.Configuration(
+                httpDecoderConfiguration: .init(
+                    maxHeaderFieldSize: headBytesMax,
+                    maxHeaderListSize: headBytesMax,
+                    maxHeaderFieldCount: 100
+                )
+            )
+        )
+        let channel = try await Listener.bind(
+            host: configuration.host,
+            port: configuration.port,
+            group: configuration.group,
+            connections: configuration.connections
+        ) { [quiet] channel in
+            let options = channel.syncOptions
+            let reads = FixedSizeRecvByteBufferAllocator(capacity: readBytes)
+            try options?.setOption(.recvAllocator, value: reads)
+            try options?.setOption(.maxMessagesPerRead, value: 1)
+            try options?.setOption(.allowRemoteHalfClosure, value: true)
+            let pipeline = channel.pipeline.syncOperations
+            if let tls { try pipeline.addHandler(TLSHandler(context: tls)) }
+            try pipeline.addHandler(FirstBytes(http, turns, configuration.connections, quiet))
+        }
+        return HTTP1Server(channel, configuration)
+    }
+
+    private static func responder(
+        _ router: Router<BasicRequestContext>,
+        _ connections: ConnectionTable,
+        _ turns: AnonymousThrottle,
+        _ logger: Logger
+    ) -> HTTP1Channel.Responder {
+        let pages = router.buildResponder()
+        let memory = HTTP1Connection.Budgets()
+        return { (request: Request, writer: consuming ResponseWriter, channel: any Channel) in
+            let source = ApplicationRequestContextSource(channel: channel, logger: logger)
+            let connection = HTTP1Connection(
+                channel,
+                connections,
+                memory,
+                turns,
+                cookie: request.headers[.cookie]
+            )
+            connections.heard(channel)
+            defer { connections.keepsPlace(channel, false) }
+            var response: Response
+            do {
+                response = try await HTTP1Connection.$current.withValue(connection) {
+                    try await pages.respond(to: request, context: .init(source: source))
+                }
+            } catch {
+                response = Response(status: .internalServerError)
+            }
+            response.headers[.date] = date()
+            // Close an unauthenticated connection after one response. Only new connections are
+            // throttled, so keep-alive would let the client bypass the limit.
+            let isStrangers = connections.caller(channel) == .stranger
+            if isStrangers { response.headers[.connection] = "close" }
+            try await writer.write(response: response.head, body: response.body)
+            if isStrangers { channel.close(promise: nil) }
+        }
+    }
+
+    /// Returns the current time in the HTTP date format.
+    private static func date() -> String {
+        var (seconds, parts) = (time(nil), tm())
+        gmtime_r(&seconds, &parts)
+        var text = [CChar](repeating: 0, count: 32)
+        let count = strftime(&text, text.count, "%a, %d %b %Y %H:%M:%S GMT", &parts)
+        return String(decoding: text.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    }
+
+    /// Stops listening and closes all connections.
+    package func stop() async {
+        channel.close(promise: nil)
+        do {
+            try await channel.closeFuture.get()
+        } catch {
+            // Ignore the error: the channel is closed anyway.
+        }
+        connections.closeAll()
+    }
+}

@@ -1,0 +1,164 @@
+import CaseProtocol
+import NIOCore
+import NIOPosix
+import Primitives
+
+/// Answers a unary call with a protobuf message. Use it once, from any thread.
+package struct MessageReply<Response: CallMessage>: Sendable {
+    package let call: UnaryCall
+    /// Takes the outcome in place of the client, if this call is a part of another.
+    fileprivate var receiver: (@Sendable (Result<Response, RPCStatus>) -> Void)?
+
+    package var context: RPCContext { call.context }
+
+    package func complete(_ response: Response, metadata: RPCMetadata = [:]) {
+        if let receiver { return receiver(.success(response)) }
+        call.complete(response.encodedBytes, metadata: metadata)
+    }
+
+    package func fail(_ status: RPCStatus) {
+        if let receiver { return receiver(.failure(status)) }
+        call.fail(status)
+    }
+
+    /// Runs another method's handler as a part of this call, with the same caller and deadline.
+    package func part<Request, Part>(
+        _ handler: (Request, MessageReply<Part>) -> Void,
+        _ request: Request
+    ) async throws -> Part {
+        try await withCheckedThrowingContinuation { waiter in
+            handler(request, MessageReply<Part>(call: call) { waiter.resume(with: $0) })
+        }
+    }
+}
+
+extension CallMessage {
+    /// Decodes a request. An unknown field is refused, because a newer client would assume that it
+    /// had taken effect.
+    /// - Throws: INVALID_ARGUMENT, with the name of the field.
+    package init(request bytes: [UInt8]) throws(RPCStatus) {
+        do {
+            try self.init(decoding: bytes, from: .request)
+        } catch {
+            let advice = error.isUnknown ? ": correct it, or upgrade the cluster" : ""
+            guard error.path.isEmpty else {
+                throw RPCStatus(.invalid(error.path, error.problem + advice))
+            }
+            let type = "\(Self.self)".trimmingPrefix("PB")
+            throw RPCStatus(.invalid("request", "is not a \(type): \(error.problem)\(advice)"))
+        }
+    }
+
+    /// Decodes a response, and skips unknown fields.
+    /// - Throws: INTERNAL if the bytes are malformed.
+    package init(response bytes: [UInt8]) throws(RPCStatus) {
+        do {
+            try self.init(decoding: bytes, from: .response)
+        } catch {
+            throw RPCStatus(.internalError, "the response is malformed at \(error)")
+        }
+    }
+}
+
+extension RPCRouter {
+    /// The largest request that is decoded on the event loop, which takes up to 4 ms. Larger
+    /// requests are decoded on a thread pool, so that they do not delay the loop's other calls.
+    private static let loopDecodingBytesMax = 16_384
+
+    /// Registers a callback handler for a unary `ProtocolMethod`.
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
+        _ method: ProtocolMethod<Request, Response>,
+        calling handler: @escaping @Sendable (Request, MessageReply<Response>) -> Void
+    ) {
+        unary(method.path, Request.self, Response.self, calling: handler)
+    }
+
+    /// Registers an async handler for a unary `ProtocolMethod`.
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
+        _ method: ProtocolMethod<Request, Response>,
+        waiting handler: @escaping @Sendable (Request, RPCContext) async throws -> Response
+    ) {
+        unary(method.path, Request.self, Response.self, handler)
+    }
+
+    /// Registers a unary protobuf method that runs without a Task. `handler` runs on the event
+    /// loop, or on a pool thread for a large request. It must never block.
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
+        _ path: String,
+        _ request: Request.Type,
+        _ response: Response.Type,
+        calling handler: @escaping @Sendable (Request, MessageReply<Response>) -> Void
+    ) {
+        let answer: @Sendable (UnaryCall) -> Void = { call in
+            do throws(RPCStatus) {
+                handler(try Request(request: call.message), MessageReply(call: call))
+            } catch {
+                call.fail(error)
+            }
+        }
+        unary(path) { call in
+            guard call.message.count > Self.loopDecodingBytesMax else { return answer(call) }
+            NIOThreadPool.singleton.submit { _ in answer(call) }
+        }
+    }
+
+    /// Registers a unary protobuf method that runs in one Task per call. Cancelling the call
+    /// cancels the Task.
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
+        _ path: String,
+        _ request: Request.Type,
+        _ response: Response.Type,
+        _ handler: @escaping @Sendable (Request, RPCContext) async throws -> Response
+    ) {
+        unary(path, request, response) { (request: Request, reply: MessageReply<Response>) in
+            let task = Task {
+                do {
+                    reply.complete(try await handler(request, reply.context))
+                } catch {
+                    reply.fail(RPCStatus(outcomeOf: error))
+                }
+            }
+            reply.context.onCancel { task.cancel() }
+        }
+    }
+}
+
+extension RPCStatus {
+    /// Converts a protocol error to an RPC status, with the error detail in a trailer.
+    package init(_ error: WireError) {
+        var metadata = RPCMetadata()
+        metadata.add(WireError.trailer, bytes: error.detail.encodedBytes)
+        self.init(RPCStatusCode(rawValue: error.code), error.message, metadata: metadata)
+    }
+
+    /// Converts a handler's error to the status for the caller. Unexpected errors become INTERNAL
+    /// without details, because they may contain data that the caller must not see.
+    package init(outcomeOf error: any Error) {
+        if let status = error as? RPCStatus {
+            self = status
+        } else if error is CancellationError {
+            self.init(.cancelled, "cancelled")
+        } else {
+            self.init(.internalError, "the handler failed")
+        }
+    }
+}
+
+extension RPCClient {
+    /// Calls a unary method with protobuf messages. Cancelling the Task cancels the call.
+    package func unary<Request: CallMessage, Response: CallMessage>(
+        _ path: String,
+        _ request: Request,
+        _ response: Response.Type,
+        metadata: RPCMetadata = [:],
+        deadline: NIODeadline? = nil
+    ) async throws(RPCStatus) -> Response {
+        let reply = try await unary(
+            path,
+            request.encodedBytes,
+            metadata: metadata,
+            deadline: deadline
+        )
+        return try Response(response: reply.message)
+    }
+}

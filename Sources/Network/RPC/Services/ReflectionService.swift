@@ -1,0 +1,88 @@
+import CaseProtocol
+import Primitives
+
+/// Implements `grpc.reflection.v1` and its older alias `v1alpha`. It describes the server's
+/// services, so that generic tools can call them.
+package enum ReflectionService {
+    private typealias Answer = PBServerReflectionResponse.MessageResponse
+
+    /// Adds both versions of `ServerReflectionInfo`.
+    package static func register(in router: inout RPCRouter) {
+        for version in ["v1", "v1alpha"] {
+            router.stream("/grpc.reflection.\(version).ServerReflection/ServerReflectionInfo") {
+                call in
+                Task { await serve(call) }
+            }
+        }
+    }
+
+    private static func serve(_ call: StreamCall) async {
+        do throws(RPCStatus) {
+            for try await bytes in call.messages {
+                var response = PBServerReflectionResponse()
+                response.originalRequest = try PBServerReflectionRequest(request: bytes)
+                response.validHost = response.originalRequest.host
+                response.messageResponse = answer(response.originalRequest.messageRequest)
+                try await call.writer.send(response.encodedBytes)
+            }
+            call.writer.finish()
+        } catch {
+            call.writer.finish(error)
+        }
+    }
+
+    private static func answer(_ question: PBServerReflectionRequest.MessageRequest?) -> Answer {
+        switch question {
+        case .listServices:
+            let names = ProtocolFile.all.flatMap(\.services).sorted()
+            let services = names.map { name in PBServiceResponse.with { $0.name = name } }
+            return .listServicesResponse(.with { $0.service = services })
+        case .fileByFilename(let name):
+            return files(name) { $0.name == name }
+        case .fileContainingSymbol(let symbol):
+            return files(symbol) { $0.declares(symbol) }
+        case .fileContainingExtension(let wanted):
+            return files(wanted.containingType) { file in
+                file.extensions.contains { $0 == (wanted.containingType, wanted.extensionNumber) }
+            }
+        case .allExtensionNumbersOfType(let type):
+            guard ProtocolFile.all.contains(where: { $0.declares(type) }) else {
+                return refusal(.notFound, "\(type) is not known")
+            }
+            var numbers = PBExtensionNumberResponse.with { $0.baseTypeName = type }
+            let extensions = ProtocolFile.all.flatMap(\.extensions).filter { $0.type == type }
+            numbers.extensionNumber = extensions.map(\.number).sorted()
+            return .allExtensionNumbersResponse(numbers)
+        case nil:
+            return refusal(.invalidArgument, "no question")
+        }
+    }
+
+    /// Returns the first file that matches, followed by its transitive imports.
+    private static func files(_ asked: String, where matches: (ProtocolFile) -> Bool) -> Answer {
+        guard let first = ProtocolFile.all.first(where: matches) else {
+            return refusal(.notFound, "\(asked) is not known")
+        }
+        var (files, done) = ([first], 0)
+        while done < files.count {
+            let missing = Set(files[done].imports).subtracting(files.map(\.name))
+            files += ProtocolFile.all.filter { missing.contains($0.name) }
+            done += 1
+        }
+        let descriptors = files.compactMap { Hex.decode($0.hex) }
+        return .fileDescriptorResponse(.with { $0.fileDescriptorProto = descriptors })
+    }
+
+    private static func refusal(_ code: RPCStatusCode, _ message: String) -> Answer {
+        var error = PBErrorResponse()
+        (error.errorCode, error.errorMessage) = (Int32(code.rawValue), message)
+        return .errorResponse(error)
+    }
+}
+
+extension ProtocolFile {
+    /// True if the symbol is a top-level declaration of this file, or lies inside one.
+    fileprivate func declares(_ symbol: String) -> Bool {
+        (symbols + services).contains { symbol == $0 || symbol.hasPrefix($0 + ".") }
+    }
+}

@@ -1,0 +1,240 @@
+import ArgumentParser
+import CaseClient
+import Foundation
+import Primitives
+
+/// Generates load from a separate process, then verifies that the cluster stored every acknowledged
+/// write.
+@main
+struct Casebench: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "casebench",
+        abstract: "Puts load on a cluster and checks that no acknowledged write was lost.",
+        discussion: """
+            Callers run in a closed loop: each waits for a response before its next call. Latency \
+            is measured at the caller for successful calls, including retries, in buckets 0.8 % \
+            wide. Afterwards everything is read back. Each acknowledged comment must exist exactly \
+            once, unaltered, at the version in its receipt and in its caller's order. A comment \
+            with an unknown outcome may exist at most once. On a mismatch the exit status is 1.
+
+            A run creates its own team, queue, agents and tokens, and lifts the limits staff-rate \
+            and requester-rate. It never removes cases: use a dedicated cluster.
+
+            EXAMPLES
+              casebench comment --in-flight 256 --duration 30s --rounds 3 --json comment.json
+              casebench lifecycle --in-flight 64
+              casebench desk --cases 300000 --in-flight 4
+              casebench browsers --browsers 2000 --in-flight 20 --duration 30s
+              casebench read --server n1:7400,n2:7400,n3:7400 --ca tls/ca.pem
+            """,
+        version: "casebench \(ProgramVersion.text)",
+        subcommands: [
+            CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
+        ]
+    )
+}
+
+struct CommentLoad: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "comment",
+        abstract: "Comments on existing cases."
+    )
+
+    @OptionGroup var options: BenchOptions
+
+    /// The maximum number of agents over which the benchmark spreads its cases and requests.
+    private static let agentsMax = 32
+
+    func run() async throws {
+        try await options.measure(
+            agents: min(Self.agentsMax, options.cases),
+            requesters: 0
+        ) { stage in
+            try await CommentWorkload(
+                stage: stage,
+                caseCount: options.cases,
+                payloadBytes: options.payload,
+                seed: options.seed
+            )
+        }
+    }
+}
+
+struct LifecycleLoad: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "lifecycle",
+        abstract: "Full case lifecycles: create, take, comment, propose, accept."
+    )
+
+    @OptionGroup var options: BenchOptions
+
+    func run() async throws {
+        // Each agent owns one case at a time, so the per-agent case limit does not affect the
+        // measurement.
+        try await options.measure(
+            agents: options.inFlight,
+            requesters: options.inFlight
+        ) { stage in
+            LifecycleWorkload(stage: stage, payloadBytes: options.payload)
+        }
+    }
+}
+
+struct ReadLoad: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "read",
+        abstract: "Linearizable reads of single cases."
+    )
+
+    @OptionGroup var options: BenchOptions
+
+    func run() async throws {
+        try await options.measure(agents: min(32, options.cases), requesters: 0) { stage in
+            try await ReadWorkload(stage: stage, caseCount: options.cases, seed: options.seed)
+        }
+    }
+}
+
+struct DeskLoad: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "desk",
+        abstract: "Lists and counts, as agents' desks ask for them, in a centre with many cases."
+    )
+
+    @OptionGroup var options: BenchOptions
+
+    @Option(help: "The number of desks that watch all changes during the run.")
+    var watchers: Int = 200
+
+    func validate() throws {
+        guard (0...10_000).contains(watchers) else {
+            throw ValidationError("--watchers: 0 to 10000")
+        }
+    }
+
+    func run() async throws {
+        try await options.measure(agents: max(1, watchers), requesters: 0) { stage in
+            try await DeskWorkload(
+                stage: stage,
+                caseCount: options.cases,
+                watchers: watchers,
+                seed: options.seed,
+                BenchOptions.say
+            )
+        }
+    }
+}
+
+struct BrowserLoad: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "browsers",
+        abstract: "The time until a case change reaches every open browser that it concerns.",
+        discussion: """
+            Each caller changes a case once per second, so --in-flight is the number of changes \
+            per second. Latency is measured at the last browser to be notified. Each browser needs \
+            a file descriptor here and on the node: see ulimit -n.
+            """
+    )
+
+    @OptionGroup var options: BenchOptions
+
+    @Option(help: ArgumentHelp("The desk's address (plain HTTP).", valueName: "host:port"))
+    var desk: String = "127.0.0.1:7480"
+
+    @Option(help: "The number of open browsers, one per agent.")
+    var browsers: Int = 2_000
+
+    @Option(help: "Teams that the agents are spread over: a change concerns one of them.")
+    var teams: Int = 10
+
+    func validate() throws {
+        guard (1...10_000).contains(browsers) else {
+            throw ValidationError("--browsers: 1 to 10000")
+        }
+        guard (1...browsers).contains(teams) else {
+            throw ValidationError("--teams: must be from 1 to the number of browsers")
+        }
+    }
+
+    func run() async throws {
+        let desk = try CaseEndpoint(desk)
+        try await options.measure(agents: browsers, requesters: 0) { stage in
+            try await BrowserWorkload(
+                stage: stage,
+                desk: desk,
+                browsers: browsers,
+                teams: teams,
+                callers: options.inFlight
+            )
+        }
+    }
+}
+
+extension BenchOptions {
+    /// Sets up the cluster, runs the workload, verifies the stored data and reports the results.
+    func measure<Load: Workload>(
+        agents: Int,
+        requesters: Int,
+        _ make: (Stage) async throws -> Load
+    ) async throws {
+        let clients = try clients()
+        do {
+            let status = try await clients[0].clusterStatus()
+            let started = Date()
+            let run = String(UInt64(started.timeIntervalSince1970 * 1_000), radix: 36)
+            Self.say("run \(run): setting up")
+            let stage = try await Stage.set(
+                run: run,
+                clients: clients,
+                agents: agents,
+                requesters: requesters
+            )
+            let workload = try await make(stage)
+            let runner = Runner(
+                workload: workload,
+                inFlight: inFlight,
+                warmUp: try span(warmUp, "--warm-up"),
+                duration: try span(duration, "--duration"),
+                rounds: rounds
+            )
+            let (measured, audit) = try await runner.run(Self.say)
+            guard let median = Report.median(measured) else { return }
+            let verification = Verification(audit)
+            let report = Report(
+                workload: Load.name,
+                startedAt: started.formatted(.iso8601),
+                servers: server,
+                serverVersion: status.version,
+                nodes: status.nodes.count,
+                shards: Int(status.shardCount),
+                inFlight: inFlight,
+                connections: clients.count,
+                cases: cases,
+                payloadBytes: payload,
+                seed: seed,
+                latencyPrecision: "buckets at most 1/128 wide, upper ends",
+                median: median,
+                rounds: measured,
+                verification: verification,
+                machine: Machine.current()
+            )
+            print("\(Load.name), \(inFlight) in flight: \(median.line)")
+            print(verification.line)
+            for finding in verification.findings { Self.say(finding) }
+            if let json { try report.encoded().write(to: URL(fileURLWithPath: json)) }
+            for client in clients { await client.shutdown() }
+            guard verification.passed else { throw ExitCode(1) }
+        } catch let error as CaseClientError {
+            Self.say("casebench: \(error)")
+            throw ExitCode(error.outcomeUnknown || error.code == .unavailable ? 69 : 1)
+        }
+    }
+
+    static func say(_ line: String) {
+        do {
+            try FileHandle.standardError.write(contentsOf: Data((line + "\n").utf8))
+        } catch {
+            // Progress output is optional, so write errors are ignored.
+        }
+    }
+}

@@ -1,0 +1,107 @@
+import ArgumentParser
+import CaseClient
+import Primitives
+
+struct BoardCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "board",
+        abstract: "Show each agent's load and the waiting cases.",
+        discussion: """
+            Cases are assigned automatically to agents who are present and available: see casectl \
+            agent presence --help. If a case can't be assigned, the board shows why.
+
+            EXAMPLES
+              casectl board
+              casectl board --follow
+              casectl board --output json
+            """
+    )
+
+    /// The refresh interval for `--follow`. It equals the longest time that the cluster takes to
+    /// assign a case to a free agent.
+    private static let interval = Duration.seconds(1)
+
+    @Flag(help: "Refresh every second, until q or Ctrl-C.")
+    var follow = false
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        guard follow, session.format == .table, Screen.isPossible else {
+            let board = try await session.client.board()
+            return try session.show(board.json, board.text(at: Times.now))
+        }
+        try await Screen.follow(every: Self.interval) {
+            let board = try await session.client.board()
+            return "casectl board   \(Times.now)   q quits\n\n" + board.text(at: Times.now)
+        }
+    }
+}
+
+extension Board {
+    fileprivate func text(at now: Timestamp) -> String {
+        var people = Table("AGENT", "PRESENCE", "IN HAND", "MAXIMUM")
+        for agent in agents {
+            people.add(agent.name, agent.presence.label, "\(agent.inHand)", "\(agent.maximum)")
+        }
+        var queues = Table("QUEUE", "FOR", "WAITING", "LONGEST", "WHY")
+        for line in lines {
+            queues.add(
+                line.queue,
+                line.team.isEmpty ? "supervisors" : line.team,
+                "\(line.waiting)",
+                Times.length(UInt64(max(0, now.rawValue - line.oldestAt))),
+                line.obstacle.words
+            )
+        }
+        return people.text + "\n" + (lines.isEmpty ? "nothing waits\n" : queues.text)
+    }
+
+    fileprivate var json: JSONValue {
+        .object([
+            .init(
+                "agents",
+                .array(
+                    agents.map {
+                        .object([
+                            .init("name", .string($0.name)),
+                            .init("presence", .string($0.presence.label)),
+                            .init("in_hand", .unsigned(UInt64($0.inHand))),
+                            .init("maximum", .unsigned(UInt64($0.maximum))),
+                        ])
+                    }
+                )
+            ),
+            .init(
+                "waiting",
+                .array(
+                    lines.map {
+                        .object([
+                            .init("queue", .string($0.queue)),
+                            .init("team", .optional($0.team)),
+                            .init("count", .unsigned(UInt64($0.waiting))),
+                            .init("oldest_at", Times.json($0.oldestAt)),
+                            .init("obstacle", .optional($0.obstacle.words)),
+                        ])
+                    }
+                )
+            ),
+        ])
+    }
+}
+
+extension BoardObstacle? {
+    /// The reason why the waiting cases are not being assigned. Empty if nothing prevents
+    /// assignment.
+    fileprivate var words: String {
+        switch self {
+        case nil: ""
+        case .nobody: "nobody is there for them"
+        case .skills: "nobody has the skills"
+        case .absent: "nobody is there who takes cases"
+        case .full: "all have their maximum"
+        case .offers: "a call or chat rings at each of them"
+        case .declined: "just offered to all who are free"
+        }
+    }
+}

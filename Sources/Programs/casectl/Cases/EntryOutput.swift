@@ -1,0 +1,91 @@
+import CaseClient
+import Primitives
+
+// Output formats for history entries.
+
+extension CaseEntry {
+    var json: JSONValue {
+        .object([
+            .init("number", .unsigned(number)),
+            .init("version", .unsigned(version)),
+            .init("kind", .string(kind.label)),
+            .init("at", Times.json(at)),
+            .init("actor", .optional(actor)),
+            .init("role", .optional(role.label)),
+            .init("link_sent_to", .optional(linkSentTo)),
+            .init("action", .optional(action)),
+            .init("staff_only", .bool(staffOnly)),
+            .init("text", .string(text)),
+            .init("field", .optional(field)),
+            .init("from", .optional(from)),
+            .init("to", .optional(to)),
+            .init("attachments", .array(attachments.map(\.json))),
+            .init("interaction", NamedValues.pairs(interaction)),
+            .init("has_raw", .bool(hasRaw)),
+        ])
+    }
+
+    /// The name of the entry's action, or the entry's kind if it has no action.
+    var title: String {
+        (action.isEmpty ? kind.label : action) + (staffOnly ? " (staff)" : "")
+    }
+
+    /// The entry's message, formatted with its time and sender. Empty if the entry is not a
+    /// message.
+    var conversation: String {
+        guard [.created, .comment, .note, .draft, .interaction].contains(kind) else { return "" }
+        let writer = linkSentTo.isEmpty ? actor : "by the link sent to \(linkSentTo)"
+        let named = interaction.first { $0.name == "from" }?.value ?? writer
+        let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
+        let mark = kind == .draft ? " (draft)" : staffOnly ? " (for staff)" : ""
+        var text = "\n\(Times.text(at))  \(sender)\(mark)\n"
+        for line in self.text.split(separator: "\n", omittingEmptySubsequences: false) {
+            text += line.isEmpty ? "\n" : "    \(line)\n"
+        }
+        if !attachments.isEmpty {
+            text += "    [\(attachments.map(\.fileName).joined(separator: ", "))]\n"
+        }
+        return printable(text, keepLines: true)
+    }
+
+    /// Reasons to doubt that a mail comes from its claimed sender.
+    private var doubts: [String] {
+        interaction.compactMap { fact -> String? in
+            switch (fact.name, fact.value) {
+            case ("through", let address): "through \(address)"
+            case ("sender", "forged"), ("sender", "own-address"): "unverified sender"
+            case ("answers-our-mail", "no"): "answers none of our mails"
+            default: nil
+            }
+        }
+    }
+
+    /// A one-line summary of the entry.
+    var summary: String {
+        var parts: [String] = []
+        if !field.isEmpty { parts.append(field) }
+        if !from.isEmpty || !to.isEmpty {
+            parts.append("\(from.isEmpty ? "-" : from) → \(to.isEmpty ? "-" : to)")
+        }
+        if !text.isEmpty { parts.append(text) }
+        if !doubts.isEmpty { parts.append("[\(doubts.joined(separator: ", "))]") }
+        if let folded = interaction.first(where: { $0.name == "folded" })?.value {
+            parts.append("[\(folded) lines folded]")
+        }
+        if !attachments.isEmpty {
+            parts.append("[\(attachments.map(\.fileName).joined(separator: ", "))]")
+        }
+        return parts.joined(separator: "  ")
+    }
+}
+
+extension CaseAttachment {
+    var json: JSONValue {
+        .object([
+            .init("file_name", .string(fileName)),
+            .init("media_type", .string(mediaType)),
+            .init("bytes", .unsigned(byteCount)),
+            .init("sha256", .string(sha256.description)),
+        ])
+    }
+}

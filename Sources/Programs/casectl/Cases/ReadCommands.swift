@@ -1,0 +1,370 @@
+import ArgumentParser
+import CaseClient
+import Foundation
+import Primitives
+
+struct ShowCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show",
+        abstract: "Show one case.",
+        discussion: "JSON with --full: the case, then one entry per line."
+    )
+
+    @Argument(help: "The case's id; lower case, hyphens and spaces are fine.")
+    var caseID: String
+
+    @Flag(help: "Include the whole conversation, with the quoted text in mails.")
+    var full = false
+
+    @OptionGroup var staleness: StaleOptions
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        let (record, age) = try await staleness.read { limit in
+            try await session.client.getStale(caseID, ageMax: limit)
+        } _: {
+            try await session.client.get(caseID)
+        }
+        try session.show(record.json.aged(age), session.text(record))
+        if full {
+            let pages = HistoryPages(caseID: caseID, wholeTexts: true, staleness: staleness)
+            _ = try await pages.read(session) { entry, age in
+                try session.show(entry.json.aged(age), entry.conversation)
+            }
+        }
+        session.noteAge(age)
+    }
+}
+
+/// The options that select cases.
+struct FilterOptions: ParsableArguments {
+    @Option(help: "Only in this status. Repeatable.", transform: CaseState.parse)
+    var status: [CaseState] = []
+
+    @Option(help: "Only with this priority. Repeatable.", transform: CasePriority.parse)
+    var priority: [CasePriority] = []
+
+    @Option(help: "Only in this queue.")
+    var queue: String = ""
+
+    @Option(help: "Only this team's cases.")
+    var team: String = ""
+
+    @Option(help: "Only this owner's cases; me for yourself.")
+    var owner: String = ""
+
+    @Option(help: "Only this requester's cases.")
+    var requester: String = ""
+
+    @Option(help: "Only cases that need this supervisor's help; me for yourself.")
+    var needsHelpFrom: String = ""
+
+    var query: CaseFilter {
+        CaseFilter.with {
+            $0.statuses = status
+            $0.priorities = priority
+            $0.queue = queue
+            $0.team = team
+            $0.owner = owner
+            $0.requester = requester
+            $0.needsHelpFrom = needsHelpFrom
+        }
+    }
+}
+
+struct ListCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "List cases that you may see.",
+        discussion: """
+            Without --status, lists all cases except deleted ones, which supervisors find with \
+            --status deleted. Work lists (by queue, team or owner, or with --order queue or due) \
+            also omit archived cases. --find and --requester list ended cases last, with their end \
+            date. An agent who searches by a customer's address or number also sees the title and \
+            date of that customer's cases in other teams. JSON: one case per line.
+
+            EXAMPLES
+              casectl case list --find "berg invoice"
+              casectl case list --find "070-123 45 67"
+              casectl case list --owner me --status open --status pending
+              casectl case list --queue support --order queue --limit 20
+              casectl case list --all --output json | jq -r .id
+            """
+    )
+
+    @OptionGroup var filter: FilterOptions
+
+    @Option(
+        help: """
+            Only with these words, or parts of words, in the title or in the customer's name, address or number; or a case's id.
+            """
+    )
+    var find: String = ""
+
+    @Option(help: "Only with this tag.")
+    var tag: String = ""
+
+    /// Withdrawn in cluster version 5.
+    @Flag(help: .private)
+    var mayBeOver = false
+
+    @Option(
+        help: """
+            newest, oldest, queue (next to be served first) or due (earliest service-level \
+            deadline first). Default: newest; --find and --requester list ended cases last.
+            """
+    )
+    var order: Order?
+
+    @Option(help: "At most this many.")
+    var limit: Int = 50
+
+    @Flag(help: "List all matching cases, without a limit.")
+    var all = false
+
+    @OptionGroup var staleness: StaleOptions
+
+    @OptionGroup var global: GlobalOptions
+
+    enum Order: String, ExpressibleByArgument, CaseIterable {
+        case newest
+        case oldest
+        case queue
+        case due
+    }
+
+    func validate() throws {
+        guard limit >= 1 else { throw ValidationError("--limit: at least 1") }
+    }
+
+    var query: CaseFilter {
+        var query = filter.query
+        query.tag = tag
+        query.words = find
+        query.mayBeOver = mayBeOver
+        query.pageSize = all ? 500 : UInt32(min(limit, 500))
+        query.order =
+            switch order {
+            case nil: nil
+            case .newest: .createdDescending
+            case .oldest: .created
+            case .queue: .queue
+            case .due: .due
+            }
+        return query
+    }
+
+    func run(_ session: Session) async throws {
+        let time = order == .due ? "PROMISED" : "UPDATED"
+        let ended = showsEnds ? ["ENDED"] : []
+        var table = Table(
+            ["ID", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended + ["TITLE"]
+        )
+        var oldest: Duration?
+        var left = all ? Int.max : limit
+        var reach: CaseListReach?
+        var query = query
+        repeat {
+            let (page, age) = try await staleness.read { limit in
+                try await session.client.listStale(query, ageMax: limit)
+            } _: {
+                try await session.client.list(query)
+            }
+            if let age { oldest = max(oldest ?? .zero, age) }
+            for record in page.cases.prefix(left) {
+                try show(record, age, session, &table)
+            }
+            left -= page.cases.count
+            // Stop if the page token did not advance, to avoid an endless loop.
+            if page.nextPageToken == query.pageToken { break }
+            query.pageToken = page.nextPageToken
+            reach = page.reach
+        } while left > 0 && !query.pageToken.isEmpty
+        if session.format == .table { try Terminal.write(table.text) }
+        if let reach, session.format == .table { Terminal.note("casectl: \(reach.text)") }
+        session.noteAge(oldest)
+    }
+
+    private func show(
+        _ record: CaseDetails,
+        _ age: Duration?,
+        _ session: Session,
+        _ table: inout Table
+    ) throws {
+        guard session.format == .table else {
+            return try Terminal.write(record.json.aged(age).text + "\n")
+        }
+        let time =
+            order == .due ? Times.distance(to: record.promisedAt) : Times.text(record.updatedAt)
+        let (status, priority) = (session.label(record.status), session.label(record.priority))
+        let ended = showsEnds ? [Times.text(record.closedAt)] : []
+        table.add(
+            [record.id] + (record.isOutline ? ["", ""] : [status, priority])
+                + [record.queue, record.owner, time] + ended + [record.title]
+        )
+    }
+
+    /// Whether the table has a column for the closing time. True for searches, because their
+    /// results can include old cases.
+    private var showsEnds: Bool { !(find + filter.requester).isEmpty }
+}
+
+extension CaseListReach {
+    /// A note telling the user that the list may be incomplete, and how to see the rest.
+    fileprivate var text: String {
+        let day = Times.text(since).prefix(10)
+        return ended
+            ? "there may be more that ended before \(day): --all" : "there may be more: --all"
+    }
+}
+
+struct HistoryCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show what happened to a case, oldest first.",
+        discussion: "JSON: one entry per line."
+    )
+
+    @Argument(help: "The case's id.")
+    var caseID: String
+
+    @Option(help: "Only entries above this number.")
+    var after: UInt64 = 0
+
+    @Flag(help: "Show the quoted text in mails, which is hidden by default.")
+    var full = false
+
+    @OptionGroup var staleness: StaleOptions
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        var table = Table("NR", "VERSION", "AT", "ACTION", "ACTOR", "WHAT")
+        let pages = HistoryPages(caseID: caseID, wholeTexts: full, staleness: staleness)
+        let oldest = try await pages.read(session, after: after) { entry, age in
+            try show(entry, age, session, &table)
+        }
+        if session.format == .table { try Terminal.write(table.text) }
+        session.noteAge(oldest)
+    }
+
+    private func show(
+        _ entry: CaseEntry,
+        _ age: Duration?,
+        _ session: Session,
+        _ table: inout Table
+    ) throws {
+        guard session.format == .table else {
+            return try Terminal.write(entry.json.aged(age).text + "\n")
+        }
+        table.add(
+            "\(entry.number)",
+            "\(entry.version)",
+            Times.text(entry.at),
+            entry.title,
+            entry.actor,
+            entry.summary
+        )
+    }
+}
+
+/// Reads a case's history page by page.
+struct HistoryPages {
+    /// The page size. It is the maximum that the server allows.
+    private static let rows: UInt32 = 500
+
+    let caseID: String
+    let wholeTexts: Bool
+    let staleness: StaleOptions
+
+    /// Calls `show` for each history entry after `number`. With `--stale`, `show` also receives how
+    /// far out of date the data may be. Returns the largest such value.
+    func read(
+        _ session: Session,
+        after number: UInt64 = 0,
+        _ show: (CaseEntry, Duration?) throws -> Void
+    ) async throws -> Duration? {
+        var oldest: Duration?
+        var after = number
+        while true {
+            let (page, age) = try await staleness.read { limit in
+                try await session.client.historyStale(
+                    caseID,
+                    after: after,
+                    pageSize: Self.rows,
+                    wholeTexts: wholeTexts,
+                    ageMax: limit
+                )
+            } _: {
+                try await session.client.history(
+                    caseID,
+                    after: after,
+                    pageSize: Self.rows,
+                    wholeTexts: wholeTexts
+                )
+            }
+            if let age { oldest = max(oldest ?? .zero, age) }
+            for entry in page.entries { try show(entry, age) }
+            guard page.more, let last = page.entries.last else { return oldest }
+            after = last.number
+        }
+    }
+}
+
+struct VerifyCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "verify",
+        abstract: "Have the cluster recompute a case's audit chain.",
+        discussion: "Exits with status 2 if the chain is broken."
+    )
+
+    @Argument(help: "The case's id.")
+    var caseID: String
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        let found = try await session.client.verify(caseID)
+        let head = Hex.encode(found.head)
+        let json = JSONValue.object([
+            .init("valid", .bool(found.valid)),
+            .init("links", .unsigned(found.links)),
+            .init("broken_version", found.valid ? .null : .unsigned(found.brokenVersion)),
+            .init("erased", .unsigned(found.erased)),
+            .init("head", .optional(head)),
+        ])
+        let verdict =
+            found.valid ? "holds" : "is BROKEN at version \(found.brokenVersion)"
+        try session.show(
+            json,
+            "the chain \(verdict): \(found.links) links, \(found.erased) with erased content, "
+                + "head \(head)\n"
+        )
+        guard found.valid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
+    }
+}
+
+struct RawCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "raw",
+        abstract: "Write the raw message that came with an entry to standard output.",
+        discussion: """
+            EXAMPLE
+              casectl case raw 0H5K2N8QT40V7 1 > first.eml
+            """
+    )
+
+    @Argument(help: "The case's id.")
+    var caseID: String
+
+    @Argument(help: "The entry's number, as case history shows it.")
+    var number: UInt64
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        let bytes = try await session.client.raw(caseID, entry: number)
+        try Terminal.write(Data(bytes))
+    }
+}

@@ -1,0 +1,239 @@
+import ArgumentParser
+import CaseClient
+import Foundation
+import Primitives
+
+struct BackupCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "backup",
+        abstract: "Back the cluster up continuously, and check the backup.",
+        discussion: """
+            The nodes write to the target themselves, every few seconds, so that "casenode restore" \
+            can reach any second. Needs an admin's token.
+
+            EXAMPLES
+              export AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=...
+              casectl backup create s3://backups/cases --region eu-north-1 --key-file backup.key
+              casectl backup create /mnt/backup
+              casectl backup verify
+            """,
+        subcommands: [Create.self, Status.self, Verify.self, Stop.self]
+    )
+
+    struct Create: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Start the backup, and wait for its first copies.",
+            discussion:
+                "Run it again to change options or credentials; only new data is copied. Interrupting the command does not stop the backup."
+        )
+
+        @Argument(
+            help: "s3://BUCKET/FOLDER, or an empty directory that all nodes see under this path."
+        ) var target: String
+        @Option(
+            help:
+                "Encrypt with the key in this file, which is created if it is missing. A restore needs it."
+        ) var keyFile: String?
+        @Option(help: "How far back a restore can reach, such as 90d. Default: as before, or 30d.")
+        var keep: String?
+        @Option(help: "The S3 server's URL. Default: AWS_ENDPOINT_URL, else Amazon's.")
+        var endpoint: String?
+        @Option(help: "The S3 region. Default: AWS_REGION, else us-east-1.") var region: String?
+        @OptionGroup var global: GlobalOptions
+
+        func validate() throws {
+            if let keep, TimeSpan(keep)?.milliseconds ?? 0 == 0 {
+                throw ValidationError("--keep: '\(keep)' is not a time: write 30d")
+            }
+        }
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                let status = try await session.follow(session.client.createBackup(request())) {
+                    $0.groupsCopied < $0.groups && $0.problems.isEmpty
+                        ? "\($0.groupsCopied) of \($0.groups) groups are copied" : nil
+                }
+                try session.show(status.json, status.text)
+                guard status.problems.isEmpty else {
+                    throw Failure(.badInput, "the backup is not complete; the nodes keep trying")
+                }
+                Terminal.note(
+                    "The backup goes on by itself. Keep these apart from it and from the cluster: \(keyFile.map { "\($0), and " } ?? "")a node's secret.keys if you have mailboxes."
+                )
+            }
+        }
+
+        private func request() throws -> NewBackup {
+            let environment = ProcessInfo.processInfo.environment
+            var backup = NewBackup()
+            backup.keep = keep.flatMap { TimeSpan($0) }?.milliseconds ?? 0
+            if target.contains("://") {
+                backup.target.location = target
+                backup.target.endpoint = endpoint ?? environment["AWS_ENDPOINT_URL"] ?? ""
+                backup.target.region = region ?? environment["AWS_REGION"] ?? ""
+                backup.target.accessKey = environment["AWS_ACCESS_KEY_ID"] ?? ""
+                backup.secret = environment["AWS_SECRET_ACCESS_KEY"] ?? ""
+            } else {
+                backup.target.location = URL(filePath: target).standardizedFileURL.path
+            }
+            guard let keyFile else { return backup }
+            if keyFile != "-", !FileManager.default.fileExists(atPath: keyFile) {
+                let key = (0..<SealedBytes.keyBytes).map { _ in UInt8.random(in: .min ... .max) }
+                try Files.writeSecret(Hex.encode(key) + "\n", to: keyFile)
+                Terminal.note(
+                    "A new key is in \(keyFile). Without it the backup can't be restored."
+                )
+            }
+            backup.key = try Files.secret(in: keyFile)
+            guard !backup.key.isEmpty else { throw Failure(.badInput, "\(keyFile): holds no key") }
+            return backup
+        }
+    }
+
+    struct Status: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Show the times that can be restored, problems, and the last drill."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                let status = try await session.client.backupStatus()
+                try session.show(status.json, status.text)
+            }
+        }
+    }
+
+    struct Verify: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract:
+                "Run a drill: restore the backup on the coordinator's disk, and verify every case.",
+            discussion:
+                "The drill reads the whole backup and changes nothing. It also runs by itself once a week. The command exits with 65 if the drill fails."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                let status = try await session.follow(session.client.verifyBackup()) {
+                    $0.isDrilling ? $0.drillText : nil
+                }
+                try session.show(status.json, status.text)
+                guard status.drill.problem.isEmpty, status.verifiedAt > 0 else {
+                    throw Failure(
+                        .badInput,
+                        status.drill.foundDamage
+                            ? "the backup is damaged: run casectl backup create again, which copies everything anew"
+                            : "the drill failed"
+                    )
+                }
+            }
+        }
+    }
+
+    struct Stop: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract:
+                "Stop the backup. The target keeps its data, and nothing in it expires any more."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                try Terminal.confirm("Changes from now on will not be backed up.")
+                let status = try await session.client.stopBackup()
+                try session.show(status.json, "the backup is stopped\n")
+            }
+        }
+    }
+}
+
+extension Session {
+    /// The interval for polling the progress of a long-running backup operation.
+    static let pollInterval = Duration.milliseconds(250)
+
+    /// Polls the backup's status and prints the line that `progress` returns whenever it changes.
+    /// Stops when `progress` returns nil.
+    fileprivate func follow(
+        _ first: BackupStatus,
+        progress: (BackupStatus) -> String?
+    ) async throws -> BackupStatus {
+        var (status, shown) = (first, "")
+        while let line = progress(status) {
+            if line != shown { Terminal.note(line) }
+            shown = line
+            try await Task.sleep(for: Self.pollInterval)
+            status = try await client.backupStatus()
+        }
+        guard status.target != nil else {
+            throw Failure(.conflict, "the backup was stopped meanwhile")
+        }
+        return status
+    }
+}
+
+extension BackupStatus {
+    fileprivate var drillText: String {
+        if drillRequestedAt > drill.startedAt.rawValue { return "waiting for the coordinator" }
+        if isDrilling { return "\(drill.shards) of \(groups - 1) shards are verified" }
+        if drill.finishedAt == .zero { return "none yet: run casectl backup verify" }
+        return drill.problem.isEmpty
+            ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases) cases restored, every audit chain intact"
+            : "FAILED at \(Times.text(drill.finishedAt.rawValue)): \(drill.problem)"
+    }
+
+    fileprivate var text: String {
+        guard let target else { return "there is no backup: run casectl backup create TARGET\n" }
+        var lines = FieldLines()
+        lines.add(
+            "target",
+            "\(target.location), \(encrypted ? "encrypted" : "not encrypted"), kept for \(TimeSpan(milliseconds: keep))"
+        )
+        let age = Times.length(UInt64(max(0, Times.now.rawValue - restorableUntil)))
+        lines.add(
+            "restorable",
+            restorableUntil == 0
+                ? "not known yet"
+                : "\(Times.text(restorableFrom)) to \(Times.text(restorableUntil)) (\(age) ago)"
+        )
+        if gapUntil > 0 { lines.add("GAP", "\(Times.text(gapFrom)) to \(Times.text(gapUntil))") }
+        if damagedBefore > 0 {
+            lines.add("DAMAGED", "some times before \(Times.text(damagedBefore))")
+        }
+        lines.add("drill", drillText)
+        if verifiedAt != drill.finishedAt.rawValue {
+            lines.add("last passed", Times.text(verifiedAt))
+        }
+        for problem in problems { lines.add("PROBLEM", "node \(problem.node): \(problem.reason)") }
+        return lines.text
+    }
+
+    fileprivate var json: JSONValue {
+        .object([
+            .init("target", .optional(target?.location ?? "")),
+            .init("encrypted", .bool(encrypted)),
+            .init("keep_ms", .number(keep)),
+            .init("restorable_from", Times.json(restorableFrom)),
+            .init("restorable_until", Times.json(restorableUntil)),
+            .init(
+                "problems",
+                .array(
+                    problems.map {
+                        .object([
+                            .init("node_id", .unsigned($0.node.rawValue)),
+                            .init("reason", .string($0.reason)),
+                        ])
+                    }
+                )
+            ),
+            .init("gap_from", Times.json(gapFrom)), .init("gap_until", Times.json(gapUntil)),
+            .init("damaged_before", Times.json(damagedBefore)),
+            .init("verified_at", Times.json(verifiedAt)), .init("drill_running", .bool(isDrilling)),
+            .init("drill_cases", .unsigned(drill.cases)),
+            .init("drill_problem", .optional(drill.problem)),
+        ])
+    }
+}

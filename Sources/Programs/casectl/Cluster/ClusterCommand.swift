@@ -1,0 +1,241 @@
+import ArgumentParser
+import CaseClient
+import Primitives
+
+/// The parent of all `cluster` subcommands.
+struct ClusterCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "cluster",
+        abstract: "The state of the cluster.",
+        subcommands: [
+            Status.self, TopCommand.self, Nights.self, UpgradeCommand.self, OpenCommand.self,
+        ]
+    )
+
+    struct Status: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "status",
+            abstract:
+                "Show problems, nodes and replication groups, as the answering node knows them.",
+            discussion: """
+                EXAMPLE
+                  casenode &
+                  casectl cluster status --wait 30s
+                """
+        )
+
+        @Option(help: "How long to wait for a starting cluster, such as 30s.")
+        var wait: String?
+
+        @OptionGroup var global: GlobalOptions
+
+        func validate() throws { _ = try patience() }
+
+        private func patience() throws -> Duration {
+            guard let wait else { return .zero }
+            guard let span = TimeSpan(wait), span.milliseconds > 0 else {
+                throw ValidationError("--wait: '\(wait)' is not a time: write 30s or 2m")
+            }
+            return .milliseconds(span.milliseconds)
+        }
+
+        /// The polling interval while waiting for the cluster to start.
+        private static let pause = Duration.milliseconds(100)
+
+        /// Waits until the cluster responds. Each attempt reloads the certificate and token files,
+        /// because a node that is starting for the first time may not have written them yet.
+        private func awaitAnswer() async throws {
+            let end = ContinuousClock.now + (try patience())
+            while ContinuousClock.now < end {
+                do {
+                    let client = try CaseClient(global.clientConfiguration())
+                    do {
+                        _ = try await client.clusterStatus()
+                        return await client.shutdown()
+                    } catch {
+                        await client.shutdown()
+                        // Retry only these errors. Waiting would not fix a bad request, for
+                        // example.
+                        guard
+                            [.unavailable, .unauthenticated, .deadlineExceeded].contains(error.code)
+                        else { return }
+                    }
+                } catch {
+                    // The certificate or token file is still missing or only partly written.
+                }
+                try await Task.sleep(for: Self.pause)
+            }
+        }
+
+        func run() async throws {
+            if wait != nil { try await awaitAnswer() }
+            try await Session.run(global) { session in
+                let status = try await session.client.clusterStatus()
+                try session.show(status.json, status.text)
+            }
+        }
+    }
+
+    struct Nights: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "nights",
+            abstract: "Show nightly archive runs, the latest first."
+        )
+
+        @Option(help: "At most this many, up to 100.")
+        var count: UInt32 = 10
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.nights(count: count),
+                columns: "number",
+                "boundary",
+                "shards_done",
+                "finished"
+            )
+        }
+    }
+}
+
+extension ClusterNight: ListRow {
+    var json: JSONValue {
+        .object([
+            .init("number", .unsigned(number)),
+            .init("boundary", Times.json(boundary)),
+            .init("shards_done", .unsigned(UInt64(shardsDone))),
+            .init("finished", .bool(finished)),
+            .init(
+                "erase_after_years",
+                eraseAfterYears == 0 ? .null : .unsigned(UInt64(eraseAfterYears))
+            ),
+        ])
+    }
+}
+
+extension ClusterProblem {
+    var json: JSONValue {
+        .object([
+            .init("kind", .optional(kind?.label ?? "")),
+            .init("subject", .optional(subject)),
+            .init("node", node == 0 ? .null : .unsigned(node)),
+            .init("summary", .string(headline.english)),
+            .init("reason", .string(reason)),
+        ])
+    }
+}
+
+extension ClusterNode {
+    var json: JSONValue {
+        .object([
+            .init("node_id", .unsigned(nodeID)),
+            .init("address", .string(address)),
+            .init("peer_address", .string(peerAddress)),
+            .init("alive", .bool(alive)),
+            .init("drained", .bool(drained)),
+        ])
+    }
+}
+
+extension ClusterStatus {
+    var text: String {
+        var lines = FieldLines()
+        lines.add("cluster", clusterID)
+        lines.add("version", version)
+        lines.add("answered by", "node \(nodeID), up \(uptimeMs / 1_000) s")
+        lines.add("coordinator", coordinator == 0 ? "unknown" : "node \(coordinator)")
+        lines.add("incarnation", "\(incarnation)")
+        lines.add("shards", "\(shardCount)")
+        lines.add("directory", "version \(directoryVersion)")
+        lines.add("log", "\(logBytes) bytes")
+        lines.add("RESTORED", restoreStage.advice)
+        if let clockStep { lines.add("TIME", clockStep.text) }
+        for problem in problems {
+            lines.add("PROBLEM", "\(problem.headline.english): \(problem.reason)")
+        }
+        var members = Table("NODE", "ADDRESS", "PEER ADDRESS", "ALIVE", "LEADS")
+        for node in nodes {
+            let leads = groups.count { $0.leader == node.nodeID }
+            members.add(
+                "\(node.nodeID)",
+                node.address,
+                node.peerAddress,
+                node.alive ? "yes" : "NO",
+                "\(leads) of \(groups.count)" + (node.drained ? ", DRAINED" : "")
+            )
+        }
+        var replicas = Table(
+            "GROUP",
+            "LEADER",
+            "TERM",
+            "COMMIT",
+            "APPLIED",
+            "LAG",
+            "CHECKPOINT",
+            "VOTERS",
+            "LEARNERS",
+            "CASES",
+            "NEXT DUE"
+        )
+        for group in groups {
+            // Leave these columns empty if the responding node has no replica of the group. Only
+            // members know the values.
+            let own: (UInt64) -> String = { group.held ? "\($0)" : "" }
+            replicas.add(
+                group.group == 0 ? "system" : "shard \(group.group - 1)",
+                group.leader == 0 ? "unknown" : "\(group.leader)",
+                own(group.term),
+                own(group.commitIndex),
+                own(group.appliedIndex),
+                own(group.commitIndex - min(group.appliedIndex, group.commitIndex)),
+                own(group.checkpointIndex),
+                Self.list(group.voters),
+                Self.list(group.learners),
+                group.group == 0 ? "" : own(group.casesByStatus.reduce(0, &+)),
+                Times.text(group.nextDueAt)
+            )
+        }
+        return [lines.text, members.text, replicas.text].joined(separator: "\n")
+    }
+
+    var json: JSONValue {
+        .object([
+            .init("cluster_id", .string(clusterID)),
+            .init("node_id", .unsigned(nodeID)),
+            .init("version", .string(version)),
+            .init("uptime_ms", .unsigned(uptimeMs)),
+            .init("coordinator", coordinator == 0 ? .null : .unsigned(coordinator)),
+            .init("incarnation", .unsigned(incarnation)),
+            .init("shard_count", .unsigned(UInt64(shardCount))),
+            .init("directory_version", .unsigned(directoryVersion)),
+            .init("stage", .string(restoreStage.name)),
+            .init("log_bytes", .unsigned(logBytes)),
+            .init("clock_step", clockStep?.json ?? .null),
+            .init("problems", .array(problems.map(\.json))),
+            .init("nodes", .array(nodes.map(\.json))),
+            .init("groups", .array(groups.map(Self.json))),
+        ])
+    }
+
+    private static func list(_ nodes: [UInt64]) -> String {
+        nodes.map { "\($0)" }.joined(separator: " ")
+    }
+
+    private static func json(_ group: ClusterGroup) -> JSONValue {
+        .object([
+            .init("group", .unsigned(UInt64(group.group))),
+            .init("leader", group.leader == 0 ? .null : .unsigned(group.leader)),
+            .init("term", .unsigned(group.term)),
+            .init("commit_index", .unsigned(group.commitIndex)),
+            .init("applied_index", .unsigned(group.appliedIndex)),
+            .init("checkpoint_index", .unsigned(group.checkpointIndex)),
+            .init("time", Times.json(group.time)),
+            .init("next_due_at", Times.json(group.nextDueAt)),
+            .init("cases_by_status", .array(group.casesByStatus.map { .unsigned($0) })),
+            .init("voters", .array(group.voters.map { .unsigned($0) })),
+            .init("learners", .array(group.learners.map { .unsigned($0) })),
+            .init("held", .bool(group.held)),
+        ])
+    }
+}

@@ -1,0 +1,151 @@
+import ArgumentParser
+import CaseClient
+import Primitives
+
+/// Commands for the audit log, which records each change to the directory or the settings and its
+/// author.
+struct AuditCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "audit",
+        abstract: "Show who changed settings, queues, people and tokens.",
+        discussion: """
+            The changes form a hash chain, like the entries of a case (see casectl case verify). \
+            To undo a removal, use casectl queue restore, team restore or agent restore. Needs an \
+            admin's token.
+
+            EXAMPLES
+              casectl audit list
+              casectl audit list --limit 500 --output json
+              casectl audit verify
+            """,
+        subcommands: [List.self, Verify.self],
+        defaultSubcommand: List.self
+    )
+
+    struct List: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "list",
+            abstract: "List changes, the latest first."
+        )
+
+        @Option(help: "At most this many, 1 to 500.")
+        var limit: UInt32 = 100
+
+        @Option(help: "Only those before the change with this number.")
+        var below: UInt64 = 0
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let changes = try await session.client.changes(below: below, limit: limit)
+            var table = Table("NUMBER", "AT", "BY", "FROM", "WHAT", "CHANGED")
+            for change in changes {
+                table.add(
+                    "\(change.number)",
+                    Times.text(change.at),
+                    "\(change.by) (\(change.role.label))",
+                    change.origin,
+                    change.title,
+                    change.summary
+                )
+            }
+            try session.show(rows: changes.map(\.json), table)
+        }
+    }
+
+    struct Verify: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "verify",
+            abstract: "Recompute the chain of changes.",
+            discussion: """
+                Prints the hash of the last change. Store it elsewhere to prove later that no \
+                earlier change was altered. Exits with status 2 if the chain is broken.
+                """
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let found = try await session.client.verifyChanges()
+            let head = Hex.encode(found.head)
+            let isValid = found.broken == 0
+            let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
+            try session.show(
+                .object([
+                    .init("valid", .bool(isValid)),
+                    .init("changes", .unsigned(found.count)),
+                    .init("broken", isValid ? .null : .unsigned(found.broken)),
+                    .init("head", .string(head)),
+                ]),
+                "the chain \(verdict): \(found.count) changes, head \(head)\n"
+            )
+            guard isValid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
+        }
+    }
+}
+
+extension DirectoryChange {
+    fileprivate var title: String {
+        let isCustomers = name.isEmpty && subject != "settings"
+        let what = isCustomers ? "a customer's \(subject)" : "\(subject) \(name)"
+        return removed ? "\(what), removed" : what
+    }
+
+    fileprivate var summary: String {
+        func shown(_ value: String) -> String { value.isEmpty ? "(none)" : value }
+        return fields.map { "\($0.name): \(shown($0.before)) -> \(shown($0.after))" }
+            .joined(separator: "; ")
+    }
+
+    fileprivate var json: JSONValue {
+        .object([
+            .init("number", .unsigned(number)),
+            .init("at", Times.json(at)),
+            .init("by", .string(by)),
+            .init("role", .string(role.label)),
+            .init("origin", .optional(origin)),
+            .init("subject", .string(subject)),
+            .init("name", .optional(name)),
+            .init("removed", .bool(removed)),
+            .init(
+                "fields",
+                .array(
+                    fields.map {
+                        .object([
+                            .init("name", .string($0.name)), .init("before", .optional($0.before)),
+                            .init("after", .optional($0.after)),
+                        ])
+                    }
+                )
+            ),
+        ])
+    }
+}
+
+/// A kind of directory entry that can be restored after removal.
+protocol RestorableEntry {
+    /// The protocol's name for this kind of entry.
+    static var subject: String { get }
+}
+
+extension TeamCommand: RestorableEntry { static let subject = "team" }
+extension QueueCommand: RestorableEntry { static let subject = "queue" }
+extension AgentCommand: RestorableEntry { static let subject = "principal" }
+
+/// Implements `team restore`, `queue restore` and `agent restore`.
+struct BringBackCommand<Entry: RestorableEntry>: AsyncParsableCommand {
+    static var configuration: CommandConfiguration {
+        CommandConfiguration(
+            commandName: "restore",
+            abstract: "Restore a removed entry, with everything except its tokens."
+        )
+    }
+
+    @OptionGroup var target: NameOptions
+
+    func run() async throws {
+        try await target.change("is back") { session, name in
+            try await session.client.restore(Entry.subject, name, options: session.call)
+        }
+    }
+}

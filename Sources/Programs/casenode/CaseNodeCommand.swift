@@ -1,0 +1,189 @@
+import ArgumentParser
+import CaseClient
+import CaseDesk
+import CaseServer
+import CaseServices
+import Foundation
+import Logging
+import Primitives
+import ServiceLifecycle
+
+/// `casenode`: runs one node of the cluster. Without flags it runs a complete single-node cluster
+/// on loopback.
+@main
+struct CaseNodeCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "casenode",
+        abstract:
+            "Runs a cluster node. Without flags, runs a complete single-node cluster on loopback.",
+        discussion: """
+            Each option can also be given as an environment variable (CASENODE_LISTEN_PORT) or in a \
+            YAML or JSON file (listen-port: 7400); flags win over the environment, the environment \
+            over the file. Cluster-wide settings (reopen window, night, zone) are not here: see \
+            `casectl settings list`.
+
+            Exit codes: 0 stopped as asked; 65 the log or a store is damaged, nothing was started; \
+            74 a disk failed while running; 77 this node was removed from its cluster; 78 the \
+            configuration or the data directory can't be used; 1 anything else.
+            """,
+        version: ProgramVersion.text,
+        subcommands: [
+            HealthCommand.self, RestoreCommand.self, RecoverCommand.self, AdminTokenCommand.self,
+            DebugCommand.self,
+        ]
+    )
+
+    @OptionGroup var options: NodeFlags
+
+    func run() async throws {
+        let code = await Self.serve(options)
+        if code != 0 { throw ExitCode(code) }
+    }
+
+    private static func serve(_ options: NodeFlags) async -> Int32 {
+        #if CASECLUSTER_FAULTS
+        if let name = ProcessInfo.processInfo.environment[DeliberateNodeFault.variable],
+            !DeliberateNodeFault.putIn(name)
+        {
+            complain("there is no fault named \(name)")
+            return NodeExit.configuration
+        }
+        #endif
+        let configuration: NodeConfiguration
+        do {
+            configuration = try await ConfigurationLoader.load(options)
+        } catch {
+            complain(error)
+            return NodeExit.configuration
+        }
+        return await serve(configuration)
+    }
+
+    /// Runs a node until it is stopped. The startup message shows how to sign in with the admin
+    /// token, or with the token file `readerToken` if given.
+    static func serve(_ configuration: NodeConfiguration, readerToken: String? = nil) async -> Int32
+    {
+        LoggingSystem.bootstrap { label in
+            var handler = StreamLogHandler.standardError(label: label)
+            handler.logLevel = Logger.Level(rawValue: configuration.logLevel) ?? .info
+            return handler
+        }
+        let logger = Logger(label: "casenode")
+        do {
+            let node = try await Node.start(configuration, logger: logger)
+            let console = await console(configuration, node, logger)
+            let transport = configuration.plaintext ? "plain text" : "TLS"
+            let token = readerToken ?? node.adminTokenPath
+            let greeting = """
+                casenode listens on \(node.address), \(transport)
+                \(readerToken == nil ? "admin" : "reader") token: \(token)
+                \(operations(node))
+                desk: \(console.map { signInAddress($0, node, token) } ?? "off")
+
+                """
+            // Services stop in reverse order. The web UI must stop first because it depends on the
+            // node.
+            let group = ServiceGroup(
+                services: [GreetingNode(node: node, greeting: greeting)]
+                    + [console].compactMap { $0 },
+                gracefulShutdownSignals: [.sigterm, .sigint]
+                    + (readerToken == nil ? [] : [.sighup]),
+                logger: logger
+            )
+            try await group.run()
+            return 0
+        } catch {
+            complain(error)
+            return NodeExit.code(for: error)
+        }
+    }
+
+    /// Starts the server for the agents' web UI. If that fails, logs the reason and returns nil,
+    /// and the node runs without the web UI.
+    private static func console(
+        _ configuration: NodeConfiguration,
+        _ node: Node,
+        _ logger: Logger
+    ) async -> ConsoleServer? {
+        guard let port = configuration.consolePort else { return nil }
+        let host = configuration.consoleListenHost
+        let isOpen = !(["::1", "localhost"].contains(host) || host.hasPrefix("127."))
+        do {
+            let certificate = node.certificate
+            let console = try await ConsoleServer.start(
+                ConsoleServer.Configuration(
+                    host: host,
+                    port: port,
+                    tls: isOpen ? certificate.map { ($0.path, $0.key) } : nil,
+                    connections: node.deskConnections,
+                    cluster: CaseClientConfiguration(
+                        endpoints: [try CaseEndpoint(node.clientAddress)],
+                        security: certificate.map { .tls(roots: $0.path) } ?? .plaintext,
+                        // Do not connect to leaders directly, because the web UI trusts only its
+                        // own node's certificate. That node forwards calls to the leader.
+                        followsLeaders: false
+                    ),
+                    now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) }
+                ),
+                logger: logger
+            )
+            node.watchCertificates(console.certificates)
+            return console
+        } catch {
+            logger.error("there is no desk on this node", metadata: ["reason": "\(error)"])
+            return nil
+        }
+    }
+
+    /// Returns the web UI's URL. It includes the admin token only if the output is a terminal, so
+    /// that the token does not end up in a log.
+    private static func signInAddress(
+        _ console: ConsoleServer,
+        _ node: Node,
+        _ path: String
+    ) -> String {
+        guard isatty(STDOUT_FILENO) == 1,
+            let token = FileManager.default.contents(atPath: path)
+        else { return console.address }
+        let text = String(decoding: token, as: UTF8.self)
+            .trimmingCharacters(in: .whitespacesAndNewlines)
+        return node.knows(token: text) ? "\(console.address)/signin#\(text)" : console.address
+    }
+
+    private static func operations(_ node: Node) -> String {
+        node.operationsAddress.map { "health and metrics: http://\($0)/readyz, /livez, /metrics" }
+            ?? "health and metrics: off"
+    }
+
+    static func complain(_ error: some Sendable) {
+        do {
+            try FileHandle.standardError.write(contentsOf: Data("casenode: \(error)\n".utf8))
+        } catch {
+            // Standard error is closed, so only the exit code reports the failure.
+        }
+    }
+}
+
+/// Runs the node, and prints the startup message only after the signal handlers are installed. A
+/// script may send SIGTERM as soon as it sees the message.
+private struct GreetingNode: Service {
+    let node: Node
+    let greeting: String
+
+    func run() async throws {
+        do {
+            try FileHandle.standardOutput.write(contentsOf: Data(greeting.utf8))
+        } catch {
+            // The node keeps running even if standard output is closed.
+        }
+        try await node.run()
+    }
+}
+
+/// Runs a subcommand, and turns its error into a message and an exit code.
+func reportingErrors(_ body: () async throws -> Void) async throws {
+    do { try await body() } catch  where !(error is ExitCode) {
+        CaseNodeCommand.complain(error)
+        throw ExitCode(NodeExit.code(for: error))
+    }
+}

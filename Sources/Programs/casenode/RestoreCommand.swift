@@ -1,0 +1,281 @@
+import ArgumentParser
+import CaseBackup
+import CaseServer
+import CoordinatorCore
+import Foundation
+import Primitives
+import Synchronization
+
+enum OutputFormat: String, CaseIterable, ExpressibleByArgument { case text, json }
+
+struct RestoreCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "restore",
+        abstract: "Makes this node a member of a new cluster, with the data of a backup.",
+        discussion: """
+            Give it --data-directory and the other options, environment or --config with which the \
+            node will run. With \
+            --initial-members, run it on each member with the same --at. Otherwise the node is \
+            alone, and others can join later. The new cluster reads no mailbox, fires no timer and \
+            sends no mail until "casectl cluster open". The backup is only read.
+
+            S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+
+            EXAMPLES
+              casenode restore s3://backups/cases --at 2026-03-01T09:30:00Z --key-file backup.key
+              casenode restore /mnt/backup --at 1d --read-only
+
+            Exit codes: 0 done; 65 the backup can't be read, or does not reach that time; 78 the \
+            options or the data directory can't be used.
+            """
+    )
+
+    /// The client port for serving a backup read-only. It differs from the usual port, so that a
+    /// live node can run on the same machine.
+    private static let readOnlyPort = 7600
+
+    @Argument(help: "s3://BUCKET/FOLDER, or a directory.") var target: String
+    @Option(
+        help:
+            "Restore all changes before this time: 2026-03-01T09:30:00Z, with the zone, or an age such as 2h. Default: the latest time in the backup."
+    ) var at: String?
+    @Option(help: "The key with which the backup was encrypted.") var keyFile: String?
+    @Option(help: "A former node's secret.keys. Without it, mailboxes must be signed in again.")
+    var secretKeys: String?
+    @Option(help: "The S3 server's URL. Default: AWS_ENDPOINT_URL, else Amazon's.") var endpoint:
+        String?
+    @Option(help: "The S3 region. Default: AWS_REGION, else us-east-1.") var region: String?
+    @Flag(help: "Move the data that the directory already holds into its folder replaced-N.")
+    var replace = false
+    @Flag(
+        help:
+            "Serve the backup for looking things up, until you press Ctrl-C. Uses port \(readOnlyPort) and a temporary directory unless flags name others, and ignores the node's environment and file."
+    ) var readOnly = false
+    @Flag(help: "Start empty shards for those whose copies in the backup are damaged.")
+    var acceptMissingShards = false
+    @Option(help: "json prints the report as one object.") var output = OutputFormat.text
+    @OptionGroup(visibility: .hidden) var options: NodeFlags
+
+    func validate() throws {
+        if readOnly, replace || options.initialMembers != nil || options.join != nil {
+            throw ValidationError("--read-only makes a single node in an empty directory")
+        }
+    }
+
+    func run() async throws {
+        try await reportingErrors {
+            guard readOnly else { return try restore(await ConfigurationLoader.load(options)) }
+            let temporary =
+                "\(ProcessInfo.processInfo.environment["TMPDIR"] ?? "/var/tmp")/casenode-\(UUID())"
+            let values = options.values.merging([
+                "data-directory": temporary, "listen-port": "\(Self.readOnlyPort)",
+            ]) { given, _ in given }
+            let configuration = try NodeConfiguration(sources: [("flag", { values[$0.name] })])
+            do { try Self.removing(temporary) { try restore(configuration) } } catch {
+                try Scratch.remove(temporary)
+                throw error
+            }
+            let code = await CaseNodeCommand.serve(
+                configuration,
+                readerToken: "\(configuration.dataDirectory)/\(Restore.readerToken)"
+            )
+            try Scratch.remove(temporary)
+            if code != 0 { throw ExitCode(code) }
+        }
+    }
+
+    /// Runs `body`. If a signal ends the process meanwhile, deletes the directory at `path`, so
+    /// that no decrypted cases are left on disk.
+    private static func removing(_ path: String, onSignalDuring body: () throws -> Void) throws {
+        let sources = [SIGINT, SIGTERM, SIGHUP].map { number in
+            let source = DispatchSource.makeSignalSource(signal: number)
+            source.setEventHandler {
+                // Replace this process with a shell that removes the directory. That also stops the
+                // restore, which would otherwise keep creating files there.
+                let words =
+                    ["sh", "-c", "rm -rf \"$0\"; exit \(128 + number)", path].map {
+                        (word: String) in strdup(word)
+                    } + [nil]
+                execv("/bin/sh", words)
+                _exit(128 + number)
+            }
+            source.activate()
+            return source
+        }
+        defer { for source in sources { source.cancel() } }
+        try body()
+    }
+
+    private func restore(_ configuration: NodeConfiguration) throws {
+        let time = try time(members: configuration.initialMembers.count)
+        // Fail on a mistyped target or key before the data directory is touched.
+        _ = try repository(isPatient: false).manifest()
+        let report = try Restore(configuration, needsData: false, progress: showProgress).run(
+            from: repository(isPatient: true),
+            at: time,
+            secretKeys: secretKeys,
+            replaces: replace,
+            isReadOnly: readOnly,
+            acceptsMissingShards: acceptMissingShards
+        )
+        var lines = ["Restored \(report.cases) cases as they were at \(report.restoredTo)."]
+        lines += report.shards.filter { $0.lastEntryAt == nil }.map {
+            "Shard \($0.shard) is LOST with all its cases."
+        }
+        if report.erasedAgain > 0 {
+            lines.append("\(report.erasedAgain) of them were erased later, and stay erased.")
+        }
+        if !readOnly { lines += ["Missing: all changes since then."] + report.advice }
+        try report.show(lines, as: output)
+    }
+
+    private func repository(isPatient: Bool) throws -> Repository {
+        let environment = ProcessInfo.processInfo.environment
+        var key = ""
+        if let keyFile {
+            guard let bytes = FileManager.default.contents(atPath: keyFile) else {
+                throw ConfigurationError(option: "key-file", reason: "\(keyFile) can't be read")
+            }
+            key = String(decoding: bytes, as: UTF8.self).trimmingCharacters(
+                in: .whitespacesAndNewlines
+            )
+        }
+        return try Repository(
+            BackupTarget(
+                location: target.contains("://")
+                    ? target : URL(filePath: target).standardizedFileURL.path,
+                endpoint: endpoint ?? environment["AWS_ENDPOINT_URL"] ?? "",
+                region: region ?? environment["AWS_REGION"] ?? "",
+                accessKey: environment["AWS_ACCESS_KEY_ID"] ?? ""
+            ),
+            secret: environment["AWS_SECRET_ACCESS_KEY"] ?? "",
+            key: key,
+            isPatient: isPatient
+        )
+    }
+
+    private func time(members: Int) throws -> Timestamp? {
+        guard let at else { return nil }
+        func stamp(_ date: Date) -> Timestamp {
+            Timestamp(rawValue: Int64((date.timeIntervalSince1970 * 1_000).rounded()))
+        }
+        if let age = TimeSpan(at) {
+            guard members > 1 else { return stamp(.now) - age }
+            throw ConfigurationError(
+                option: "at",
+                reason: "all members need the same time: write \(stamp(.now) - age)"
+            )
+        }
+        // The parser would turn February 30 into March 2, so check the day on its own.
+        let day = Date.ISO8601FormatStyle().year().month().day()
+        guard
+            let date = try? Date.ISO8601FormatStyle(includingFractionalSeconds: at.contains("."))
+                .parse(at),
+            let named = try? day.parse(String(at.prefix(10))), at.hasPrefix(day.format(named))
+        else {
+            throw ConfigurationError(
+                option: "at",
+                reason:
+                    "'\(at)' is not a time: write 2026-03-01T09:30:00Z, with the zone, or an age such as 2h"
+            )
+        }
+        return stamp(date)
+    }
+}
+
+struct RecoverCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "recover",
+        abstract:
+            "Makes a new cluster of this stopped node alone, if the other nodes are lost for good.",
+        discussion: """
+            Reads the node's options, environment and configuration file to find its data \
+            directory (--data-directory). Run it on one node only: the former members can never rejoin with their \
+            data. It needs as much free space as the data takes, and keeps the old data in the \
+            folder replaced-N. The new cluster reads no mailbox, fires no timer and sends no mail \
+            until "casectl cluster open".
+
+            Exit codes: 0 done; 65 the data is damaged or incomplete; 78 the node is running, or \
+            the directory is not a node's data directory.
+            """
+    )
+
+    @Flag(
+        help:
+            "Keep the staff's tokens and sessions. Use it if this node was up to date, since it may have missed a revocation otherwise."
+    ) var keepTokens = false
+    @Flag(help: "Start empty shards for those that this node has no replica of.")
+    var acceptMissingShards = false
+    @Option(help: "json prints the report as one object.") var output = OutputFormat.text
+    @OptionGroup(visibility: .hidden) var options: NodeFlags
+
+    func run() async throws {
+        try await reportingErrors {
+            let report = try Restore(
+                await ConfigurationLoader.load(options),
+                needsData: true,
+                progress: showProgress
+            ).recover(keepsTokens: keepTokens, acceptsMissingShards: acceptMissingShards)
+            let shards = report.shards.map { shard in
+                "  shard \(shard.shard): "
+                    + (shard.lastEntryAt.map { "\(shard.cases) cases, last entry at \($0)" }
+                        ?? "LOST with all its cases")
+            }
+            try report.show(
+                ["Recovered \(report.cases) cases."] + shards + [
+                    "May be missing: changes after a shard's last entry, at the earliest from \(report.restoredTo).",
+                    "An idle shard gets an entry every minute, so an older time means that this node was behind.",
+                ] + report.advice,
+                as: output
+            )
+        }
+    }
+}
+
+extension RestoreReport {
+    fileprivate var cases: UInt64 { shards.reduce(0) { $0 + $1.cases } }
+
+    fileprivate var advice: [String] {
+        let others =
+            nodes.count > 1
+            ? "Restore all of the nodes \(nodes.map(String.init).joined(separator: ", ")): each must print the cluster \(cluster)."
+            : "This node is the whole new cluster. Don't repeat the command on other nodes: join them later, with empty data directories."
+        let steps = [
+            others,
+            "Start the node\(versionRaised ? " with this program: the data's cluster version was raised" : ""). It writes a new admin token to \(adminToken).",
+            tokensEnded ? "Give staff and programs new tokens: their old ones have ended." : nil,
+            mailboxesToSignIn.isEmpty
+                ? nil
+                : "Sign in again to \(mailboxesToSignIn.joined(separator: ", ")): the key of the old sign-in (secret.keys) is not here.",
+            "Make sure that the former cluster is stopped, then run: casectl cluster open",
+            "Start a backup in a new folder: casectl backup create TARGET",
+            replacedData
+                ? "Delete the former data when you no longer need it: it is in the data directory's newest folder replaced-*."
+                : nil,
+        ].compactMap { $0 }
+        return [
+            "Mail in connected mailboxes is read again. Piped mail, chats, calls and work at the desk are not.",
+            "", "Next:",
+        ] + zip(1..., steps).map { "  \($0). \($1)" }
+    }
+
+    fileprivate func show(_ lines: [String], as format: OutputFormat) throws {
+        let encoder = JSONEncoder()
+        encoder.keyEncodingStrategy = .convertToSnakeCase
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        let bytes =
+            format == .json ? try encoder.encode(self) : Data(lines.joined(separator: "\n").utf8)
+        try FileHandle.standardOutput.write(contentsOf: bytes + Data("\n".utf8))
+    }
+}
+
+private let lastProgress = Mutex(ContinuousClock.now)
+
+/// Prints at most one line a second.
+@Sendable private func showProgress(_ line: String) {
+    lastProgress.withLock { last in
+        guard last + .seconds(1) <= .now else { return }
+        last = .now
+        CaseNodeCommand.complain(line)
+    }
+}

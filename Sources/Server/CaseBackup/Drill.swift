@@ -1,0 +1,126 @@
+import CaseModel
+import CaseStore
+import CoordinatorCore
+import Primitives
+
+/// Tests a backup by restoring it. It restores one shard at a time to save disk space.
+package struct Drill: Sendable {
+    private let shipper: Shipper
+    private var repository: Repository { shipper.repository }
+
+    package init(of shipper: Shipper) { self.shipper = shipper }
+
+    /// Restores the latest backed-up state and verifies every case. Then checks that the objects
+    /// needed to restore earlier states are readable. Calls `verified` with each shard's number of
+    /// cases. Blocks its thread.
+    package func run(scratch: Scratch, verified: (UInt64) throws -> Void) throws {
+        let began = shipper.clock.now()
+        let restorer = try Restorer(repository, at: nil, scratch: scratch) { _ in }
+        guard restorer.time + BackupLimits.lagMax > began else {
+            throw BackupError("the backup ends at \(restorer.time)")
+        }
+        for group in restorer.groups {
+            try Scratch.with(scratch.path + "/store") { folder in
+                let location = StoreLocation(directory: folder.path, name: "drill")
+                try restorer.rebuild(group, at: location)
+                if let shard = group.shard {
+                    try verified(Self.verifyCases(of: shard, at: location))
+                }
+            }
+        }
+        for list in try repository.erasures() {
+            try ifKept(list) { _ = try repository.get(list.path) as ErasedCases }
+        }
+        try checkSegments(from: restorer.groups.map(checkCopies))
+    }
+
+    private static func verifyCases(of shard: ShardID, at location: StoreLocation) throws -> UInt64
+    {
+        var configuration = StoreConfiguration()
+        configuration.readerAgeMax = configuration.snapshotAgeMax
+        let store = try ShardStore(at: location, shard: shard, configuration: configuration)
+        var (count, last): (UInt64, CaseID?) = (0, nil)
+        repeat {
+            last = try store.read { reader throws(StoreError) in
+                let ids = try reader.caseIDs(after: last)
+                for id in ids {
+                    guard case .intact = try reader.verify(id) else {
+                        throw .corrupt(detail: "the audit chain of case \(id) is broken")
+                    }
+                }
+                count += UInt64(ids.count)
+                return ids.last
+            }
+        } while last != nil
+        let expected = store.state.counts.reduce(0, +)
+        try store.close()
+        guard count == expected else {
+            throw BackupError("shard \(shard) has \(count) of its \(expected) cases")
+        }
+        return count
+    }
+
+    /// Checks that a Raft group's backed-up snapshots and their data blocks are readable. Returns
+    /// the oldest snapshot.
+    private func checkCopies(of group: GroupID) throws -> BackupCopy? {
+        var (oldest, seen): (BackupCopy?, Set<String>) = (nil, [])
+        for object in try repository.copies(of: group) {
+            try ifKept(object) {
+                let copy: BackupCopy = try repository.get(object.path)
+                oldest = oldest ?? copy
+                let names = copy.dump.tables.flatMap(\.blocks).filter { seen.insert($0).inserted }
+                _ = try names.map(threads: BackupLimits.fetchesMax) {
+                    _ = try repository.get("blocks/\(group.rawValue)/\($0)") as RowBlock
+                }
+            }
+        }
+        return oldest
+    }
+
+    /// Checks that the backup has all log entries since each Raft group's oldest snapshot. Missing
+    /// entries are accepted only if the leader marked them as skipped (`base`) when it uploaded the
+    /// following ones.
+    private func checkSegments(from copies: [BackupCopy?]) throws {
+        guard let first = copies.compactMap({ $0?.startedAt }).min() else { return }
+        var reached = copies.map { $0?.index ?? LogIndex(.max) }
+        try repository.segments(
+            in: (first - BackupLimits.clockSlack)...max(first, shipper.clock.now())
+        ) { day in
+            let extents = try day.map(threads: BackupLimits.fetchesMax) { object in
+                switch try repository.attempt(object.path) as Result<BackupSegment, _> {
+                case .success(let segment):
+                    return segment.runs.map {
+                        (group: Int($0.group), base: $0.base, after: $0.after, last: $0.last)
+                    }
+                case .failure(let damage):
+                    try ifKept(object) { throw damage }
+                    return []
+                }
+            }
+            for (object, runs) in zip(day, extents) {
+                for run in runs where run.group < reached.count {
+                    if run.after > max(reached[run.group], run.base) {
+                        try ifKept(object) {
+                            throw Damage(
+                                "entries before \(repository.location)/\(object.path) are missing"
+                            )
+                        }
+                    }
+                    reached[run.group] = max(reached[run.group], run.last)
+                }
+            }
+            return true
+        }
+    }
+
+    /// Runs `check` unless `object` is obsolete: it has expired, or an admin replaced it after a
+    /// failed test restore. If `check` finds damage but the object has expired meanwhile, the error
+    /// is ignored.
+    private func ifKept(_ object: Repository.Dated, _ check: () throws -> Void) throws {
+        var isKept: Bool {
+            object.time >= max(shipper.plan.trustedFrom, shipper.clock.now() - shipper.plan.keep)
+        }
+        guard isKept else { return }
+        do { try check() } catch is Damage where !isKept { return }
+    }
+}

@@ -1,0 +1,174 @@
+import CCurl
+import CoordinatorCore
+import Foundation
+import Mail
+import Primitives
+import Synchronization
+
+/// A folder of an S3 bucket, addressed by path. libcurl signs the requests.
+final class S3Store: ObjectStore {
+    static let scheme = "s3://"
+    /// The maximum number of attempts per request. S3 expects clients to retry after a server
+    /// error.
+    private let attemptsMax: Int
+    /// The first pause between two attempts. It doubles each time.
+    private static let retrySeconds = 0.25
+    /// A request fails if no data is transferred for this many seconds.
+    private static let stalledSecondsMax = 20
+    /// The timeout of a whole request, in seconds. It is long enough to transfer the largest log
+    /// segment at 0.2 Mbit/s.
+    private static let secondsMax = 600
+
+    /// A libcurl handle, which keeps its connection open between requests.
+    ///
+    /// `@unchecked Sendable` is safe because only one thread uses it at a time, after removing it
+    /// from the `idle` pool.
+    private final class Connection: @unchecked Sendable {
+        let handle = Curl.handle("", secondsMax: S3Store.secondsMax)
+
+        deinit { curl_easy_cleanup(handle) }
+    }
+
+    private let bucketURL: String
+    /// The folder with a final slash, or empty for the whole bucket.
+    private let prefix: String
+    private let region: String
+    private let accessKey: String
+    private let secret: String
+    private let idle = Mutex<[Connection]>([])
+
+    init(_ target: BackupTarget, secret: String, isPatient: Bool) throws {
+        attemptsMax = isPatient ? 9 : 3
+        let parts = target.location.dropFirst(Self.scheme.count).split(separator: "/")
+        region = target.region.isEmpty ? "us-east-1" : target.region
+        // Reject characters that need URL escaping, because Debian's libcurl does not escape the
+        // path when it signs a request.
+        guard let bucket = parts.first,
+            (parts + [region[...]]).allSatisfy({
+                $0.wholeMatch(of: /[A-Za-z0-9_][A-Za-z0-9._-]*/) != nil
+            })
+        else {
+            throw BackupError(
+                "write s3://BUCKET/FOLDER and its region with letters, digits, '.', '_' and '-'"
+            )
+        }
+        let endpoint =
+            target.endpoint.isEmpty ? "https://s3.\(region).amazonaws.com" : target.endpoint
+        guard let server = endpoint.wholeMatch(of: #/(https?://[^/@?#\s]+)/?/#)?.1 else {
+            throw BackupError("the endpoint must be a server, as https://s3.example.com")
+        }
+        guard !target.accessKey.isEmpty, !secret.isEmpty else {
+            throw BackupError(
+                "S3 needs an access key: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
+            )
+        }
+        bucketURL = "\(server)/\(bucket)"
+        prefix = parts.dropFirst().map { "\($0)/" }.joined()
+        (accessKey, self.secret) = (target.accessKey, secret)
+    }
+
+    func put(_ bytes: [UInt8], as name: String) throws {
+        _ = try request("PUT", "/\(prefix)\(name)", bytes)
+    }
+
+    func get(_ name: String) throws -> [UInt8]? { try request("GET", "/\(prefix)\(name)") }
+
+    func remove(_ name: String) throws { _ = try request("DELETE", "/\(prefix)\(name)") }
+
+    func list(_ folder: String) throws -> [String] {
+        let path = prefix + (folder.isEmpty ? "" : folder + "/")
+        var (names, last) = (Set<String>(), "")
+        while true {
+            // Paginate with `start-after` instead of S3's continuation token. The token may contain
+            // `+`, and some libcurl versions then compute a wrong request signature.
+            let query = OAuthTokens.query([
+                "list-type": "2", "prefix": path, "delimiter": "/", "start-after": last,
+            ])
+            let page = String(decoding: try request("GET", "?" + query) ?? [], as: UTF8.self)
+            // Append `~` to each subfolder's name, so that the next page starts after everything in
+            // that subfolder. The tilde sorts last.
+            let keys =
+                Self.elements("Key", page)
+                + Self.elements("Prefix", page).filter { $0 != path }.map { $0 + "~" }
+            names.formUnion(keys.map { String($0.dropFirst(path.count).prefix { $0 != "/" }) })
+            if Self.elements("IsTruncated", page) == ["false"] {
+                return names.subtracting([""]).sorted()
+            }
+            guard let next = keys.max(), next > last else {
+                throw BackupError("\(bucketURL): the server does not answer as S3 does")
+            }
+            last = next
+        }
+    }
+
+    /// Returns the text of every XML element called `name`. No unescaping is needed, because the
+    /// names of backup objects contain no special XML characters.
+    private static func elements(_ name: String, _ xml: String) -> [String] {
+        xml.components(separatedBy: "<\(name)>").dropFirst().map { String($0.prefix { $0 != "<" }) }
+    }
+
+    /// Returns the response's body, or nil if the object does not exist.
+    private func request(
+        _ method: String,
+        _ path: String,
+        _ body: [UInt8] = [],
+        attempt: Int = 1
+    ) throws -> [UInt8]? {
+        let (code, status, response) = perform(method, bucketURL + path, body)
+        if code == CURLE_OK, (200..<300).contains(status) { return response }
+        let isTransient = code != CURLE_OK || status >= 500 || status == 429
+        if isTransient, attempt < attemptsMax {
+            Thread.sleep(forTimeInterval: Self.retrySeconds * Double(1 << (attempt - 1)))
+            return try request(method, path, body, attempt: attempt + 1)
+        }
+        guard code == CURLE_OK else { throw BackupError("\(MailServerError(code, at: bucketURL))") }
+        let reason: String
+        switch Self.elements("Code", String(decoding: response, as: UTF8.self)).first {
+        case "NoSuchKey" where method != "PUT": return nil
+        case "NoSuchBucket": reason = "there is no such bucket"
+        case "InvalidAccessKeyId", "SignatureDoesNotMatch":
+            reason = "the server refused the access key or its secret"
+        case "AccessDenied":
+            reason = "the access key must be allowed to list, read, write and delete"
+        case "PermanentRedirect", "AuthorizationHeaderMalformed":
+            reason = "the bucket is not in the region \(region)"
+        case let other:
+            reason = "the server answered \(status) \(other?.filter(\.isLetter).prefix(40) ?? "")"
+        }
+        throw BackupError("\(bucketURL): \(reason)")
+    }
+
+    private func perform(
+        _ method: String,
+        _ url: String,
+        _ body: [UInt8]
+    ) -> (CURLcode, status: Int, [UInt8]) {
+        let connection = idle.withLock { $0.popLast() } ?? Connection()
+        defer { idle.withLock { $0.append(connection) } }
+        let handle = connection.handle
+        var headers = curl_slist_append(nil, "x-amz-content-sha256: \(SHA256Digest(hashing: body))")
+        headers = curl_slist_append(headers, "content-type: application/octet-stream")
+        defer { curl_slist_free_all(headers) }
+        ccurl_set_pointer(handle, CURLOPT_HTTPHEADER, headers)
+        ccurl_set_text(handle, CURLOPT_URL, url)
+        ccurl_set_text(handle, CURLOPT_CUSTOMREQUEST, method)
+        ccurl_set_text(handle, CURLOPT_AWS_SIGV4, "aws:amz:\(region):s3")
+        ccurl_set_text(handle, CURLOPT_USERNAME, accessKey)
+        ccurl_set_text(handle, CURLOPT_PASSWORD, secret)
+        ccurl_set_number(handle, CURLOPT_LOW_SPEED_LIMIT, 1)
+        ccurl_set_number(handle, CURLOPT_LOW_SPEED_TIME, Self.stalledSecondsMax)
+        return body.withUnsafeBytes { body in
+            ccurl_set_number(handle, CURLOPT_POSTFIELDSIZE, body.count)
+            ccurl_set_pointer(
+                handle,
+                CURLOPT_POSTFIELDS,
+                UnsafeMutableRawPointer(mutating: body.baseAddress)
+            )
+            if body.isEmpty { ccurl_set_number(handle, CURLOPT_HTTPGET, 1) }
+            let (code, response) = Curl.perform(handle, bytesMax: BackupLimits.objectBytesMax)
+            var status = 0
+            ccurl_response_code(handle, &status)
+            return (code, status, response)
+        }
+    }
+}

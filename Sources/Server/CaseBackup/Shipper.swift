@@ -1,0 +1,198 @@
+import CaseStore
+import CoordinatorCore
+import Foundation
+import Primitives
+import RaftCore
+import ShardRuntime
+import Synchronization
+
+/// Backs up the Raft groups that this node leads.
+///
+/// Nodes can write to the same backup without a lock. Each node uploads only committed entries and
+/// uses its own object names. If two leaders upload the same entry, a restore skips the duplicate.
+///
+/// Invariant: a node's progress record (`BackupHead`) refers only to objects that are already
+/// stored durably in the backup.
+package final class Shipper: Sendable {
+    package let plan: BackupPlan
+    package let repository: Repository
+    let node: NodeID
+    let clock: SystemClock
+    /// The backup's current progress. It is copied to `published` after it has been saved to the
+    /// backup target.
+    let progress: Mutex<BackupHead>
+    private let published = Mutex<BackupHead?>(nil)
+    /// Prevents concurrent runs of `ship`.
+    private let round = Mutex(())
+    /// The Raft groups whose expired backup objects must still be deleted. A group is added when a
+    /// new full copy of its store has been uploaded.
+    let unexpired = Mutex<Set<GroupID>>([])
+
+    package init(
+        _ plan: BackupPlan,
+        _ repository: Repository,
+        node: NodeID,
+        shardCount: Int,
+        clock: SystemClock
+    ) {
+        (self.plan, self.repository, self.node, self.clock) = (plan, repository, node, clock)
+        progress = Mutex(BackupHead(begunAt: plan.begunAt, shardCount: shardCount))
+    }
+
+    /// The backup progress of all nodes, as of the last successful call to `ship`. Nil until then.
+    package var head: BackupHead? { published.withLock { $0 } }
+
+    /// Tells the replicas to keep the log entries that are not backed up yet. This includes
+    /// followers, because a follower may become leader and then has to upload these entries.
+    package static func keepUnshipped(
+        in replicas: [any BackupSource],
+        _ head: BackupHead?,
+        at now: Timestamp
+    ) {
+        for replica in replicas {
+            let progress = head?[replica.group] ?? GroupProgress()
+            let share = BackupLimits.nodeBacklogBytes / replicas.count
+            let isCurrent = now < progress.mark.time + BackupLimits.currentLagMax
+            replica.keep(
+                (progress.shipped, isCurrent ? max(share, BackupLimits.groupBacklogBytes) : share)
+            )
+        }
+    }
+
+    /// Runs one backup round. Reads all nodes' progress, uploads new log entries and the IDs
+    /// of erased cases, then saves this node's progress. This is a blocking call.
+    package func ship(_ replicas: [any BackupSource], members: [NodeID]) throws {
+        try round.withLock { _ in
+            // Check that the backup's manifest exists. If the backup volume is not mounted, writes
+            // would silently go to the local disk.
+            let manifest = try repository.manifest()
+            guard manifest.begunAt == plan.begunAt else {
+                throw BackupError("\(repository.location) holds another backup by now")
+            }
+            // Read this node's own record too. It is ahead if a virtual machine was reverted
+            // together with its memory.
+            let stored = try repository.head(of: manifest, nodes: head == nil ? nil : members)
+            progress.withLock { $0.merge(stored) }
+
+            let time = clock.now()
+            let leaders = replicas.confirmedLeaders().map {
+                ($0, ($0.storedMachine as any MachineFile).applied.index)
+            }
+            try refuseFork(leaders)
+            try shipErasures(leaders.map(\.0))
+            try shipEntries(leaders)
+            let next = progress.withLock { head in
+                for (leader, index) in leaders
+                where head[leader.group].isWhole && head[leader.group].copiedAt <= time {
+                    head[leader.group].merge(
+                        GroupProgress(mark: BackupMark(index: index, time: time))
+                    )
+                }
+                return head
+            }
+            try repository.put(next, as: "heads/\(node)")
+            published.withLock { $0 = next }
+        }
+    }
+
+    /// Stops the backup permanently if it holds log entries that the cluster has lost, for example
+    /// because a virtual machine was reverted to a snapshot. The cluster would reuse those entries'
+    /// indexes, and a restore would then mix the old and the new entries.
+    private func refuseFork(_ leaders: [(any BackupSource, LogIndex)]) throws {
+        let head = progress.withLock { head in
+            if leaders.contains(where: { $1 < head[$0.group].shipped }) { head.isForked = true }
+            return head
+        }
+        guard head.isForked else { return }
+        try repository.put(head, as: "heads/\(node)")
+        throw BackupError(
+            "\(repository.location) has changes that this cluster has lost: restore it, or start a backup in a new folder"
+        )
+    }
+
+    private func shipEntries(_ leaders: [(any BackupSource, LogIndex)]) throws {
+        var (segment, bytes) = (BackupSegment(), 0)
+        for (leader, last) in leaders {
+            var known = progress.withLock { $0[leader.group] }
+            while known.shipped < last {
+                let entries =
+                    known.base == .zero
+                    ? [] : try leader.entries(after: known.shipped, through: last)
+                guard let end = entries.last?.index else {
+                    // Either the backup is new, or it fell so far behind that the log no longer has
+                    // the next entries. Continue from the latest index. A new full copy of the
+                    // store will cover the gap.
+                    progress.withLock {
+                        $0[leader.group].merge(GroupProgress(base: last, shipped: last))
+                    }
+                    break
+                }
+                segment.runs.append(
+                    EntryRun(
+                        group: leader.group.rawValue,
+                        after: known.shipped,
+                        base: known.base,
+                        entries: entries.map {
+                            EntryRun.Item(term: $0.term, command: $0.command ?? [])
+                        }
+                    )
+                )
+                known.shipped = end
+                bytes += entries.reduce(0) { $0 + $1.payload.count }
+                guard bytes >= BackupLimits.segmentBytes else { continue }
+                try put(segment)
+                (segment, bytes) = (BackupSegment(), 0)
+            }
+        }
+        if !segment.runs.isEmpty { try put(segment) }
+    }
+
+    private func put(_ segment: BackupSegment) throws {
+        let time = nextName()
+        try repository.put(segment, as: "entries/\(Repository.day(time))/\(time.rawValue)-\(node)")
+        progress.withLock { head in
+            for run in segment.runs {
+                head[GroupID(rawValue: run.group)].merge(GroupProgress(shipped: run.last))
+            }
+        }
+    }
+
+    /// Returns the timestamp for the next backup object's name. It is later than that of every
+    /// known log segment, so names sort in log order even if a former leader's clock was ahead.
+    private func nextName() -> Timestamp {
+        progress.withLock { head in
+            head.segmentAt = max(clock.now(), head.segmentAt + TimeSpan(milliseconds: 1))
+            return head.segmentAt
+        }
+    }
+
+    /// Uploads the IDs of erased cases as a separate list. Restoring to an earlier time would bring
+    /// these cases back, so the restore must erase them again. With the list, it need not search
+    /// the later log entries for them.
+    private func shipErasures(_ leaders: [any BackupSource]) throws {
+        var (erased, next) = (ErasedCases(), progress.withLock { $0 })
+        for leader in leaders {
+            guard let machine = leader.storedMachine as? ShardMachine,
+                machine.applied.index > next[leader.group].shipped
+            else { continue }
+            let (known, end) = (next[leader.group].erasuresBefore, machine.time)
+            let window = BackupLimits.erasureWindow
+            for start in stride(
+                from: (known == .zero ? end : known).rawValue,
+                through: end.rawValue,
+                by: Int(window.milliseconds)
+            ).map(Timestamp.init(rawValue:)) {
+                erased.ids += try machine.read { reader throws(StoreError) in
+                    try reader.erasedCases(in: start...(start + window))
+                }
+            }
+            // A shard's time is zero until it applies its first command. Use the backup's start
+            // time in that case.
+            next[leader.group].erasuresBefore = end == .zero ? plan.begunAt : end
+        }
+        if !erased.ids.isEmpty {
+            try repository.put(erased, as: "erased/\(nextName().rawValue)-\(node)")
+        }
+        progress.withLock { $0.merge(next) }
+    }
+}

@@ -1,0 +1,177 @@
+import CaseModel
+import CaseServices
+import CoordinatorCore
+import Foundation
+import Glibc
+import Primitives
+import ShardRuntime
+
+/// Bootstraps the cluster at first start. Creates the first admin and writes their token to the
+/// bootstrapping node's data directory.
+///
+/// With several nodes, the system group's leader bootstraps. The group accepts only one bootstrap
+/// command.
+struct ClusterBootstrap {
+    /// The polling interval of a node that waits for the bootstrap.
+    static let pauseMilliseconds: Int64 = 50
+    /// The first admin's name in the directory.
+    static let admin = PrincipalID("admin")
+
+    let parts: NodeAssembly
+    let system: ReplicaHost<SystemMachine>
+    /// The peer address of a node that bootstraps alone. Nil if other nodes cannot connect to it.
+    let ownPeerAddress: String?
+
+    private var isFounded: Bool { system.machine.state.cluster != nil }
+
+    /// Returns once this node knows that the cluster is bootstrapped. Resumes an interrupted first
+    /// start.
+    func run() async throws {
+        guard !parts.directory.isJoiner else { return try await beTakenIn() }
+        let isFirst = !isFounded
+        let others = parts.configuration.initialMembers.filter { $0.id != parts.directory.nodeID }
+        if isFirst, !others.isEmpty {
+            parts.logger.notice(
+                "waits for the other founders",
+                metadata: ["nodes": "\(others.map { "\($0.id)" }.joined(separator: " "))"]
+            )
+        }
+        // On a single node, enter the loop even if `isFounded` is true. Its log may hold a
+        // bootstrap entry that is not applied yet, and `leads()` waits for that entry. A node with
+        // peers need not wait, because they send it any missing entries.
+        while !isFounded || others.isEmpty && parts.knownMembers.count <= 1 {
+            guard try await leads() else {
+                try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds))
+                continue
+            }
+            if isFounded { break }
+            try await found()
+        }
+        if isFirst { try dropUnusedToken() }
+        try markFounded()
+    }
+
+    /// Waits until this joining node has received the system group's state, which lists it as a
+    /// member.
+    private func beTakenIn() async throws {
+        if !isFounded {
+            parts.logger.notice(
+                "waits to be taken in: casectl node join, with an admin's token",
+                metadata: ["node": "\(parts.directory.nodeID)"]
+            )
+        }
+        while !isFounded { try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds)) }
+        try markFounded()
+    }
+
+    /// Writes a marker file that records the completed bootstrap. If the marker exists at a later
+    /// start, a missing log is an error.
+    private func markFounded() throws {
+        guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
+        try DataDirectory.writeDurably([], to: parts.directory.foundedPath, mode: 0o644)
+    }
+
+    /// Whether this node leads the system group. Waits for any election in progress.
+    private func leads() async throws -> Bool {
+        let failure = await withCheckedContinuation {
+            (waiter: CheckedContinuation<ReplicaFailure?, Never>) in
+            system.read { waiter.resume(returning: $0) }
+        }
+        switch failure {
+        case nil: return true
+        case .notLeader: return false
+        case .some(let failure): throw failure
+        }
+    }
+
+    private func found() async throws {
+        let secret = try adminSecret()
+        let founding = ClusterFounding(
+            clusterID: parts.directory.clusterID,
+            secret: ServiceContext.randomBytes(ClusterFounding.secretBytes),
+            shardCount: UInt32(parts.configuration.shardCount),
+            members: members,
+            admin: Self.admin,
+            adminToken: NewToken(
+                id: TokenSecret.makeID(),
+                secretHash: secret.hash,
+                principal: Self.admin,
+                kind: .node
+            )
+        )
+        let command = StampedSystemCommand(at: .zero, command: .initialize(founding))
+        let outcome = await withCheckedContinuation {
+            (waiter: CheckedContinuation<Result<SystemResult, ReplicaFailure>, Never>) in
+            system.propose(command) { waiter.resume(returning: $0) }
+        }
+        switch outcome {
+        case .success(.accepted):
+            parts.logger.notice(
+                "a new cluster; its admin's token is in a file of mode 0600",
+                metadata: ["file": "\(parts.adminTokenPath)"]
+            )
+        case .success(.refused(.alreadyInitialized)): break
+        case .success(.refused(let refusal)): throw refusal
+        // Ignore the loss of leadership. The new leader either already has the bootstrap command in
+        // its log or proposes one itself.
+        case .failure(.notLeader), .failure(.outcomeUnknown): break
+        case .failure(let failure): throw failure
+        }
+    }
+
+    /// The initial members. The client addresses of other nodes are not known yet, so their peer
+    /// addresses serve as placeholders until those nodes report them.
+    private var members: [Member] {
+        let (configuration, node) = (parts.configuration, parts.directory.nodeID)
+        let address = parts.clientAddress
+        guard !configuration.initialMembers.isEmpty else {
+            return [
+                Member(
+                    id: node,
+                    peerAddress: ownPeerAddress ?? address,
+                    clientAddress: address,
+                    versionKnown: system.machine.versionKnown
+                )
+            ]
+        }
+        return configuration.initialMembers.map { founder in
+            Member(
+                id: founder.id,
+                peerAddress: founder.peerAddress,
+                clientAddress: founder.id == node ? address : founder.peerAddress,
+                versionKnown: system.machine.versionKnown
+            )
+        }
+    }
+
+    /// Reads or creates the admin token. It is synced to disk before it is proposed, so a crash
+    /// cannot lock the admin out.
+    private func adminSecret() throws -> TokenSecret {
+        let path = parts.adminTokenPath
+        if access(path, F_OK) == 0 {
+            let text = try String(contentsOfFile: path, encoding: .utf8)
+            return TokenSecret(text: text.trimmingCharacters(in: .whitespacesAndNewlines))
+        }
+        guard parts.configuration.adminTokenPath.isEmpty else {
+            throw ConfigurationError(option: "admin-token-file", reason: "\(path) is not there")
+        }
+        let secret = TokenSecret.make()
+        try DataDirectory.writeDurably(Array((secret.text + "\n").utf8), to: path, mode: 0o600)
+        return secret
+    }
+
+    /// Deletes the admin token that this node generated if another node bootstrapped the cluster
+    /// first. The token was then never registered.
+    private func dropUnusedToken() throws {
+        let path = parts.directory.adminTokenPath
+        guard parts.configuration.adminTokenPath.isEmpty, access(path, F_OK) == 0 else { return }
+        let secret = try adminSecret()
+        let now = system.machine.time
+        guard system.machine.state.authenticate(tokenHash: secret.hash, at: now) == nil else {
+            return
+        }
+        guard unlink(path) == 0 else {
+            throw DataDirectoryError.io(path: path, reason: String(cString: strerror(errno)))
+        }
+    }
+}

@@ -1,0 +1,55 @@
+import CaseProtocol
+import Primitives
+import ShardRuntime
+
+extension MetricSources {
+    /// Returns the node's main load statistics for display to an operator. They are a subset of
+    /// `/metrics`.
+    func load() async throws -> PBLoadResponse {
+        let groups = try await context.figures()
+        let (commit, sync) = (meters.commit.value, meters.logSync.value)
+        let process = ProcessFigures(dataDirectory: dataDirectory)
+        let now = NodeMeters.now()
+        return PBLoadResponse.with {
+            $0.nodeID = context.node.rawValue
+            $0.clockNs = now
+            $0.uptimeMs = UInt64(max(0, Double(SystemClock.wall().rawValue) - startedAt * 1_000))
+            $0.objections = health.objections
+            $0.calls = calls.all.reduce(0) { $0 + $1.method.ended.value.count }
+            $0.callsOpen = calls.open
+            $0.connections = UInt64(connections())
+            $0.commands = meters.proposed.value
+            $0.commits = commit.count
+            $0.commitNs = commit.nanoseconds
+            $0.syncs = sync.count
+            $0.syncNs = sync.nanoseconds
+            $0.logBytes = UInt64(log.segmentsKnown * log.segmentBytesEach)
+            $0.diskFreeBytes = process.diskFreeBytes
+            $0.diskSizeBytes = process.diskSizeBytes
+            $0.residentBytes = process.residentBytes
+            $0.processorMs = UInt64(process.processorSeconds * 1_000)
+            $0.groups = groups.map(PBGroupLoad.init)
+        }
+    }
+}
+
+extension PBGroupLoad {
+    init(_ figures: GroupFigures) {
+        self.init()
+        let status = figures.status
+        group = status.group.rawValue
+        leader = status.lead.rawValue
+        leads = figures.isReady && status.lead == status.id
+        term = status.term.rawValue
+        commitIndex = status.commit.rawValue
+        appliedIndex = status.applied.rawValue
+        lags = figures.lags.map { lag in
+            PBMemberLag.with {
+                $0.nodeID = lag.node.rawValue
+                $0.entries = lag.entries
+            }
+        }
+        storeBytes = figures.storeBytes + figures.storeWALBytes
+        silentMs = figures.silentMilliseconds ?? -1
+    }
+}

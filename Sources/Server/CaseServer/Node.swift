@@ -1,0 +1,428 @@
+import CaseBackup
+import CaseModel
+import CaseProtocol
+import CaseServices
+import CaseStore
+import CoordinatorCore
+import Foundation
+import HTTP2Transport
+import Logging
+import NIOCore
+import NIOPosix
+import Primitives
+import RPC
+import RaftCore
+import ReplicationLog
+import ServiceLifecycle
+import ShardRuntime
+
+/// A cluster node, with its data directory, log, replicas, services and coordinator.
+///
+/// Every write acknowledged to a client is in the log on stable storage. If a sync or an apply
+/// fails, the process exits (`NodeExit.storage`) before it sends another response.
+package final class Node: Service, Sendable {
+    /// How long calls may continue after a shutdown is requested, in seconds.
+    static let drainSeconds: Int64 = 10
+    /// The size limit in bytes for health and reflection requests, which need no token. They
+    /// contain only the name of a service or protobuf type.
+    static let openRequestBytesMax = 4 << 10
+    /// The memory limit in bytes for all client connections together; see `MemoryBudget`. It is
+    /// enough to receive several mails of the maximum size concurrently.
+    static let connectionBytesMax = 256 << 20
+
+    /// The address on which the node listens for clients.
+    package let address: String
+    /// The time that the node uses for timestamps. It can differ from the machine's clock.
+    package var time: Timestamp { context.clock.now() }
+    /// The address advertised to clients.
+    package let clientAddress: String
+    /// The paths of the node's certificate and key (PEM), or nil without TLS.
+    package let certificate: (path: String, key: String)?
+    /// The path of the file with the initial admin token.
+    package let adminTokenPath: String
+    /// The address that serves health probes and metrics, or nil if they are not served.
+    package let operationsAddress: String?
+    /// The table that tracks and limits connections to the web UI.
+    package var deskConnections: ConnectionTable { parts.places.desk }
+
+    private let parts: NodeAssembly
+    private let network: PeerNetwork?
+    private let registration: Task<Void, Never>?
+    private let recovery: Task<Void, Never>
+    private let clocks: ClockExchange?
+    private let replicaManager: ReplicaManager<ReplicaFactory>
+    private let reconciler: MembershipReconciler<ShardMachine>
+    private let removal: Removal
+    private let context: ServiceContext
+    private let coordinator: CoordinatorHost
+    private let features: Features
+    private let work: Task<Void, Never>
+    private let server: RPCServer
+    private let health: HealthService
+    private let operations: Operations
+
+    /// Opens or creates the data directory, recovers its state or bootstraps a new cluster, and
+    /// starts listening.
+    /// - Parameters:
+    ///   - configuration: the node's options.
+    ///   - logFiles: the file system for the replication log. Tests can replace it.
+    ///   - logger: the node's logger. It receives only ids, never case content.
+    /// - Returns: the listening node.
+    /// - Throws: typed errors that say what to do. A directory that belongs to another node or
+    ///   cluster, or has a newer format, is left unchanged.
+    package static func start(
+        _ configuration: NodeConfiguration,
+        logFiles: any LogFileSystem = POSIXFileSystem(),
+        logger: Logger
+    ) async throws -> Node {
+        var configuration = configuration
+        if configuration.listenPort == 0 {
+            configuration.listenPort = try await freePort(configuration.listenHost)
+        }
+        // Check the port before creating files or bootstrapping a cluster.
+        try await requireFree(configuration.listenHost, configuration.listenPort)
+        let directory = try openDirectory(configuration)
+        // Refuse to start after an unfinished restore. Otherwise the node would bootstrap an empty
+        // cluster, and the data would appear to be lost.
+        guard directory.hasData || access(directory.restoringPath, F_OK) != 0 else {
+            throw DataDirectoryError.damaged(
+                path: directory.path,
+                reason: "holds an unfinished restore: run casenode restore again"
+            )
+        }
+        if directory.origin == .alone, configuration.expectedCluster != directory.clusterID {
+            // A restore made this node the only member of a new cluster. Ignore the old cluster's
+            // members, which are still listed in the options.
+            (configuration.initialMembers, configuration.join) = (
+                configuration.ownMember.map { [$0] } ?? [], []
+            )
+        }
+        let operations: Operations
+        do {
+            operations = try await Operations.start(configuration, logger: logger)
+        } catch {
+            directory.release()
+            throw error
+        }
+        do {
+            let assembly = try NodeAssembly(configuration, directory, fileSystem: logFiles, logger)
+            do {
+                return try await Node(assembly, operations)
+            } catch {
+                assembly.ticker.abandon()
+                await assembly.close {}
+                throw error
+            }
+        } catch {
+            await operations.stop()
+            throw error
+        }
+    }
+
+    private static func openDirectory(
+        _ configuration: NodeConfiguration
+    ) throws(DataDirectoryError) -> DataDirectory {
+        let node = configuration.nodeID > 0 ? NodeID(UInt64(configuration.nodeID)) : nil
+        let cluster = configuration.expectedCluster
+        return try DataDirectory(
+            path: configuration.dataDirectory,
+            newNodeID: node ?? NodeID(1),
+            newClusterID: cluster ?? ServiceContext.randomBytes(16),
+            joins: !configuration.join.isEmpty,
+            expectedNode: node,
+            expectedCluster: cluster
+        )
+    }
+
+    private static func requireFree(_ host: String, _ port: Int) async throws {
+        do {
+            try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+                .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+                .bind(host: host, port: port).get().close()
+        } catch {
+            // Report a temporary failure instead of a configuration error, because the process that
+            // holds the port may be about to exit.
+            throw RPCStatus(
+                .unavailable,
+                "can't listen on \(host):\(port): \(TransportError.systemWords(error))"
+            )
+        }
+    }
+
+    /// Returns a port that is currently free. The port must be known before the node listens,
+    /// because bootstrapping records the members' addresses. If another process binds the port
+    /// meanwhile, startup fails with an error.
+    private static func freePort(_ host: String) async throws -> Int {
+        let channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .bind(host: host, port: 0).get()
+        let port = channel.localAddress?.port
+        try await channel.close()
+        guard let port else {
+            throw ConfigurationError(option: "listen-host", reason: "\(host) has no ports")
+        }
+        return port
+    }
+
+    private init(_ parts: NodeAssembly, _ operations: Operations) async throws {
+        self.operations = operations
+        operationsAddress = operations.address
+        self.parts = parts
+        let (configuration, group, log) = (parts.configuration, parts.group, parts.log)
+        adminTokenPath = parts.adminTokenPath
+        clientAddress = parts.clientAddress
+        certificate = NodeTLS.files(configuration, parts.directory)
+        let startedAt = SystemClock.monotonicMilliseconds()
+        let network = try PeerNetwork.make(parts)
+        self.network = network
+        let node = parts.directory.nodeID
+        let removal = Removal(node: node)
+        self.removal = removal
+        network?.links.whenRemoved { removal.happened() }
+        let calls = network.map { RPCPeerClient(links: $0.links) }
+        let peers: any PeerClient = calls ?? NoPeers()
+        let factory = ReplicaFactory(parts, peers: network?.links ?? NoPeers())
+        let system = Self.route(try await Self.system(factory, network), node, peers)
+        replicaManager = try await Self.replicaManager(factory, network, system)
+        context = ServiceContext(
+            node: node,
+            shards: replicaManager.routes,
+            system: system,
+            clock: parts.clock,
+            readers: parts.readers,
+            secretKeys: try parts.directory.secretKeys(),
+            isAlive: { network?.links.isAlive($0) ?? ($0 == node) }
+        )
+        network?.serve(context)
+        coordinator = CoordinatorHost(
+            node: node,
+            shards: context.shards,
+            system: context.system,
+            clock: context.clock,
+            peers: peers,
+            meters: parts.meters,
+            logger: parts.logger,
+            zones: ZoneFiles.rules,
+            read: { [context] in context.readDispatch($0, from: $1, $2) }
+        )
+        let coordinator = coordinator
+        network?.routes.hear(coordinator)
+        features = Features(
+            context,
+            coordinator: coordinator,
+            cluster: ClusterService(
+                context: context,
+                log: log,
+                startedAt: startedAt,
+                calls: calls,
+                load: { [health = operations.health] in try await health.sources?.load() },
+                logger: parts.logger
+            ),
+            mailSecretPath: configuration.mailSecretPath,
+            scratchPath: parts.directory.scratchPath,
+            machineProblems: { parts.machineProblems },
+            meters: parts.meters,
+            logger: parts.logger
+        )
+        factory.hear(features.listeners + [coordinator])
+        replicaManager.start()
+        var router = RPCRouter()
+        features.register(in: &router)
+        // Register the health and reflection services without authentication, because their clients
+        // have no token.
+        router.gate = nil
+        router.messageBytesMax = Self.openRequestBytesMax
+        health = HealthService()
+        health.set("", serving: true)
+        for name in Features.services { health.set(name, serving: true) }
+        health.register(in: &router)
+        ReflectionService.register(in: &router)
+        var listening = RPCServer.Configuration(
+            host: configuration.listenHost,
+            port: configuration.listenPort,
+            tls: try NodeTLS.context(parts)
+        )
+        listening.connections = parts.places.calls
+        listening.http2.memory = MemoryBudget(bytesMax: Self.connectionBytesMax)
+        parts.certificates.add(listening.tls)
+        listening.observer = parts.calls
+        server = try await RPCServer.start(listening, router: router, group: group)
+        address = "\(configuration.listenHost):\(server.port)"
+        registration = network?.register(context, clientAddress: parts.clientAddress)
+        let served = context
+        recovery = Task { await AdminTokenRecovery.finish(parts, served.system) }
+        clocks = calls.map {
+            ClockExchange(
+                node: served.node,
+                peers: $0,
+                system: served.system.machine,
+                clock: served.clock,
+                transferTargets: parts.transferTargets,
+                logger: parts.logger,
+                handOver: served.handOver
+            )
+        }
+        clocks?.start(on: group.next())
+        parts.certificates.start(on: group.next(), files: parts.readers)
+        coordinator.start()
+        reconciler = MembershipReconciler(
+            shards: context.shards,
+            system: context.system,
+            logger: parts.logger
+        )
+        reconciler.start()
+        work = Task { [features] in await features.work() }
+        let livenessCheck = LivenessCheck(loops: group, log: log, meters: parts.meters)
+        let readerCheck = LivenessCheck(readers: parts.readers)
+        operations.health.started(
+            NodeHealth.Running(
+                livenessCheck: livenessCheck,
+                readerCheck: readerCheck,
+                context: context,
+                metrics: MetricSources(
+                    meters: parts.meters,
+                    calls: parts.calls,
+                    context: context,
+                    log: log,
+                    links: network?.links,
+                    clocks: clocks,
+                    health: operations.health,
+                    certificates: parts.certificates,
+                    backup: features.backup,
+                    connections: { [server, desk = parts.places.desk] in
+                        server.connections + desk.count
+                    },
+                    watches: { [features] in features.watchCount },
+                    dataDirectory: configuration.dataDirectory,
+                    startedAt: Double(SystemClock.wall().rawValue) / 1_000
+                )
+            )
+        )
+        operations.watch([livenessCheck, readerCheck])
+    }
+
+    /// Returns whether a token is valid. Even the initial admin token may have been revoked.
+    package func knows(token text: String) -> Bool {
+        let hash = TokenSecret(text: text).hash
+        return context.system.machine.state.authenticate(tokenHash: hash, at: context.clock.now())
+            != nil
+    }
+
+    /// Watches the certificates of TLS contexts created outside the node, such as the web UI's.
+    /// Reloads them when they are renewed, and warns before they expire.
+    package func watchCertificates(_ contexts: [TLSContext]) {
+        for context in contexts { parts.certificates.add(context) }
+    }
+
+    /// Serves until a graceful shutdown is requested, then stops cleanly.
+    package func run() async throws {
+        let (log, clock, logger) = (parts.log, context.clock, parts.logger)
+        let steps = ClockStepReport(parts)
+        let marking = parts.group.next().scheduleRepeatedTask(
+            initialDelay: .milliseconds(LogWriter.idleMarkMilliseconds),
+            delay: .milliseconds(LogWriter.idleMarkMilliseconds)
+        ) { _ in
+            log.tick()
+            steps.look()
+            guard let behind = clock.changedAlarm() else { return }
+            if behind > TimeSpan(milliseconds: 0) {
+                logger.error(
+                    "the clock is behind what was stamped: time does not go back with it",
+                    metadata: ["behind": "\(behind)"]
+                )
+            } else {
+                logger.notice("the clock has caught up with what was stamped")
+            }
+        }
+        do {
+            try await removal.orGracefulShutdown()
+        } catch {
+            marking.cancel()
+            // A removed node leads no group and its peers ignore it, so there is no leadership to
+            // transfer.
+            await stop(handsOver: false)
+            throw error
+        }
+        marking.cancel()
+        await stop(handsOver: network?.hasCompany == true)
+    }
+
+    private func stop(handsOver: Bool) async {
+        let identity: Logger.Metadata = ["node": "\(parts.directory.nodeID)"]
+        parts.logger.info("stopping", metadata: identity)
+        operations.health.stops()
+        network?.leadsNoMore()
+        health.shutDown()
+        coordinator.stop()
+        reconciler.stop()
+        registration?.cancel()
+        recovery.cancel()
+        work.cancel()
+        // Transfer leadership first, while still serving calls. A node that leads no group can stop
+        // without disruption.
+        if handsOver { await LeadershipDrain(context: context).run(parts.logger) }
+        await work.value
+        clocks?.stop()
+        parts.certificates.stop()
+        features.endWatches()
+        await server.drain(within: .seconds(Self.drainSeconds))
+        await features.backup.finish()
+        replicaManager.stop()
+        for shard in context.shards { shard.local?.stop() }
+        context.system.replica.stop()
+        await network?.stop()
+        parts.ticker.stop()
+        await operations.leaveAlone()
+        await parts.close {
+            for shard in context.shards { try shard.local?.machine.close() }
+            try context.system.machine.close()
+        }
+        await operations.stop()
+        parts.logger.info("stopped", metadata: identity)
+    }
+}
+
+/// The exit codes of `casenode`.
+package enum NodeExit {
+    /// The configuration or the data directory can't be used.
+    package static let configuration: Int32 = 78
+    /// A disk failed while the node was running. Requests in flight got no response.
+    package static let storage: Int32 = 74
+    /// The node did not start because the log or a store is corrupt.
+    package static let damaged: Int32 = 65
+    /// The node was removed from the cluster. Its data is no longer needed.
+    package static let removed: Int32 = 77
+    /// Any other failure.
+    package static let failure: Int32 = 1
+}
+
+extension NodeExit {
+    /// The exit code for an error that kept a node from starting or running.
+    package static func code(for error: any Error) -> Int32 {
+        switch error {
+        case DataDirectoryError.failedSync: storage
+        case is ConfigurationError, is DataDirectoryError, is TransportError: configuration
+        case let error as LogError: code(for: error)
+        case is RecoveryError, is RaftError, is BackupError, is Damage: damaged
+        case is NodeRemoved: removed
+        case let error as StoreError: code(for: error)
+        default: failure
+        }
+    }
+
+    private static func code(for error: LogError) -> Int32 {
+        switch error {
+        case .corrupted, .missing: damaged
+        case .newerFormat, .foreign, .locked, .invalidConfiguration: configuration
+        default: storage
+        }
+    }
+
+    private static func code(for error: StoreError) -> Int32 {
+        switch error {
+        case .corrupt, .gap: damaged
+        case .foreignFile, .wrongShard, .otherFormat, .undecodableCommand, .newerVersion:
+            configuration
+        default: storage
+        }
+    }
+}

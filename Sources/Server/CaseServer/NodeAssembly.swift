@@ -1,0 +1,176 @@
+import CaseStore
+import CoordinatorCore
+import Foundation
+import Glibc
+import Logging
+import NIOCore
+import NIOPosix
+import Primitives
+import RPC
+import ReplicationLog
+import ShardRuntime
+
+/// The opened and recovered components that a node's replicas and services share.
+final class NodeAssembly: Sendable {
+    let configuration: NodeConfiguration
+    let directory: DataDirectory
+    let logger: Logger
+    let group: MultiThreadedEventLoopGroup
+    let readers: NIOThreadPool
+    let log: LogWriter
+    let clock: SystemClock
+    let transferTargets = TransferTargets()
+    let lanes: [SerialThread]
+    let checkpointLane = SerialThread(name: "checkpoint")
+    let snapshotLane = SerialThread(name: "snapshot")
+    let ticker: ReplicaTicker
+    let phases: PhaseReport?
+    let certificates: CertificateWatch
+    let meters = NodeMeters()
+    let calls: CallMeters
+    let places: ListenerPlaces
+    let receivers = ReceiverTable()
+    let recovery: ReplicaRecovery
+    private let systemStore: SystemStore
+    let systemMachine: SystemMachine
+    /// The address advertised to clients.
+    let clientAddress: String
+    let onFailure: @Sendable (any Error) -> Void
+
+    init(
+        _ configuration: NodeConfiguration,
+        _ directory: DataDirectory,
+        fileSystem: any LogFileSystem,
+        _ logger: Logger
+    ) throws {
+        self.configuration = configuration
+        self.directory = directory
+        self.logger = logger
+        certificates = CertificateWatch(logger: logger)
+        calls = CallMeters(log: RateLimitedLogger(logger))
+        phases =
+            configuration.phaseReportPath.isEmpty
+            ? nil : PhaseReport(path: configuration.phaseReportPath)
+        let (phases, metered) = (phases, meters.logObserver())
+        let isFounded = access(directory.foundedPath, F_OK) == 0
+        let (log, recovered) = try ReplicationLog.open(
+            directory: directory.logPath,
+            fileSystem: fileSystem,
+            configuration: configuration.logRetention.log,
+            identity: LogIdentity(cluster: directory.clusterID, node: directory.nodeID),
+            opening: isFounded ? .existing : .createIfMissing,
+            phaseObserver: { phase, edge in
+                metered(phase, edge)
+                phases?.observe(phase, edge)
+            }
+        )
+        if let tail = recovered.report.tornTail {
+            logger.notice(
+                "cut an unfinished batch off the log's end; nothing of it was acknowledged",
+                metadata: [
+                    "file": "\(tail.file)", "offset": "\(tail.offset)", "bytes": "\(tail.bytes)",
+                ]
+            )
+        }
+        let onFailure: @Sendable (any Error) -> Void = { error in
+            // No response may be sent after a failed write, so exit immediately without cleanup.
+            logger.critical(
+                "the disk failed: the node stops so that nothing unsafe is acknowledged",
+                metadata: ["error": "\(error)"]
+            )
+            _exit(NodeExit.storage)
+        }
+        self.onFailure = onFailure
+        self.log = LogWriter(log: log, onFailure: onFailure) { isFull in
+            if isFull {
+                logger.error(
+                    "the disk is full or hangs: writes are refused until it takes them, reads go on"
+                )
+            } else {
+                logger.notice("the disk takes writes again")
+            }
+        }
+        recovery = ReplicaRecovery(node: directory.nodeID, log: self.log)
+        let systemLocation = StoreLocation(directory: directory.storePath, name: "system")
+        try recovery.finishInstallation(of: .system, at: systemLocation, .system)
+        let known = ClusterVersion(rawValue: UInt32(configuration.clusterVersionMax))
+        systemStore = try SystemStore(
+            at: systemLocation,
+            configuration: StoreConfiguration(versionKnown: known)
+        )
+        systemMachine = try SystemMachine(store: systemStore)
+        let members = systemMachine.state
+        clientAddress = Self.clientAddress(configuration, members, directory.nodeID)
+        let others = members.nodesForReplicas.filter {
+            $0 != directory.nodeID && members.hasTakenPart($0)
+        }
+        clock = SystemClock(
+            floor: systemMachine.time,
+            isAlone: others.isEmpty,
+            hadStep: access(directory.clockStepPath, F_OK) == 0
+        )
+        let shares = DescriptorShares(
+            descriptors: DescriptorShares.raiseLimit(),
+            shards: max(members.shardCount, configuration.shardCount),
+            loops: configuration.loopThreads + 2 * System.coreCount
+        )
+        if shares.isTight {
+            logger.error(
+                "too few open files are allowed for so many shards: raise the limit (LimitNOFILE, ulimit -n)"
+            )
+        }
+        places = ListenerPlaces(shares, meters: calls)
+        lanes = (0..<configuration.storeThreads).map { SerialThread(name: "store-\($0)") }
+        group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loopThreads)
+        ticker = ReplicaTicker(eventLoop: group.next())
+        readers = NIOThreadPool(numberOfThreads: max(2, configuration.storeThreads))
+        readers.start()
+    }
+
+    /// Returns the configured client address. If there is none, uses the host recorded in the
+    /// cluster, or loopback as a last resort.
+    private static func clientAddress(
+        _ configuration: NodeConfiguration,
+        _ members: SystemState,
+        _ node: NodeID
+    ) -> String {
+        if let told = configuration.clientAddress { return told }
+        let known = members.hasTakenPart(node) ? members.member(node)?.member.clientAddress : nil
+        let host = known.flatMap { RPCTarget($0)?.host } ?? "127.0.0.1"
+        return RPCTarget(host: host, port: configuration.listenPort).description
+    }
+
+    /// The known host names by which clients may reach this node. They go into the certificate that
+    /// the node generates.
+    var hosts: [String] {
+        let told = RPCTarget(clientAddress)?.host
+        return Set([configuration.listenHost] + [told].compactMap { $0 })
+            .filter { !RPCTarget(host: $0, port: 0).isEverywhere }.sorted()
+    }
+
+    /// The cluster members stored on this node at startup. Empty in a new cluster.
+    var knownMembers: [Member] { systemMachine.state.activeMembers }
+
+    /// The path of the initial admin token on the node that bootstraps the cluster.
+    var adminTokenPath: String {
+        configuration.adminTokenPath.isEmpty
+            ? directory.adminTokenPath : configuration.adminTokenPath
+    }
+
+    /// Closes all components. `last` must close the stores; it runs after the worker threads, the
+    /// log and the readers have stopped.
+    func close(_ last: () throws -> Void) async {
+        do {
+            for lane in lanes { lane.close() }
+            checkpointLane.close()
+            snapshotLane.close()
+            log.close()
+            try await readers.shutdownGracefully()
+            try last()
+            try await group.shutdownGracefully()
+        } catch {
+            logger.error("not everything closed cleanly", metadata: ["error": "\(error)"])
+        }
+        directory.release()
+    }
+}

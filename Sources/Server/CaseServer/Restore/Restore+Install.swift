@@ -1,0 +1,308 @@
+import CaseBackup
+import CaseModel
+import CaseServices
+import CaseStore
+import CoordinatorCore
+import Foundation
+import Primitives
+import RaftCore
+import ReplicationLog
+import ShardRuntime
+
+// Turns the restored stores into the data directory of a new cluster.
+//
+// This step is deterministic, so nodes that restore to the same point in time get identical
+// replicas without communicating. The new cluster's ID is a hash of all inputs. Nodes that restored
+// different data therefore get different IDs and refuse to connect to each other.
+extension Restore {
+    /// The options for `install`. A restore from a backup and a recovery from the node's own data
+    /// pass different values.
+    struct Outcome {
+        /// The point in time that the data is restored to. If nil, the time of the least up-to-date
+        /// shard is used.
+        var cut: Timestamp?
+        /// The members of the new cluster. If empty, this node is the only member.
+        var members: [InitialMember] = []
+        var erasures: [CaseID] = []
+        var isReadOnly = false
+        var keepsTokens = false
+        var acceptsMissingShards = false
+    }
+
+    /// The name of a token file that is created when a backup is restored read-only. The token
+    /// grants read access to all cases.
+    package static let readerToken = "reader.token"
+
+    func install(_ outcome: Outcome) throws -> RestoreReport {
+        let system = try SystemMachine(
+            store: SystemStore(at: directory.location(of: .system, in: storePath))
+        )
+        guard let former = system.state.cluster else {
+            throw BackupError("\(directory.path) holds no cluster's data")
+        }
+        let members = members(outcome, system.state)
+        let shards = try Placement.spread(
+            shardCount: system.state.shardCount,
+            over: members.map(\.id)
+        ).map { try prepare($0, outcome, system.state) }
+        let missing = shards.filter(\.isMissing).map { "\($0.target.shard)" }
+        guard missing.isEmpty || outcome.acceptsMissingShards else {
+            throw BackupError(
+                "this node has no replica of the shards \(missing.joined(separator: " ")): restore a backup, or give up their cases with --accept-missing-shards"
+            )
+        }
+
+        let times = shards.filter { !$0.isMissing }.map {
+            max($0.state.shardTime, former.createdAt)
+        }
+        var restoration = Restoration(
+            cut: outcome.cut ?? times.min() ?? system.time,
+            latest: times.reduce(system.time, max),
+            isReadOnly: outcome.isReadOnly
+        )
+        if let earlier = system.state.restoration, system.state.isOnHold {
+            restoration.cut = min(restoration.cut, earlier.cut)
+        }
+        let inputs = SystemCommand.restore(
+            restoration,
+            clusterID: former.id,
+            members: members,
+            keepsTokens: outcome.keepsTokens
+        )
+        let ends =
+            "\(system.applied.index) \(shards.map(\.state.appliedIndex)) \(shards.flatMap(\.erased))"
+        let id = try clusterID(of: inputs.encodedBytes + ends.utf8, isAlone: members.count == 1)
+        let commands =
+            try [
+                .restore(
+                    restoration,
+                    clusterID: id,
+                    members: members,
+                    keepsTokens: outcome.keepsTokens
+                )
+            ] + (outcome.isReadOnly ? addReader(id) : [])
+        let payloads = commands.map {
+            StampedSystemCommand(at: restoration.latest, command: $0).encodedBytes
+        }
+        for case .refused(let refusal)? in try system.apply(
+            Self.entries(payloads, after: system.applied, voters: members.map(\.id))
+        ) { throw refusal }
+        try system.close()
+
+        try writeLog(
+            cluster: id,
+            [(.system, system.applied, members.map(\.id))]
+                + shards.map {
+                    (
+                        GroupID(shard: $0.target.shard),
+                        SnapshotID(index: $0.state.appliedIndex, term: $0.state.appliedTerm),
+                        $0.target.nodes
+                    )
+                }
+        )
+        try DataDirectory.writeDurably(
+            Array((TokenSecret.make().text + "\n").utf8),
+            to: directory.restoringPath + "/admin.token.next",
+            mode: 0o600
+        )
+        let (keys, hadData) = (try directory.secretKeys(), directory.hasData)
+        try directory.adoptRestored(
+            as: DataDirectory.Identity(
+                node: node,
+                cluster: id,
+                origin: members.count == 1 ? .alone : nil,
+                former: configuration.expectedCluster
+                    ?? (outcome.cut == nil ? directory.formerClusterID ?? former.id : nil)
+            )
+        )
+        return RestoreReport(
+            cluster: Hex.encode(id),
+            nodes: members.map(\.id.rawValue),
+            restoredTo: "\(restoration.cut)",
+            shards: shards.map {
+                .init(
+                    shard: $0.target.shard.rawValue,
+                    cases: $0.state.counts.reduce(0, +),
+                    lastEntryAt: $0.isMissing ? nil : "\($0.state.shardTime)"
+                )
+            },
+            erasedAgain: shards.flatMap(\.erased).count,
+            mailboxesToSignIn: system.state.mailboxes.filter { keys.open($0.secret) == nil }.map(
+                \.address
+            ),
+            versionRaised: former.version < SystemState.restoreVersion,
+            tokensEnded: !outcome.keepsTokens,
+            replacedData: hadData,
+            adminToken: directory.adminTokenPath
+        )
+    }
+
+    private func clusterID(of inputs: [UInt8], isAlone: Bool) throws -> [UInt8] {
+        guard !isAlone else { return ServiceContext.randomBytes(ClusterFounding.idBytes) }
+        let id = Array(SHA256Digest(hashing: inputs).bytes.prefix(ClusterFounding.idBytes))
+        // Refuse to repeat an identical restore, because it would produce the same cluster ID. A
+        // node that still has data from the earlier restore could then pass as a member of the new
+        // cluster.
+        guard id != directory.clusterID || access(directory.foundedPath, F_OK) != 0 else {
+            throw ConfigurationError(
+                option: "at",
+                reason:
+                    "this node has already run from the same restore: name a time that is a millisecond earlier, on all members"
+            )
+        }
+        return id
+    }
+
+    /// Returns the members of the new cluster. Each member's client address is set to its peer
+    /// address, as a placeholder until that member starts.
+    private func members(_ outcome: Outcome, _ former: SystemState) -> [Member] {
+        var listed = outcome.members
+        if listed.isEmpty {
+            // A node that recovers from its own data is still on the same machine, so it keeps its
+            // recorded address. A node that is restored from a backup registers its actual address
+            // when it starts.
+            let recorded = outcome.cut == nil ? former.member(node)?.member.peerAddress : nil
+            listed = [
+                InitialMember(
+                    id: node,
+                    peerAddress: recorded ?? configuration.ownMember?.peerAddress
+                        ?? "127.0.0.1:\(NodeConfiguration().listenPort + SidePort.peerOffset)"
+                )
+            ]
+        }
+        return listed.map {
+            Member(
+                id: $0.id,
+                peerAddress: $0.peerAddress,
+                clientAddress: $0.peerAddress,
+                versionKnown: Self.version(former)
+            )
+        }
+    }
+
+    private static func version(_ former: SystemState) -> ClusterVersion {
+        max(former.clusterVersion, SystemState.restoreVersion)
+    }
+
+    /// Sets a restored shard's new voters. Cases that were erased after the restore point are
+    /// erased again.
+    private func prepare(
+        _ target: ShardTarget,
+        _ outcome: Outcome,
+        _ system: SystemState
+    ) throws -> (target: ShardTarget, state: ShardState, erased: [CaseID], isMissing: Bool) {
+        let store = try ShardStore(
+            at: directory.location(of: GroupID(shard: target.shard), in: storePath),
+            shard: target.shard
+        )
+        let before = store.state
+        let erased = try outcome.erasures.filter { id in
+            try id.shard == target.shard
+                && store.read { reader throws(StoreError) in try reader.record(id) }?.isErased
+                    == false
+        }
+        let commands = [.raiseVersion(Self.version(system))] + erased.map(Self.erasure)
+        let entries = Self.entries(
+            commands.map { StampedShardCommand(at: before.shardTime, command: $0).encodedBytes },
+            after: SnapshotID(index: before.appliedIndex, term: before.appliedTerm),
+            voters: target.nodes
+        )
+        for result in try store.apply(entries) {
+            if case .answered(.refused(let refusal), _) = result.outcome { throw refusal }
+        }
+        try store.close(
+            lastNight: system.lastNight?.number ?? 0,
+            directoryVersion: system.directoryVersion
+        )
+        return (target, store.state, erased, before.appliedIndex == .zero)
+    }
+
+    /// Returns the command that erases a case. The command contains no personal data, so the salt
+    /// for its hash need not be secret.
+    private static func erasure(of id: CaseID) -> ShardCommand {
+        let actor = Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor)
+        return .onCase(
+            CaseCommand(
+                actor: actor,
+                target: id,
+                action: .erase(
+                    reason: "It was erased after the time to which the cluster was restored."
+                ),
+                salt: Array(repeating: 0, count: CaseLimits.saltBytes)
+            ),
+            IdempotencyScope(
+                principal: actor.id,
+                method: "restore",
+                key: "\(id)",
+                requestHash: .zero
+            )
+        )
+    }
+
+    /// Returns the commands that add a supervisor account for browsing a read-only restore. An
+    /// admin account would not be enough, because admins cannot see cases.
+    private func addReader(_ cluster: [UInt8]) throws -> [SystemCommand] {
+        let (reader, secret) = (
+            PrincipalID("reader-\(Hex.encode(cluster.prefix(4)))"), TokenSecret.make()
+        )
+        try DataDirectory.writeDurably(
+            Array((secret.text + "\n").utf8),
+            to: "\(directory.path)/\(Self.readerToken)",
+            mode: 0o600
+        )
+        return [
+            .putPrincipal(DirectoryEntry(id: reader, role: .supervisor, title: "Backup")),
+            .issueToken(NewToken(id: secret.derivedID, secretHash: secret.hash, principal: reader)),
+        ]
+    }
+
+    private static func entries(
+        _ payloads: [[UInt8]],
+        after last: SnapshotID,
+        voters: [NodeID]
+    ) -> [Entry] {
+        zip((last.index.rawValue + 1)..., payloads).map {
+            Entry(
+                term: last.term.next,
+                index: LogIndex($0),
+                payload: $1,
+                configuration: Configuration(voters: voters).encodedBytes
+            )
+        }
+    }
+
+    /// Creates a new Raft log in which each of this node's groups starts from a snapshot. Deletes
+    /// the stores of the groups that are not assigned to this node.
+    private func writeLog(
+        cluster: [UInt8],
+        _ groups: [(GroupID, SnapshotID, voters: [NodeID])]
+    ) throws {
+        let (path, files) = (directory.restoringPath + "/log", SystemFiles())
+        try Scratch.empty(path)
+        let (log, _) = try ReplicationLog.open(
+            directory: path,
+            fileSystem: POSIXFileSystem(),
+            configuration: configuration.logRetention.log,
+            identity: LogIdentity(cluster: cluster, node: node),
+            opening: .createIfMissing
+        )
+        defer { log.close() }
+        for (group, end, voters) in groups {
+            if let shard = group.shard, !voters.contains(node) {
+                try SnapshotInstaller(
+                    location: directory.location(of: group, in: storePath),
+                    kind: .shard(shard)
+                ).removeStore()
+                continue
+            }
+            try log.append([
+                .snapshot(group, end),
+                .configuration(group, Configuration(voters: voters).encodedBytes),
+                .hardState(group, HardState(term: end.term, commit: end.index)),
+            ])
+        }
+        try log.sync { _ in }
+        for name in try files.names(in: storePath) { try files.syncFile("\(storePath)/\(name)") }
+        try files.syncDirectory(storePath)
+    }
+}

@@ -1,0 +1,270 @@
+import CaseBackup
+import CaseServices
+import CaseStore
+import CoordinatorCore
+import Foundation
+import Primitives
+import RaftCore
+import ReplicationLog
+
+/// Turns a stopped node into a member of a new cluster, using data from a backup or from the node's
+/// own replicas.
+///
+/// The new data is built in a separate folder. The node's old data is not touched until that folder
+/// is complete. The old data is then moved aside, never deleted.
+package struct Restore: Sendable {
+    /// The number of bytes of log entries to read at a time.
+    private static let pageBytes = 4 << 20
+
+    let configuration: NodeConfiguration
+    let directory: DataDirectory
+    let progress: @Sendable (String) -> Void
+
+    /// Locks the data directory, and creates it if needed.
+    package init(
+        _ configuration: NodeConfiguration,
+        needsData: Bool,
+        progress: @escaping @Sendable (String) -> Void
+    ) throws {
+        (self.configuration, self.progress) = (configuration, progress)
+        directory =
+            try needsData
+            ? .existing(at: configuration.dataDirectory)
+            : DataDirectory(
+                path: configuration.dataDirectory,
+                newNodeID: NodeID(UInt64(max(1, configuration.nodeID))),
+                newClusterID: ServiceContext.randomBytes(ClusterFounding.idBytes)
+            )
+    }
+
+    var node: NodeID {
+        configuration.nodeID > 0 ? NodeID(UInt64(configuration.nodeID)) : directory.nodeID
+    }
+    var storePath: String { directory.restoringPath + "/store" }
+
+    /// Restores a backup into a new cluster. Its members are the configured initial members, or
+    /// only this node if none are configured. `secretKeys` is the path of a key file from the
+    /// original cluster.
+    package func run(
+        from repository: Repository,
+        at time: Timestamp?,
+        secretKeys: String?,
+        replaces: Bool,
+        isReadOnly: Bool,
+        acceptsMissingShards: Bool
+    ) throws -> RestoreReport {
+        guard configuration.join.isEmpty else {
+            throw ConfigurationError(
+                option: "join",
+                reason:
+                    "a restored node joins no cluster: leave out join and cluster-id, restore on one node only, and join the others to it"
+            )
+        }
+        guard replaces || !directory.hasData else {
+            throw ConfigurationError(
+                option: "data-directory",
+                reason: "\(directory.path) holds a node's data: --replace moves it aside"
+            )
+        }
+        return try staging { scratch in
+            if let secretKeys {
+                do {
+                    try directory.secretKeys().add(
+                        file: Array(Data(contentsOf: URL(filePath: secretKeys)))
+                    )
+                } catch {
+                    throw ConfigurationError(
+                        option: "secret-keys",
+                        reason: "\(secretKeys) can't be read as a node's secret.keys"
+                    )
+                }
+            }
+            let restorer = try rebuild(from: repository, at: time, acceptsMissingShards, scratch)
+            return try install(
+                Outcome(
+                    cut: restorer.time,
+                    members: configuration.initialMembers,
+                    erasures: restorer.laterErasures(),
+                    isReadOnly: isReadOnly,
+                    acceptsMissingShards: acceptsMissingShards
+                )
+            )
+        }
+    }
+
+    /// Rebuilds all stores. If a group's copy is damaged, starts again with the copy before it. If
+    /// that is damaged too, gives the shard up, provided that the operator has accepted this.
+    private func rebuild(
+        from repository: Repository,
+        at time: Timestamp?,
+        _ acceptsMissingShards: Bool,
+        _ scratch: Scratch
+    ) throws -> Restorer {
+        var (fallbacks, first): ([GroupID: Restorer.Fallback], [GroupID: Damage]) = ([:], [:])
+        while true {
+            do {
+                return try rebuild(from: repository, at: time, fallbacks, scratch)
+            } catch let damage as Damage {
+                guard let group = damage.group else { throw damage }
+                guard let newest = first[group] else {
+                    progress("\(damage); trying an older copy")
+                    (fallbacks[group], first[group]) = (.olderCopy, damage)
+                    continue
+                }
+                guard let shard = group.shard else { throw newest }
+                guard acceptsMissingShards else {
+                    throw BackupError(
+                        "\(newest): try an earlier --at, or give up the cases of shard \(shard) with --accept-missing-shards"
+                    )
+                }
+                fallbacks[group] = .noCopy
+            }
+        }
+    }
+
+    private func rebuild(
+        from repository: Repository,
+        at time: Timestamp?,
+        _ fallbacks: [GroupID: Restorer.Fallback],
+        _ scratch: Scratch
+    ) throws -> Restorer {
+        for path in [storePath, scratch.path] { try Scratch.empty(path) }
+        let restorer = try Restorer(
+            repository,
+            at: time,
+            fallbacks: fallbacks,
+            scratch: scratch,
+            progress: progress
+        )
+        let shards = Int(restorer.manifest.shardCount)
+        guard [shards, NodeConfiguration().shardCount].contains(configuration.shardCount) else {
+            throw ConfigurationError(
+                option: "shards",
+                reason: "the backup has \(shards), which is fixed"
+            )
+        }
+        let groups = restorer.groups.filter { fallbacks[$0] != .noCopy }
+        _ = try groups.map(threads: BackupLimits.fetchesMax) { group in
+            try restorer.rebuild(group, at: directory.location(of: group, in: storePath))
+            progress("\(group) is restored")
+        }
+        return restorer
+    }
+
+    /// Creates a single-node cluster from this node's own data. Applies every entry in the log,
+    /// even entries not known to be committed, because the old leader may have acknowledged them to
+    /// clients.
+    package func recover(keepsTokens: Bool, acceptsMissingShards: Bool) throws -> RestoreReport {
+        try staging { scratch in
+            // Work on copies, because opening a log or a store may modify its files to repair them.
+            try FileManager.default.copyItem(atPath: directory.storePath, toPath: storePath)
+            try FileManager.default.copyItem(
+                atPath: directory.logPath,
+                toPath: scratch.path + "/log"
+            )
+            let (log, found) = try ReplicationLog.open(
+                directory: scratch.path + "/log",
+                fileSystem: POSIXFileSystem(),
+                configuration: configuration.logRetention.log,
+                identity: LogIdentity(cluster: directory.clusterID, node: directory.nodeID),
+                opening: .existing
+            )
+            defer { log.close() }
+            for group in found.groups { try replay(group, log) }
+            for name in try SystemFiles().names(in: storePath) where !name.contains(".sqlite") {
+                // Delete the old cluster's marker files, which record shards that had moved off
+                // this node.
+                try SystemFiles().remove("\(storePath)/\(name)")
+            }
+            return try install(
+                Outcome(keepsTokens: keepsTokens, acceptsMissingShards: acceptsMissingShards)
+            )
+        }
+    }
+
+    private func replay(_ found: RecoveredGroup, _ log: ReplicationLog) throws {
+        let (group, location) = (found.group, directory.location(of: found.group, in: storePath))
+        _ = try SnapshotInstaller(
+            location: location,
+            kind: group.shard.map(StoreKind.shard) ?? .system
+        ).recover(named: found.snapshot.map { SnapshotInfo(index: $0.index, term: $0.term) })
+        try Restorer.replay(group, at: location) { applied in
+            // If the files were copied while the node was running, the log may not contain the next
+            // entry that the store needs. In that case, use the store without replaying the log.
+            guard (found.base.index..<found.last.index).contains(applied) else { return nil }
+            return try log.entries(
+                group,
+                from: applied.next,
+                through: found.last.index,
+                bytesMax: Self.pageBytes
+            )
+        }
+        progress("\(group) is recovered")
+    }
+
+    private func staging(_ body: (Scratch) throws -> RestoreReport) throws -> RestoreReport {
+        defer { directory.release() }
+        try requireOneFileSystem()
+        try Scratch.empty(directory.restoringPath)
+        let result = Result { try Scratch.with(directory.scratchPath, body) }
+        try Scratch.remove(storePath)
+        try giveToOwner()
+        return try result.get()
+    }
+
+    /// Throws if the log or store directory is a symbolic link or a mount point. A restore must be
+    /// able to rename both directories.
+    private func requireOneFileSystem() throws {
+        var (home, part) = (stat(), stat())
+        for path in [directory.logPath, directory.storePath] {
+            guard stat(directory.path, &home) == 0, lstat(path, &part) == 0,
+                part.st_mode & S_IFMT == S_IFDIR, part.st_dev == home.st_dev
+            else {
+                throw DataDirectoryError.io(
+                    path: path,
+                    reason:
+                        "is a link or a mount point: use a plain copy of the data directory (cp -aL)"
+                )
+            }
+        }
+    }
+
+    /// If running as root, changes the owner of all files to the owner of the data directory.
+    /// Otherwise the service's user could not access the restored files.
+    private func giveToOwner() throws {
+        var owner = stat()
+        guard geteuid() == 0, stat(directory.path, &owner) == 0, owner.st_uid != 0 else { return }
+        for name in try FileManager.default.subpathsOfDirectory(atPath: directory.path) {
+            guard lchown("\(directory.path)/\(name)", owner.st_uid, owner.st_gid) == 0 else {
+                throw DataDirectoryError.io(path: name, reason: String(cString: strerror(errno)))
+            }
+        }
+    }
+}
+
+/// The result of a restore or a recovery. Times are in UTC.
+package struct RestoreReport: Encodable {
+    package struct Shard: Encodable {
+        package let shard: UInt16
+        package let cases: UInt64
+        /// The time of the shard's last log entry. Nil if this node had no replica of the shard.
+        package let lastEntryAt: String?
+    }
+
+    package let cluster: String
+    package let nodes: [UInt64]
+    /// The time to which the data was restored. A restore from a backup loses all later changes. A
+    /// recovery from the node's own files may keep some of them.
+    package let restoredTo: String
+    package let shards: [Shard]
+    /// The number of cases that the restore erased again, because they had been erased after the
+    /// time in `restoredTo`.
+    package let erasedAgain: Int
+    /// The mailboxes whose secret this node can't decrypt.
+    package let mailboxesToSignIn: [String]
+    /// True if the data had an older cluster version, which the former program needs.
+    package let versionRaised: Bool
+    package let tokensEnded: Bool
+    package let replacedData: Bool
+    package let adminToken: String
+}

@@ -1,0 +1,152 @@
+import CaseBackup
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Backups`.
+struct BackupService: Sendable {
+    static let name = "casecluster.v1.Backups"
+    /// The maximum combined size in bytes of a backup target's settings and its secret.
+    private static let targetBytesMax = 4 << 10
+
+    let jobs: BackupJobs
+    private var context: ServiceContext { jobs.context }
+    private var state: SystemState { context.system.machine.state }
+
+    func register(in router: inout RPCRouter) {
+        context.serveAdmin(&router, BackupsMethods.create, since: 4, create)
+        context.serveAdmin(&router, BackupsMethods.status) { _, _ in status }
+        context.serveAdmin(&router, BackupsMethods.open, open)
+        for (method, command) in [
+            (BackupsMethods.verify, SystemCommand.requestDrill), (BackupsMethods.stop, .stopBackup),
+        ] {
+            context.serveAdmin(&router, method) { _, actor in
+                try await context.proposeSystem(command, by: actor)
+                return status
+            }
+        }
+    }
+
+    private var status: PBBackupStatus {
+        let (state, head) = (state, jobs.head)
+        guard var record = state.backup else { return PBBackupStatus() }
+        // Hide problems reported by nodes that are down. Such a node can't clear its report, so it
+        // may be outdated.
+        record.problems.removeAll { !context.isAlive($0.node) }
+        var status = PBBackupStatus(record)
+        status.target = record.plan.target
+        status.encrypted = !record.plan.key.isEmpty
+        status.keep = record.plan.keep.milliseconds
+        status.requestedAt = record.plan.requestedAt.rawValue
+        status.groups = UInt32(state.shardCount + 1)
+        status.groupsCopied = UInt32(head?.groupsCopied(since: record.plan.requestedAt) ?? 0)
+        status.restorableFrom = head?.restorable?.lowerBound.rawValue ?? 0
+        status.restorableUntil = head?.restorable?.upperBound.rawValue ?? 0
+        if let gap = head?.gap {
+            (status.gapFrom, status.gapUntil) = (gap.from.rawValue, gap.until.rawValue)
+        }
+        if record.plan.trustedFrom.rawValue > status.restorableFrom {
+            status.damagedBefore = record.plan.trustedFrom.rawValue
+        }
+        return status
+    }
+
+    @Sendable
+    private func create(
+        _ request: PBCreateBackupRequest,
+        _ actor: Actor
+    ) async throws -> PBBackupStatus {
+        guard let cluster = state.cluster else { throw WireError.notFounded }
+        guard !context.isReadOnly else { throw WireError.readOnly }
+        let (target, old, now) = (request.target, state.backup, context.clock.now())
+        guard target.encodedBytes.count + request.secret.utf8.count <= Self.targetBytesMax else {
+            throw WireError.invalid("target", "has more than \(Self.targetBytesMax) bytes")
+        }
+        let keep =
+            request.keep == 0
+            ? old?.plan.keep ?? BackupLimits.keepDefault : TimeSpan(milliseconds: request.keep)
+        let bounds = BackupLimits.keepBounds
+        guard bounds.contains(keep) else {
+            throw WireError.invalid("keep", "takes \(bounds.lowerBound) to \(bounds.upperBound)")
+        }
+        let begunAt: Timestamp
+        do {
+            begunAt = try await blocking {
+                try Repository(target, secret: request.secret, key: request.key).claim(
+                    for: cluster,
+                    at: now
+                )
+            }
+        } catch { throw WireError.invalid("target", "\(error)") }
+
+        guard request.keep > 0 || old?.plan.begunAt == begunAt || now < begunAt + keep else {
+            throw WireError.invalid(
+                "keep",
+                "is required to resume this backup, which began at \(begunAt): with \(keep), its older data would be removed"
+            )
+        }
+
+        func seal(_ text: String) throws -> [UInt8] {
+            text.isEmpty ? [] : try context.secretKeys.seal(text)
+        }
+        var trustedFrom = Timestamp.zero
+        if let old, old.plan.begunAt == begunAt {
+            let isNewDamage = old.drill.foundDamage && old.drill.startedAt >= old.plan.trustedFrom
+            trustedFrom = isNewDamage ? now : old.plan.trustedFrom
+        }
+        let plan = try BackupPlan(
+            target: target,
+            secret: seal(request.secret),
+            key: seal(request.key),
+            keep: keep,
+            begunAt: begunAt,
+            requestedAt: now,
+            trustedFrom: trustedFrom
+        )
+        try await context.proposeSystem(.putBackup(plan), by: actor)
+        return status
+    }
+
+    @Sendable
+    private func open(_ request: PBOpenRequest, _ actor: Actor) async throws -> PBOpenResponse {
+        guard let restoration = state.restoration else { return PBOpenResponse() }
+        var response = PBOpenResponse()
+        for shard in try await context.queryAll(
+            CountHeld(latest: restoration.latest, now: context.clock.now())
+        ) {
+            response.waitingMails += shard.waitingMails
+            response.newMails += shard.newMails
+            response.heldTimers += shard.heldTimers
+        }
+        if !request.dryRun {
+            try await context.proposeSystem(
+                .openCluster(sendsWaiting: request.sendWaiting),
+                by: actor
+            )
+        }
+        response.stage = state.restoreStage
+        response.restoredTo = restoration.cut.rawValue
+        response.mailboxes = state.mailboxes.filter(\.needsRereading).map(\.address)
+        return response
+    }
+}
+
+extension CountHeld: ShardQuery {
+    typealias Answer = PBOpenResponse
+
+    func read(_ shard: ShardReader) throws -> PBOpenResponse {
+        let held = try shard.held(latest: latest, now: now)
+        return .with { ($0.waitingMails, $0.newMails, $0.heldTimers) = held }
+    }
+}
+
+extension SystemState {
+    var restoreStage: PBRestoreStage? {
+        if restoration?.isReadOnly == true { return .readOnly }
+        return isClosed ? .closed : isOnHold ? .opening : nil
+    }
+}

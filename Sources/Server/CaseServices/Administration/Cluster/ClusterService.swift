@@ -1,0 +1,299 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Logging
+import Primitives
+import RPC
+import ShardRuntime
+import Synchronization
+
+/// Implements the status and settings methods of `casecluster.v1.Cluster`.
+package struct ClusterService: Sendable {
+    static let name = "casecluster.v1.Cluster"
+    /// The default page size when listing the runs of the nightly archive job.
+    static let nightsDefault = 10
+    /// The maximum page size when listing the runs of the nightly archive job.
+    static let nightsMax = 100
+
+    let context: ServiceContext
+    let log: LogWriter
+    let startedAt: Int64
+    /// The client for calls to other nodes. Nil if this node cannot have peers.
+    let calls: RPCPeerClient?
+    /// Returns this node's current metrics, or nil until the node is serving.
+    let load: @Sendable () async throws -> PBLoadResponse?
+    let logger: Logger
+
+    package init(
+        context: ServiceContext,
+        log: LogWriter,
+        startedAt: Int64,
+        calls: RPCPeerClient?,
+        load: @escaping @Sendable () async throws -> PBLoadResponse?,
+        logger: Logger
+    ) {
+        self.context = context
+        self.log = log
+        self.startedAt = startedAt
+        self.calls = calls
+        self.load = load
+        self.logger = logger
+    }
+
+    func register(in router: inout RPCRouter) {
+        router.unary(ClusterMethods.status, calling: status)
+        context.lookUp(&router, ClusterMethods.getSettings, settings)
+        context.change(&router, ClusterMethods.setSetting, setSetting)
+        context.lookUp(&router, ClusterMethods.nights, nights)
+        router.unary(ClusterMethods.load, calling: answerLoad)
+        router.unary(ClusterMethods.judgeClock, calling: judgeClock)
+        ChecksumService(context: context).register(in: &router)
+        NodesService(context: context, calls: calls).register(in: &router)
+    }
+
+    private static func requireStaff(_ actor: Actor) throws(WireError) {
+        guard actor.role != .requester else {
+            throw .forbidden(actor.role, needs: "staff or an admin")
+        }
+    }
+
+    // MARK: Status
+
+    @Sendable
+    private func status(_ request: PBStatusRequest, _ reply: MessageReply<PBStatusResponse>) {
+        context.answering(reply) { actor throws(WireError) in
+            try Self.requireStaff(actor)
+            gatherStatus(reply)
+        }
+    }
+
+    private func gatherStatus(_ reply: MessageReply<PBStatusResponse>) {
+        let gather = StatusGather(count: context.shards.count + 1) { [self] groups in
+            log.segmentBytes { bytes in
+                reply.complete(response(groups, logBytes: bytes))
+            }
+        }
+        let now = context.clock.now()
+        let system = context.system
+        system.replica.status { status in
+            var group = PBGroupStatus(status)
+            group.time = system.machine.time.rawValue
+            group.checkpointIndex = system.replica.checkpointIndex.rawValue
+            gather.take(group)
+        }
+        for shard in context.shards {
+            guard let replica = shard.local else {
+                gather.take(PBGroupStatus(elsewhere: shard, in: system.machine.state))
+                continue
+            }
+            replica.status { status in
+                var group = PBGroupStatus(status)
+                let state = replica.machine.store.state
+                group.time = max(state.shardTime, now).rawValue
+                group.checkpointIndex = replica.checkpointIndex.rawValue
+                group.casesByStatus = CaseStatus.allCases.map { state.count($0) }
+                gather.take(group)
+            }
+        }
+    }
+
+    private func response(_ groups: [PBGroupStatus], logBytes: UInt64) -> PBStatusResponse {
+        let state = context.system.machine.state
+        return PBStatusResponse.with {
+            $0.clusterID = Hex.encode(state.cluster?.id ?? [])
+            $0.nodeID = context.node.rawValue
+            $0.nodes = state.activeMembers.map { member in
+                var node = context.status(of: member)
+                node.versionKnown = member.versionKnown.rawValue
+                return node
+            }
+            $0.groups = groups.sorted { $0.group < $1.group }
+            $0.coordinator = context.system.replica.leadership.leader?.rawValue ?? 0
+            $0.incarnation = state.cluster?.incarnation ?? 0
+            $0.restoreStage = state.restoreStage
+            $0.problems = context.problems
+            $0.version = ProgramVersion.text
+            $0.clusterVersion = state.clusterVersion.rawValue
+            $0.shardCount = UInt32(context.shards.count)
+            $0.directoryVersion = state.directoryVersion
+            $0.logBytes = logBytes
+            $0.uptimeMs = UInt64(max(0, SystemClock.monotonicMilliseconds() - startedAt))
+            guard let step = context.clock.step else { return }
+            $0.clockStep = PBClockStep.with {
+                $0.time = step.time.rawValue
+                $0.aheadMs = step.ahead.milliseconds
+                $0.refused = step.isRefused
+            }
+        }
+    }
+
+    @Sendable
+    private func judgeClock(
+        _ request: PBJudgeClockRequest,
+        _ reply: MessageReply<PBJudgeClockResponse>
+    ) {
+        context.answering(reply) { [context, logger] actor throws(WireError) in
+            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            let ahead = TimeSpan(milliseconds: request.aheadMs)
+            guard let time = context.clock.judge(isRight: request.right, ahead: ahead) else {
+                throw .noClockStep
+            }
+            logger.notice(
+                request.right
+                    ? "an admin says that this machine's clock is right: time goes on from there"
+                    : "an admin says that this machine's clock is wrong: time does not follow it",
+                metadata: [
+                    "admin": "\(actor.id)", "time": "\(time)",
+                    "clock": "\(request.right ? time : time + ahead)",
+                ]
+            )
+            reply.complete(PBJudgeClockResponse.with { $0.time = time.rawValue })
+        }
+    }
+
+    /// Returns the metrics that `casectl cluster top` shows.
+    @Sendable
+    private func answerLoad(_ request: PBLoadRequest, _ reply: MessageReply<PBLoadResponse>) {
+        context.answering(reply) { [load] actor throws(WireError) in
+            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            // Start a task, because `load` is asynchronous. One task per call is cheap enough,
+            // because each client polls only once a second.
+            Task {
+                do {
+                    guard let response = try await load() else {
+                        return reply.fail(RPCStatus(WireError.notFounded))
+                    }
+                    reply.complete(response)
+                } catch {
+                    reply.fail(RPCStatus(.cancelled, "the node is stopping"))
+                }
+            }
+        }
+    }
+
+    // MARK: Settings
+
+    @Sendable
+    private func settings(
+        _ request: PBGetSettingsRequest,
+        _ actor: Actor
+    ) throws(WireError) -> @Sendable (SystemState) -> PBGetSettingsResponse {
+        try Self.requireStaff(actor)
+        return { state in
+            PBGetSettingsResponse.with {
+                $0.settings = ClusterSettings.descriptions
+                    .map { PBSetting($0, in: state.settings) }
+                    .sorted { $0.name < $1.name }
+            }
+        }
+    }
+
+    @Sendable
+    private func setSetting(
+        _ request: PBSetSettingRequest,
+        _ actor: Actor
+    ) throws(WireError) -> SystemChange<PBSetSettingResponse> {
+        guard !request.name.isEmpty else { throw WireError.invalid("name", "is required") }
+        if request.name == "zone" { try checkZone(request.value) }
+        if request.name == ClusterSettings.eraseAfter,
+            context.system.machine.state.clusterVersion < 4
+        {
+            throw WireError(CaseRefusal.needsVersion(4))
+        }
+        let command = SystemCommand.setSettings([NamedValue(request.name, request.value)])
+        return SystemChange(command: command) { [context] _ in
+            let settings = context.system.machine.state.settings
+            let row = ClusterSettings.descriptions.first { $0.name == request.name }
+            return PBSetSettingResponse.with {
+                if let row { $0.setting = PBSetting(row, in: settings) }
+            }
+        }
+    }
+
+    private func checkZone(_ name: String) throws(WireError) {
+        guard name.isEmpty || ZoneFiles.rules(named: name) != nil else {
+            throw WireError.invalid("zone", "this node's zone database does not have it")
+        }
+    }
+
+    @Sendable
+    private func nights(
+        _ request: PBNightsRequest,
+        _ actor: Actor
+    ) throws(WireError) -> @Sendable (SystemState) -> PBNightsResponse {
+        try Self.requireStaff(actor)
+        guard request.count <= Self.nightsMax else {
+            throw WireError.invalid("count", "must be at most \(Self.nightsMax)")
+        }
+        let count = request.count == 0 ? Self.nightsDefault : Int(request.count)
+        return { state in
+            PBNightsResponse.with {
+                $0.nights = state.nights.suffix(count).reversed().map(PBNight.init)
+            }
+        }
+    }
+}
+
+extension WireError {
+    /// There is no clock jump to confirm, or it differs from the one that the admin saw.
+    fileprivate static let noClockStep = WireError(
+        code: Code.failedPrecondition,
+        kind: .noClockStep,
+        field: "ahead_ms",
+        message:
+            "this node's clock has not stepped ahead by that much: see casectl cluster status"
+    )
+}
+
+extension PBNight {
+    init(_ night: NightRecord) {
+        self.init()
+        number = night.number
+        boundary = night.boundary.rawValue
+        shardsDone = UInt32(night.shardsDone.count)
+        finished = night.finishedAt != nil
+        eraseAfterYears = night.eraseAfterYears
+    }
+}
+
+extension PBGroupStatus {
+    /// Builds the status from the shard map, for a shard that has no replica on this node.
+    init(elsewhere shard: GroupRoute<ShardMachine>, in state: SystemState) {
+        self.init()
+        group = shard.group.rawValue
+        leader = shard.leader?.rawValue ?? 0
+        guard let placement = state.placement(of: shard.shard) else { return }
+        voters = placement.voters.sorted().map(\.rawValue)
+        learners = placement.learners.map(\.rawValue)
+    }
+}
+
+extension PBSetting {
+    init(_ row: ClusterSettings.Description, in settings: ClusterSettings) {
+        self.init()
+        name = row.name
+        value = settings.value(of: row.name) ?? ""
+        defaultValue = row.defaultValue
+        description = "\(row.purpose) Takes \(row.form)."
+    }
+}
+
+/// Collects the status of every Raft group.
+private final class StatusGather: Sendable {
+    private let state: Mutex<(groups: [PBGroupStatus], missing: Int)>
+    private let reply: @Sendable ([PBGroupStatus]) -> Void
+
+    init(count: Int, reply: @escaping @Sendable ([PBGroupStatus]) -> Void) {
+        state = Mutex(([], count))
+        self.reply = reply
+    }
+
+    func take(_ group: PBGroupStatus) {
+        let all: [PBGroupStatus]? = state.withLock { state in
+            state.groups.append(group)
+            state.missing -= 1
+            return state.missing == 0 ? state.groups : nil
+        }
+        if let all { reply(all) }
+    }
+}

@@ -1,0 +1,72 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Raises the cluster version at an admin's request. Also reports this node's version to the system
+/// group, and propagates the cluster version to the shards.
+struct Upgrades: Sendable {
+    /// The interval between checks for a new cluster version. Only idle shards need this check.
+    /// Busy shards learn the version from case commands, which all carry it.
+    static let look = Duration.seconds(1)
+
+    let context: ServiceContext
+    let log: RateLimitedLogger
+
+    func register(in router: inout RPCRouter) {
+        context.change(&router, ClusterMethods.upgrade) {
+            [context] request, actor throws(WireError) in
+            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            let (state, version) = (
+                context.system.machine.state, ClusterVersion(rawValue: request.version)
+            )
+            // Refuse the upgrade while a node is down. That node could come back with older
+            // software that does not support the new cluster version.
+            if version > state.clusterVersion,
+                let down = state.activeMembers.first(where: { !context.isAlive($0.id) })
+            {
+                throw WireError(
+                    code: WireError.Code.failedPrecondition,
+                    kind: .version,
+                    field: "version",
+                    message: "node \(down.id) does not answer: start it, or replace it first"
+                )
+            }
+            return SystemChange(command: .raiseClusterVersion(version)) { _ in PBUpgradeResponse() }
+        }
+    }
+
+    /// Runs until its task is cancelled.
+    func run() async {
+        while true {
+            do {
+                try await spread()
+            } catch {
+                log.notice(
+                    "a version was not passed on; trying again",
+                    metadata: ["error": "\(error)"]
+                )
+            }
+            // Check again after a pause, because nothing else would trigger a retry of a failed
+            // proposal. The sleep throws only on cancellation, when the node stops.
+            do { try await Task.sleep(for: Self.look) } catch { return }
+        }
+    }
+
+    private func spread() async throws {
+        let (state, known) = (context.system.machine.state, context.system.machine.versionKnown)
+        if let record = state.member(context.node), record.isActive,
+            record.member.versionKnown != known
+        {
+            try await context.proposeSystem(.reportVersion(context.node, known: known))
+        }
+        for shard in context.shards where shard.isLeader && !Task.isCancelled {
+            guard let followed = shard.local?.machine.store.state.version,
+                followed < state.clusterVersion
+            else { continue }
+            _ = try await context.propose(.raiseVersion(state.clusterVersion), to: shard)
+        }
+    }
+}

@@ -1,0 +1,79 @@
+import CoordinatorCore
+import Primitives
+import ShardRuntime
+
+/// Measures this node's problems, and records them in the system group so that every node lists
+/// them. Below cluster version 5, only this node does.
+struct ProblemReports: Sendable {
+    private static let interval = Duration.seconds(1)
+    /// The pause before a report is repeated, or is replaced only because its words have changed.
+    private static let repeatTime = Duration.seconds(30)
+    /// The backup has a problem if it stays more than this far behind, for this long.
+    private static let backupLagSeconds: Int64 = 60
+
+    let context: ServiceContext
+    let backup: BackupJobs
+    /// Returns the problems of this node's disk and certificates.
+    let machine: @Sendable () -> [Problem]
+    let log: RateLimitedLogger
+
+    /// Runs until its task is cancelled.
+    func run() async {
+        // Measure in a task of its own, because a report waits while the disk is full.
+        async let measuring: Void = measure()
+        await report()
+        await measuring
+    }
+
+    private func measure() async {
+        var backupWasCurrentAt = ContinuousClock.now
+        repeat {
+            var measured = machine()
+            let state = context.system.machine.state
+            // A target that hangs causes no error, so the coordinator also watches the backup's
+            // age.
+            if !context.system.isLeader || (backup.ageSeconds ?? 0) <= Self.backupLagSeconds {
+                backupWasCurrentAt = .now
+            } else if backupWasCurrentAt + .seconds(Self.backupLagSeconds) < .now,
+                state.backup?.problems.isEmpty == true
+            {
+                measured.append(Problem(.backup, "the latest changes are not in it"))
+            }
+            context.nodeProblems.update(
+                measured: measured,
+                hasWaitingMail: context.shards.contains {
+                    $0.isLeader && $0.local?.machine.store.state.nextDeliveryAt != nil
+                },
+                isInUse: { address in
+                    address.isEmpty
+                        ? state.mailboxes.isEmpty || !state.settings.mailRelay.isEmpty
+                        : state.mailbox(address) != nil
+                }
+            )
+        } while await pause(Self.interval)
+    }
+
+    private func report() async {
+        var last: (problems: [Problem], at: ContinuousClock.Instant)?
+        while await pause(Self.interval) {
+            let (state, own) = (context.system.machine.state, context.nodeProblems.own)
+            guard state.clusterVersion >= 5, let record = state.member(context.node),
+                record.problems != own
+            else { continue }
+            if let last, last.at + Self.repeatTime > .now,
+                last.problems.elementsEqual(own, by: { $0.hasSameSubject(as: $1) })
+            {
+                continue
+            }
+            do {
+                try await context.proposeSystem(.reportProblems(context.node, own))
+                last = (own, .now)
+            } catch {
+                log.notice(
+                    "this node's problems were not recorded",
+                    metadata: ["reason": "\(error)"]
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,116 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+import Synchronization
+
+/// Limits the rate of each principal's calls to this node. The settings `staff-rate` and
+/// `requester-rate` give the calls per second, with bursts of up to ten seconds' worth.
+///
+/// All tokens and connections of a principal share one limit.
+final class CallRates: Sendable {
+    /// The burst size, in seconds' worth of calls. It allows for a page load or a program's
+    /// start-up.
+    private let burstSeconds: Int64
+    /// The maximum number of tracked principals. When the table is full, idle principals are
+    /// evicted.
+    static let principalsMax = 16_384
+    /// An expensive call counts as this many ordinary calls toward the rate limit. Queries to all
+    /// shards are expensive. So are sign-ins, because each one causes a replicated write that
+    /// nothing else throttles.
+    static let dearCost: Int64 = 10
+
+    /// For each principal, the monotonic time in nanoseconds at which its allowance is fully
+    /// refilled.
+    private let paidUntil = Mutex<[PrincipalID: Int64]>([:])
+
+    init(burstSeconds: Int64 = 10) { self.burstSeconds = burstSeconds }
+
+    /// Charges a call against the principal's rate limit.
+    /// - Parameters:
+    ///   - principal: the caller.
+    ///   - cost: 1, or `dearCost`.
+    ///   - perSecond: the allowed number of calls of cost 1 per second.
+    ///   - now: the monotonic time in nanoseconds.
+    /// - Returns: nil if the call is allowed, otherwise the milliseconds to wait before retrying.
+    func take(_ principal: PrincipalID, cost: Int64, perSecond: Int64, now: Int64) -> Int64? {
+        let second: Int64 = 1_000_000_000
+        return paidUntil.withLock { paidUntil in
+            let price = cost * second / perSecond
+            let end = max(paidUntil[principal] ?? 0, now) + price
+            let wait = end - now - burstSeconds * second
+            guard wait <= 0 else { return wait / 1_000_000 + 1 }
+            if paidUntil.count >= Self.principalsMax, paidUntil[principal] == nil {
+                paidUntil = paidUntil.filter { $0.value > now }
+                if paidUntil.count >= Self.principalsMax { paidUntil.removeAll() }
+            }
+            paidUntil[principal] = end
+            return nil
+        }
+    }
+}
+
+extension ServiceContext {
+    private static let dearMethods: Set<String> = [
+        CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
+        CasesMethods.desk.path, DirectoryMethods.signIn.path,
+    ]
+
+    /// Admission control for all client calls. Authenticates the caller and checks the rate limit
+    /// before the request is read.
+    func admit(_ call: RPCContext) -> RPCRouter.Admission {
+        do throws(WireError) {
+            let actor = try authenticate(call)
+            try admit(actor, call)
+            return .granted(actor.role == .requester ? .customer : .staff)
+        } catch {
+            guard !system.isLeader, error.mayComeOfAnOldDirectory else {
+                return .refused(RPCStatus(error))
+            }
+            return .asked { [self] decide in
+                catchUp(call) { [self] result in
+                    do throws(WireError) {
+                        try admit(try result.get(), call)
+                        decide(nil)
+                    } catch {
+                        decide(RPCStatus(error))
+                    }
+                }
+            }
+        }
+    }
+
+    private func admit(_ actor: Actor, _ call: RPCContext) throws(WireError) {
+        // A caller with the intake role may only call `Submit`, which delivers an incoming mail,
+        // chat or call.
+        guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
+            throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")
+        }
+        let settings = system.machine.version.state.settings
+        let wait = rates.take(
+            actor.id,
+            cost: Self.dearMethods.contains(call.path) ? CallRates.dearCost : 1,
+            perSecond: actor.role == .requester ? settings.requesterRate : settings.staffRate,
+            now: Int64(NodeMeters.now())
+        )
+        if let wait { throw .tooManyCalls(retryAfterMilliseconds: wait) }
+        if actor.role == .requester {
+            call.countRequest(in: customerRequests, for: ContactURI.quotaName(actor.id.rawValue))
+        }
+    }
+}
+
+extension WireError {
+    /// The principal has exceeded its rate limit.
+    static func tooManyCalls(retryAfterMilliseconds wait: Int64) -> WireError {
+        WireError(
+            code: Code.resourceExhausted,
+            kind: .tooManyCalls,
+            message:
+                "too many calls from this principal: try again in \(TimeSpan(milliseconds: wait))",
+            retryAfterMilliseconds: UInt32(clamping: wait)
+        )
+    }
+}

@@ -1,0 +1,58 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+
+// Async versions of the callback methods. Intake and start-up use them; the hot path does not.
+extension ServiceContext {
+    /// Proposes to a shard and waits for the result.
+    func propose(
+        _ command: ShardCommand,
+        to shard: GroupRoute<ShardMachine>
+    ) async throws -> ShardResult {
+        try await withCheckedThrowingContinuation { continuation in
+            propose(command, to: shard) { continuation.resume(with: $0) }
+        }
+    }
+
+    /// Proposes a command to the system group and waits for the result. Without `actor`, the
+    /// command comes from the cluster itself.
+    func proposeSystem(_ command: SystemCommand, by actor: Actor? = nil) async throws {
+        _ = try await withCheckedThrowingContinuation { continuation in
+            proposeSystem(command, by: actor, scope: nil) { continuation.resume(with: $0) }
+        }
+    }
+
+    /// Runs a linearizable query on a shard and waits for the result.
+    func query<Query: ShardQuery>(
+        _ query: Query,
+        of shard: GroupRoute<ShardMachine>
+    ) async throws -> Query.Answer {
+        try await withCheckedThrowingContinuation { continuation in
+            self.query(query, of: shard) { continuation.resume(with: $0) }
+        }
+    }
+
+    /// Runs a linearizable query on every shard and waits for all results.
+    func queryAll<Query: ShardQuery>(_ query: Query) async throws -> [Query.Answer] {
+        try await withCheckedThrowingContinuation { continuation in
+            queryAll(query) { continuation.resume(with: $0) }
+        }
+    }
+
+    /// Authenticates the caller. If that fails, brings the local directory up to date and tries
+    /// again.
+    func authenticated(_ call: RPCContext, asAdmin: Bool) async throws -> Actor {
+        try await withCheckedThrowingContinuation { continuation in
+            attempt(call) { actor throws(WireError) in
+                if asAdmin, actor.role != .admin { throw .forbidden(actor.role, needs: "an admin") }
+                continuation.resume(returning: actor)
+            } orElse: { error in
+                continuation.resume(throwing: error)
+            }
+        }
+    }
+}

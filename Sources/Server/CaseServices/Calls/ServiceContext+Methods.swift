@@ -1,0 +1,107 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// A command for the system group, and a function that builds the response once it is applied.
+struct SystemChange<Response> {
+    let command: SystemCommand
+    let answer: @Sendable (SystemReceipt) -> Response
+}
+
+// Helpers that register write and read methods for the directory and the settings.
+extension ServiceContext {
+    /// Registers a method that turns its request into one system group command, applied once per
+    /// idempotency key.
+    func change<Request: KeyedRequest, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ read: @escaping @Sendable (Request, Actor) throws(WireError) -> SystemChange<Response>
+    ) {
+        router.unary(method) { [self] request, reply in
+            answering(reply) { [self] actor throws(WireError) in
+                let scope = try scope(actor, method.path, request)
+                let change = try read(request, actor)
+                proposeSystem(
+                    change.command,
+                    by: actor,
+                    scope: scope,
+                    condition: request.condition
+                ) { reply.answer($0, change.answer) }
+            }
+        }
+    }
+
+    /// Registers a method that authenticates the caller and then runs `handler` in a task.
+    func serve<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        toAdmins: Bool = false,
+        _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
+    ) {
+        router.unary(method) { [self] (request, call: RPCContext) in
+            do {
+                return try await handler(request, authenticated(call, asAdmin: toAdmins))
+            } catch let error as WireError {
+                throw RPCStatus(error)
+            }
+        }
+    }
+
+    /// Like `serve`, but only admins may call the method. The local directory is brought up to date
+    /// before the handler runs.
+    func serveAdmin<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        since version: ClusterVersion = .first,
+        _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
+    ) {
+        serve(&router, method, toAdmins: true) { [self] request, actor in
+            let failure = await withCheckedContinuation { waiter in
+                system.read { waiter.resume(returning: $0) }
+            }
+            if let failure { throw wireError(failure) }
+            guard system.machine.state.clusterVersion >= version else {
+                throw WireError(CaseRefusal.needsVersion(version))
+            }
+            return try await handler(request, actor)
+        }
+    }
+
+    /// Registers a method that reads the directory linearizably. `read` validates the request and
+    /// returns a closure that builds the response.
+    func lookUp<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ read:
+            @escaping @Sendable (Request, Actor) throws(WireError) ->
+            @Sendable (SystemState) -> Response
+    ) {
+        router.unary(method) { [self] request, reply in
+            answering(reply) { [self] actor throws(WireError) in
+                let build = try read(request, actor)
+                system.read { [self] failure in
+                    if let failure { return reply.fail(RPCStatus(wireError(failure))) }
+                    reply.complete(build(system.machine.state))
+                }
+            }
+        }
+    }
+}
+
+extension MessageReply {
+    /// Completes the call with a response built from `result`, or fails it with the error.
+    func answer<Value>(
+        _ result: Result<Value, WireError>,
+        metadata: RPCMetadata = [:],
+        _ response: (Value) throws(WireError) -> Response
+    ) {
+        do throws(WireError) {
+            complete(try response(try result.get()), metadata: metadata)
+        } catch {
+            fail(RPCStatus(error))
+        }
+    }
+}

@@ -1,0 +1,123 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Primitives
+import ShardRuntime
+
+extension ServiceContext {
+    /// Proposes a command to a shard. `reply` is called on another thread.
+    func propose(
+        _ command: ShardCommand,
+        to shard: GroupRoute<ShardMachine>,
+        reply: @escaping @Sendable (Result<ShardResult, WireError>) -> Void
+    ) {
+        if let error = versionError(of: command) { return reply(.failure(error)) }
+        if isReadOnly, !command.followsDirectory { return reply(.failure(.readOnly)) }
+        shard.propose(command.withoutNames) { [self] outcome in
+            reply(outcome.mapError { wireError($0) })
+        }
+    }
+
+    /// Proposes a command on a case, and calls `reply` with the receipt or the refusal.
+    func proposeCase(
+        _ command: CaseCommand,
+        scope: IdempotencyScope,
+        to shard: GroupRoute<ShardMachine>,
+        reply: @escaping @Sendable (Result<CaseReceipt, WireError>) -> Void
+    ) {
+        propose(.onCase(command, scope), to: shard) { result in
+            switch result {
+            case .success(.accepted(let receipt)): reply(.success(receipt))
+            case .success(.refused(let refusal)): reply(.failure(WireError(refusal)))
+            case .success(.claimed), .success(.swept):
+                preconditionFailure("a command on a case is accepted or refused")
+            case .failure(let error): reply(.failure(error))
+            }
+        }
+    }
+
+    /// Proposes to the system group on a caller's behalf.
+    func proposeSystem(
+        _ command: SystemCommand,
+        by actor: Actor?,
+        scope: IdempotencyScope?,
+        condition: SystemCondition? = nil,
+        reply: @escaping @Sendable (Result<SystemReceipt, WireError>) -> Void
+    ) {
+        // Only the leader checks the command before proposing, because its directory is the most
+        // recent.
+        if system.isLeader,
+            let refusal = system.machine.state.refusal(of: command, by: actor?.id)
+        {
+            return reply(.failure(WireError(refusal)))
+        }
+        let stamped = StampedSystemCommand(
+            at: .zero,
+            by: actor?.id,
+            origin: actor?.origin ?? "",
+            scope: scope,
+            condition: condition,
+            command: command
+        )
+        if let error = versionError(of: stamped) { return reply(.failure(error)) }
+        if isReadOnly, actor != nil, !command.isAboutAccess { return reply(.failure(.readOnly)) }
+        system.propose(stamped) { [self] outcome in
+            switch outcome {
+            case .success(.accepted(let receipt)): reply(.success(receipt))
+            case .success(.refused(let refusal)): reply(.failure(WireError(refusal)))
+            case .failure(let failure): reply(.failure(wireError(failure)))
+            }
+        }
+    }
+}
+
+extension SystemCommand {
+    /// True for commands that manage tokens and sessions. A read-only node allows them, because
+    /// users still need to sign in.
+    fileprivate var isAboutAccess: Bool {
+        switch self {
+        case .issueToken, .revokeToken, .beginSession, .endSession: true
+        default: false
+        }
+    }
+}
+
+extension ShardCommand {
+    /// True for commands that copy queue settings or the cluster version from the system group to a
+    /// shard.
+    fileprivate var followsDirectory: Bool {
+        switch self {
+        case .setService, .raiseVersion: true
+        default: false
+        }
+    }
+
+    /// A copy of this command with any customer address or Message-ID replaced by its hash.
+    ///
+    /// The command may be stored on a different shard than the case that it concerns. Without
+    /// hashing, personal data would remain in that shard's log after the case is erased.
+    fileprivate var withoutNames: ShardCommand {
+        switch self {
+        case .claim(let key, let channel, let hash):
+            .claim(key: Self.digest(ofName: key), channel: channel, contentHash: hash)
+        case .recordClaim(let key, let channel, let id):
+            .recordClaim(key: Self.digest(ofName: key), channel: channel, caseID: id)
+        case .allowAutomatic(let address, let limit):
+            .allowAutomatic(address: Self.digest(ofName: address), perHour: limit)
+        case .refuseMail(let key, let mail):
+            .refuseMail(key: Self.digest(ofName: key), mail)
+        default: self
+        }
+    }
+
+    /// Hashes a Message-ID or address, so that a command need not contain it as plain text. An
+    /// empty string is returned unchanged, so that the shard can reject it as missing.
+    static func digest(ofName name: String) -> String {
+        name.isEmpty ? "" : Hex.encode(SHA256Digest(hashing: Array(name.utf8)).bytes)
+    }
+}
+
+extension SystemState {
+    /// The queue for incoming mails, chats and calls that match no other queue.
+    var defaultQueueFacts: QueueFacts? { queueFacts(settings.defaultQueue) }
+}

@@ -1,0 +1,186 @@
+import CaseProtocol
+import CaseStore
+import NIOCore
+import Primitives
+import RPC
+import ShardRuntime
+import Synchronization
+
+/// Shard queries.
+extension ServiceContext {
+    /// The timeout for a query to another node. It allows for an election, and is about as long as
+    /// a client waits.
+    static let askMilliseconds: Int64 = 3_000
+
+    /// Queries a shard, locally or on a node that has a replica. The read is linearizable unless
+    /// `consistency` allows stale data. It is skipped if `call` is cancelled first.
+    func query<Query: ShardQuery>(
+        _ query: Query,
+        of shard: GroupRoute<ShardMachine>,
+        _ consistency: ReadConsistency = .linearizable,
+        for call: RPCContext? = nil,
+        _ reply: @escaping @Sendable (Result<Query.Answer, WireError>) -> Void
+    ) {
+        if let error = versionError(of: query) { return reply(.failure(error)) }
+        guard shard.readsHere else { return ask(query, shard, reply) }
+        guard case .linearizable = consistency else {
+            return readStore(shard, for: call, query.read, reply)
+        }
+        shard.grantRead { [self] grant in
+            switch grant {
+            case .here: readStore(shard, for: call, query.read, reply)
+            case .behind: ask(query, shard, reply)
+            case .refused(let failure): reply(.failure(wireError(failure)))
+            }
+        }
+    }
+
+    /// Queries every shard. Calls `reply` once, with all results in shard order or with the first
+    /// error.
+    func queryAll<Query: ShardQuery>(
+        _ query: Query,
+        _ consistency: ReadConsistency = .linearizable,
+        for call: RPCContext? = nil,
+        _ reply: @escaping @Sendable (Result<[Query.Answer], WireError>) -> Void
+    ) {
+        let gather = Gather<Query.Answer>(count: shards.count, reply: reply)
+        for (position, shard) in shards.enumerated() {
+            self.query(query, of: shard, consistency, for: call) { gather.take($0, at: position) }
+        }
+    }
+
+    /// Sends the query to another node that has a replica of the shard.
+    func ask<Query: ShardQuery>(
+        _ query: Query,
+        _ shard: GroupRoute<ShardMachine>,
+        within milliseconds: Int64 = askMilliseconds,
+        _ reply: @escaping @Sendable (Result<Query.Answer, WireError>) -> Void
+    ) {
+        shard.ask(query.question, by: .now() + .milliseconds(milliseconds)) { [self] result in
+            switch result {
+            case .failure(let failure): reply(.failure(wireError(failure)))
+            case .success(let bytes):
+                do {
+                    reply(.success(try Query.answer(in: bytes)))
+                } catch let error as WireError {
+                    reply(.failure(error))
+                } catch {
+                    // The response uses a newer version's format, which this node cannot decode.
+                    reply(.failure(.storage))
+                }
+            }
+        }
+    }
+
+    /// Serves another node's query from the local replica. Never forwards it, so a query takes at
+    /// most one hop.
+    /// - Throws: if this version does not know the query.
+    package func answer(
+        _ question: [UInt8],
+        of shard: ShardID,
+        reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
+    ) throws(ProtoDecodingError) {
+        let query = try ForeignQuery(question)
+        if query.query is ReadSecretKeys {
+            var writer = ProtoWriter()
+            ReadSecretKeys.write(secretKeys.all, to: &writer)
+            return reply(.success(writer.bytes))
+        }
+        guard Int(shard.rawValue) < shards.count else {
+            return reply(.failure(.notLeader(leader: nil)))
+        }
+        let route = shards[Int(shard.rawValue)]
+        guard route.readsHere else { return reply(.failure(.notLeader(leader: route.leader))) }
+        route.read { [self] failure in
+            // Report any failure as `notLeader`, so that the sender tries another replica.
+            guard failure == nil else { return reply(.failure(.notLeader(leader: nil))) }
+            readStore(route, for: nil, query.read) { result in
+                reply(result.mapError { _ in .notLeader(leader: nil) })
+            }
+        }
+    }
+
+    private func readStore<Value: Sendable>(
+        _ shard: GroupRoute<ShardMachine>,
+        for call: RPCContext?,
+        _ body: @escaping @Sendable (ShardReader) throws -> Value,
+        _ reply: @escaping @Sendable (Result<Value, WireError>) -> Void
+    ) {
+        let waiting = readJobs.add(1, ordering: .relaxed).oldValue
+        guard waiting < Self.readJobsMax else {
+            readJobs.subtract(1, ordering: .relaxed)
+            let overload = ReplicaFailure.overloaded(inFlight: waiting, limit: Self.readJobsMax)
+            return reply(.failure(WireError(overload)))
+        }
+        readers.submit { [self] state in
+            readJobs.subtract(1, ordering: .relaxed)
+            guard state == .active else { return reply(.failure(WireError(.stopping))) }
+            guard call?.isCancelled != true else { return reply(.failure(.cancelled)) }
+            guard let machine = shard.local?.machine else {
+                return reply(.failure(wireError(.notLeader(leader: shard.leader))))
+            }
+            do {
+                reply(
+                    .success(
+                        try machine.read { reader throws(StoreError) in
+                            try Self.storeErrors { try body(reader) }
+                        }.get()
+                    )
+                )
+            } catch let error as WireError {
+                reply(.failure(error))
+            } catch {
+                reply(.failure(.storage))
+            }
+        }
+    }
+
+    /// Rethrows store errors, and returns any other error from `body` as a failed result.
+    private static func storeErrors<Value>(
+        _ body: () throws -> Value
+    ) throws(StoreError) -> Result<Value, any Error> {
+        do {
+            return .success(try body())
+        } catch let error as StoreError {
+            throw error
+        } catch {
+            return .failure(error)
+        }
+    }
+}
+
+/// Collects one result from each of several concurrent operations.
+private final class Gather<Value: Sendable>: Sendable {
+    private struct State {
+        var values: [Value?]
+        var missing: Int
+        var isAnswered = false
+    }
+
+    private let state: Mutex<State>
+    private let reply: @Sendable (Result<[Value], WireError>) -> Void
+
+    init(count: Int, reply: @escaping @Sendable (Result<[Value], WireError>) -> Void) {
+        state = Mutex(State(values: Array(repeating: nil, count: count), missing: count))
+        self.reply = reply
+    }
+
+    func take(_ result: Result<Value, WireError>, at position: Int) {
+        let answer: Result<[Value], WireError>? = state.withLock { state in
+            guard !state.isAnswered else { return nil }
+            switch result {
+            case .failure(let error):
+                state.isAnswered = true
+                return .failure(error)
+            case .success(let value):
+                assert(state.values[position] == nil, "each place answers once")
+                state.values[position] = value
+                state.missing -= 1
+                guard state.missing == 0 else { return nil }
+                state.isAnswered = true
+                return .success(state.values.compactMap { $0 })
+            }
+        }
+        if let answer { reply(answer) }
+    }
+}

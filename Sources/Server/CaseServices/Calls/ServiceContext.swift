@@ -1,0 +1,199 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import HTTP2Transport
+import NIOCore
+import NIOPosix
+import Primitives
+import RPC
+import ShardRuntime
+import Synchronization
+
+/// The dependencies that all services share: replicas, directory, clock and a thread pool for
+/// reads.
+package final class ServiceContext: Sendable {
+    /// The maximum number of reads waiting for a reader thread. Further reads fail with an overload
+    /// error.
+    static let readJobsMax = 16_384
+
+    package let node: NodeID
+    package let shards: [GroupRoute<ShardMachine>]
+    package let system: GroupRoute<SystemMachine>
+    package let clock: SystemClock
+    package let readers: NIOThreadPool
+    /// Whether a node has been heard from in the last few seconds.
+    package let isAlive: @Sendable (NodeID) -> Bool
+    let readJobs = Atomic(0)
+    let callers = KnownCallers()
+    let rates = CallRates()
+    /// The memory for customers' requests while they arrive: a quarter of that for all connections.
+    let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
+    let nodeProblems = NodeProblems()
+    let seal: TokenSeal
+    let secretKeys: SecretKeys
+    /// True if the node serves a read-only copy of the data, restored from a backup.
+    let isReadOnly: Bool
+    /// Tracks the staff who are active on this node.
+    package let presence: NodePresence
+
+    package init(
+        node: NodeID,
+        shards: [GroupRoute<ShardMachine>],
+        system: GroupRoute<SystemMachine>,
+        clock: SystemClock,
+        readers: NIOThreadPool,
+        secretKeys: SecretKeys,
+        isAlive: @escaping @Sendable (NodeID) -> Bool
+    ) {
+        precondition(!shards.isEmpty && shards.count <= ShardID.countMax)
+        self.node = node
+        self.shards = shards
+        self.system = system
+        self.clock = clock
+        self.readers = readers
+        self.secretKeys = secretKeys
+        self.isAlive = isAlive
+        isReadOnly = system.machine.state.restoration?.isReadOnly == true
+        presence = NodePresence(node: node, clock: clock)
+        seal = TokenSeal { system.machine.version.state.cluster?.secret ?? [] }
+    }
+
+    /// The directory and settings, as of the last applied command of the system group.
+    var directory: DirectoryView {
+        DirectoryView(version: system.machine.version, presence: presence)
+    }
+
+    /// Returns an error if a command or query needs a cluster version that the cluster has not been
+    /// upgraded to yet. Some nodes might not understand such a message.
+    func versionError(of message: some ProtoMessage) -> WireError? {
+        let needed = message.versionNeeded
+        guard needed > .first, needed > system.machine.version.state.clusterVersion else {
+            return nil
+        }
+        return WireError(CaseRefusal.needsVersion(needed))
+    }
+
+    // MARK: Where a command goes
+
+    package func shard(of scope: IdempotencyScope) -> GroupRoute<ShardMachine> {
+        shards[Int(scope.digest.prefix64 % UInt64(shards.count))]
+    }
+
+    /// Returns the case's shard, or nil if this cluster has no such shard.
+    package func shard(of id: CaseID) -> GroupRoute<ShardMachine>? {
+        let position = Int(id.shard.rawValue)
+        return position < shards.count ? shards[position] : nil
+    }
+
+    /// Returns the idempotency scope of a call. A call without a key gets a random one, so it
+    /// cannot be retried safely.
+    func scope(
+        _ actor: Actor,
+        _ method: String,
+        _ request: some KeyedRequest,
+        on id: CaseID? = nil
+    ) throws(WireError) -> IdempotencyScope {
+        // Any write marks the caller as present, so API clients stay online without a separate
+        // call. SetPresence is the exception, because the caller may be going offline.
+        if !(request is PBSetPresenceRequest) { presence.acted(actor, on: id) }
+        let key = request.idempotencyKey
+        var plain = request
+        plain.idempotencyKey = ""
+        guard key.utf8.count <= CaseLimits.keyBytesMax else {
+            throw WireError.invalid(
+                "idempotency_key",
+                "has more than \(CaseLimits.keyBytesMax) bytes"
+            )
+        }
+        return IdempotencyScope(
+            principal: actor.id,
+            method: method,
+            key: key.isEmpty ? Hex.encode(Self.randomBytes(16)) : key,
+            requestHash: SHA256Digest(hashing: plain.encodedBytes)
+        )
+    }
+
+    /// Builds a command, adding the current directory data and settings that the shard needs.
+    package func command(
+        _ actor: Actor,
+        target: CaseID?,
+        action: CaseAction,
+        expectedVersion: UInt64? = nil
+    ) -> CaseCommand {
+        let version = system.machine.version
+        var command = CaseCommand(
+            actor: actor,
+            target: target,
+            action: action,
+            expectedVersion: expectedVersion,
+            salt: Self.randomBytes(CaseLimits.saltBytes),
+            reopenWindow: version.state.settings.reopenWindow,
+            retention: Retention(
+                keys: version.state.settings.keyRetention,
+                feed: version.state.settings.feedRetention
+            ),
+            queuesWhereCommentPends: version.state.queuesWhereCommentPends,
+            mail: version.state.mailFacts,
+            clusterVersion: version.state.clusterVersion
+        )
+        switch action {
+        case .escalate(_, .queue(let queue), _):
+            command.escalationQueue = version.state.queueFacts(queue)
+        default: break
+        }
+        return command
+    }
+
+    package static func randomBytes(_ count: Int) -> [UInt8] {
+        var generator = SystemRandomNumberGenerator()
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(count)
+        while bytes.count < count {
+            withUnsafeBytes(of: generator.next()) { bytes.append(contentsOf: $0) }
+        }
+        return Array(bytes.prefix(count))
+    }
+}
+
+/// The directory lookups needed to convert protocol requests to commands.
+struct DirectoryView: DirectoryLookup {
+    package let version: SystemMachine.Version
+    let presence: NodePresence
+
+    func queueFacts(named name: String) -> QueueFacts? {
+        name.isEmpty
+            ? version.state.defaultQueueFacts : version.state.queueFacts(QueueID(name))
+    }
+
+    func agentFacts(named name: String) -> AgentFacts? {
+        var facts = version.state.agentFacts(PrincipalID(name))
+        if let id = facts?.id {
+            facts?.isAvailable = presence.presence(of: id, version.state) == .available
+        }
+        return facts
+    }
+
+    func hasTeam(named name: String) -> Bool { version.state.team(TeamID(name)) != nil }
+
+    func hasRequester(named name: String) -> Bool {
+        version.state.principal(PrincipalID(name))?.role == .requester
+    }
+
+    func details(of requester: PrincipalID) -> (name: String, address: String) {
+        let entry = version.state.principal(requester)
+        let address = entry?.contacts.lazy.compactMap { ContactURI.address(in: $0) }.first
+        return (entry?.title ?? "", address ?? "")
+    }
+
+    var countryCode: String { version.state.settings.countryCode }
+
+    func requesterPrincipal(address: String, phone: String) -> PrincipalID? {
+        version.state.requester(forAddress: address) ?? version.state.requester(forPhone: phone)
+    }
+}
+
+extension ServiceContext {
+    /// The version of the formats and rules that the cluster follows.
+    var clusterVersion: ClusterVersion { system.machine.version.state.clusterVersion }
+}

@@ -1,0 +1,937 @@
+// Written by Protocol/generate from casecluster/node/queries.proto. Do not edit.
+
+import CaseBackup
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import Primitives
+import ShardRuntime
+
+/// One query. Its response holds either a QueryFailure (field 1) or the result (field 2). The
+/// comment beside each query names the result type.
+enum ShardQuestion {
+    static let members: [UInt64: any ShardQuery.Type] = [
+        1: GetCase.self,
+        2: GetHistory.self,
+        3: VerifyCase.self,
+        4: GetRawMessage.self,
+        5: ListCases.self,
+        6: CountCases.self,
+        7: ReadServed.self,
+        8: ReadRecord.self,
+        9: ReadKey.self,
+        10: ReadClaim.self,
+        11: ReadContactLines.self,
+        12: ReadLatestMail.self,
+        13: ListRefusedMails.self,
+        14: ReadFeed.self,
+        15: ReadFeedBounds.self,
+        16: ReadLetter.self,
+        17: ListMails.self,
+        18: ReadDispatch.self,
+        19: ReadFigures.self,
+        20: GetFile.self,
+        21: ReadSecretKeys.self,
+        22: CountHeld.self
+    ]
+}
+
+extension GetCase { static let fieldNumber: UInt64 = 1 }
+extension GetHistory { static let fieldNumber: UInt64 = 2 }
+extension VerifyCase { static let fieldNumber: UInt64 = 3 }
+extension GetRawMessage { static let fieldNumber: UInt64 = 4 }
+extension ListCases { static let fieldNumber: UInt64 = 5 }
+extension CountCases { static let fieldNumber: UInt64 = 6 }
+extension ReadServed { static let fieldNumber: UInt64 = 7 }
+extension ReadRecord { static let fieldNumber: UInt64 = 8 }
+extension ReadKey { static let fieldNumber: UInt64 = 9 }
+extension ReadClaim { static let fieldNumber: UInt64 = 10 }
+extension ReadContactLines { static let fieldNumber: UInt64 = 11 }
+extension ReadLatestMail { static let fieldNumber: UInt64 = 12 }
+extension ListRefusedMails { static let fieldNumber: UInt64 = 13 }
+extension ReadFeed { static let fieldNumber: UInt64 = 14 }
+extension ReadFeedBounds { static let fieldNumber: UInt64 = 15 }
+extension ReadLetter { static let fieldNumber: UInt64 = 16 }
+extension ListMails { static let fieldNumber: UInt64 = 17 }
+extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
+extension ReadFigures { static let fieldNumber: UInt64 = 19 }
+extension GetFile { static let fieldNumber: UInt64 = 20 }
+extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
+extension CountHeld { static let fieldNumber: UInt64 = 22 }
+
+/// The error that the client receives instead of a result.
+package struct QueryFailure: Hashable, Sendable, ProtoMessage {
+    /// gRPC's status code.
+    package var code: Int
+    package var message: String
+    package var detail: PBErrorDetail
+
+    package init(
+        code: Int,
+        message: String = "",
+        detail: PBErrorDetail
+    ) {
+        self.code = code
+        self.message = message
+        self.detail = detail
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.detail)
+        writer.plain(2, self.message)
+        writer.plain(1, self.code)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.code = try reader.plain(1)
+        self.message = try reader.plain(2)
+        self.detail = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.code == right.code else { return false }
+        guard left.message.hasSameBytes(as: right.message) else { return false }
+        guard left.detail == right.detail else { return false }
+        return true
+    }
+}
+
+package struct GetCase: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBGetRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBGetRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+package struct GetHistory: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBHistoryRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBHistoryRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+package struct VerifyCase: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBVerifyRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBVerifyRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBGetRawRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBGetRawRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+/// Reads one shard's part of a case list.
+package struct ListCases: Hashable, Sendable, ProtoMessage {
+    package var query: CaseQuery
+
+    package init(
+        _ query: CaseQuery
+    ) {
+        self.query = query
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.query)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.query = try reader.plain(1)
+    }
+}
+
+/// Counts the cases in one shard that match each query.
+package struct CountCases: Hashable, Sendable, ProtoMessage {
+    package var queries: [CaseQuery]
+
+    package init(
+        _ queries: [CaseQuery] = []
+    ) {
+        self.queries = queries
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.queries)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queries = try reader.repeated(1)
+    }
+}
+
+/// Filters the given customers. Returns only those with a case in this shard that the caller can
+/// see.
+package struct ReadServed: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var customers: [PrincipalID]
+
+    package init(
+        caller: Actor,
+        customers: [PrincipalID] = []
+    ) {
+        self.caller = caller
+        self.customers = customers
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.customers)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.customers = try reader.repeated(2)
+    }
+}
+
+package struct ReadRecord: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+
+    package init(
+        _ id: CaseID
+    ) {
+        self.id = id
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+    }
+}
+
+/// Reads the result stored under the idempotency key of an incoming mail, chat or call.
+package struct ReadKey: Hashable, Sendable, ProtoMessage {
+    package var scope: IdempotencyScope
+
+    package init(
+        _ scope: IdempotencyScope
+    ) {
+        self.scope = scope
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.scope)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.scope = try reader.plain(1)
+    }
+}
+
+/// Reads the ID of the case to which the mail, chat or call with this key was added.
+package struct ReadClaim: Hashable, Sendable, ProtoMessage {
+    package var key: String
+    package var channel: PrincipalID
+
+    package init(
+        key: String = "",
+        channel: PrincipalID
+    ) {
+        self.key = key
+        self.channel = channel
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.channel)
+        writer.plain(1, self.key)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.key = try reader.plain(1)
+        self.channel = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        guard left.channel == right.channel else { return false }
+        return true
+    }
+}
+
+/// Reads the lines of a chat or call that a case has already stored. A transcript may arrive in
+/// several parts.
+package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    /// The ID of the chat or call.
+    package var key: String
+
+    package init(
+        id: CaseID,
+        key: String = ""
+    ) {
+        self.id = id
+        self.key = key
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.key)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.key = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        return true
+    }
+}
+
+/// Reads the latest mail sent from the cases of the given requesters.
+package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
+    /// The addresses to match, in lower case. Empty matches all.
+    package var addresses: [String]
+    package var requesters: [PrincipalID]
+    /// Restricts the search to one case. Nil searches all cases.
+    package var id: CaseID?
+    package var since: Timestamp
+
+    package init(
+        addresses: [String] = [],
+        requesters: [PrincipalID] = [],
+        id: CaseID? = nil,
+        since: Timestamp = .zero
+    ) {
+        self.addresses = addresses
+        self.requesters = requesters
+        self.id = id
+        self.since = since
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.since)
+        writer.optional(3, self.id)
+        writer.repeated(2, self.requesters)
+        writer.repeated(1, self.addresses)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.addresses = try reader.repeated(1)
+        self.requesters = try reader.repeated(2)
+        self.id = try reader.optional(3)
+        self.since = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.addresses.hasSameBytes(as: right.addresses) else { return false }
+        guard left.requesters == right.requesters else { return false }
+        guard left.id == right.id else { return false }
+        guard left.since == right.since else { return false }
+        return true
+    }
+}
+
+/// Lists one shard's refused mails, for which no case was created.
+package struct ListRefusedMails: Hashable, Sendable, ProtoMessage {
+    package var limit: Int
+
+    package init(
+        limit: Int
+    ) {
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.limit)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.limit = try reader.plain(1)
+    }
+}
+
+/// Reads a page of a shard's feed.
+package struct ReadFeed: Hashable, Sendable, ProtoMessage {
+    /// The last position that the reader has received.
+    package var after: UInt64
+
+    package init(
+        after: UInt64 = 0
+    ) {
+        self.after = after
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.after)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.after = try reader.plain(1)
+    }
+}
+
+/// Reads the range of feed positions that a shard retains.
+package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        /// The highest position that is no longer retained.
+        package var floor: UInt64
+        /// The newest position in the feed.
+        package var last: UInt64
+
+        package init(
+            floor: UInt64 = 0,
+            last: UInt64 = 0
+        ) {
+            self.floor = floor
+            self.last = last
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.last)
+            writer.plain(1, self.floor)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.floor = try reader.plain(1)
+            self.last = try reader.plain(2)
+        }
+    }
+
+    package init(
+    ) {
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// Reads the text to mail to the customer for a history entry. Returns nil if the entry has no
+/// outgoing mail or was erased.
+package struct ReadLetter: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    package var entry: UInt64
+    package var copy: UInt32
+
+    package init(
+        id: CaseID,
+        entry: UInt64 = 0,
+        copy: UInt32 = 0
+    ) {
+        self.id = id
+        self.entry = entry
+        self.copy = copy
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.copy)
+        writer.plain(2, self.entry)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.entry = try reader.plain(2)
+        self.copy = try reader.plain(3)
+    }
+}
+
+/// A message to a customer, with the case data needed to compose the mail.
+package struct Letter: Hashable, Sendable, ProtoMessage {
+    package var record: CaseRecord
+    package var text: String
+    /// Message-ID, time and addresses.
+    package var mail: Interaction
+    /// Identifies the recipient: 0 for the customer, otherwise a CC address. See `SentMail.copy`.
+    package var copy: UInt32
+    /// The addresses to which the customer sent the mail that this one replies to. They are needed
+    /// because a queue may have several addresses.
+    package var writtenTo: [String]
+    /// The Message-IDs of the case's earlier mails that the customer knows, oldest first.
+    package var references: [String]
+    /// True if the message is part of the conversation: staff wrote it, or a timer sent it on their
+    /// behalf. False for an acknowledgement.
+    package var isAnswer: Bool
+    /// True if the message was not sent by a human.
+    package var isAutomatic: Bool
+    /// The notice that an AI agent wrote the mail. Nil if a human wrote it.
+    package var notice: String?
+    /// True if the message carries a solution that awaits the customer's response.
+    package var solves: Bool
+    /// The customer's language, if their first contact indicates it.
+    package var language: String?
+    /// The forwarded message, if this mail forwards one to a third party.
+    package var forwarded: ForwardedMessage?
+    /// The subject of the customer's first email. Empty if the case's title serves.
+    package var subject: String
+    /// The earlier messages that a new Cc recipient gets, newest first.
+    package var history: [ForwardedMessage]
+
+    package init(
+        record: CaseRecord,
+        text: String = "",
+        mail: Interaction,
+        copy: UInt32 = 0,
+        writtenTo: [String] = [],
+        references: [String] = [],
+        isAnswer: Bool = false,
+        isAutomatic: Bool = false,
+        notice: String? = nil,
+        solves: Bool = false,
+        language: String? = nil,
+        forwarded: ForwardedMessage? = nil,
+        subject: String = "",
+        history: [ForwardedMessage] = []
+    ) {
+        self.record = record
+        self.text = text
+        self.mail = mail
+        self.copy = copy
+        self.writtenTo = writtenTo
+        self.references = references
+        self.isAnswer = isAnswer
+        self.isAutomatic = isAutomatic
+        self.notice = notice
+        self.solves = solves
+        self.language = language
+        self.forwarded = forwarded
+        self.subject = subject
+        self.history = history
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(14, self.history)
+        writer.plain(13, self.subject)
+        writer.optional(12, self.forwarded)
+        writer.optional(11, self.language)
+        writer.plain(10, self.solves)
+        writer.optional(9, self.notice)
+        writer.plain(8, self.isAutomatic)
+        writer.plain(7, self.isAnswer)
+        writer.repeated(6, self.references)
+        writer.repeated(5, self.writtenTo)
+        writer.plain(4, self.copy)
+        writer.plain(3, self.mail)
+        writer.plain(2, self.text)
+        writer.plain(1, self.record)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.record = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.mail = try reader.plain(3)
+        self.copy = try reader.plain(4)
+        self.writtenTo = try reader.repeated(5)
+        self.references = try reader.repeated(6)
+        self.isAnswer = try reader.plain(7)
+        self.isAutomatic = try reader.plain(8)
+        self.notice = try reader.optional(9)
+        self.solves = try reader.plain(10)
+        self.language = try reader.optional(11)
+        self.forwarded = try reader.optional(12)
+        self.subject = try reader.plain(13)
+        self.history = try reader.repeated(14)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.record == right.record else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.mail == right.mail else { return false }
+        guard left.copy == right.copy else { return false }
+        guard left.writtenTo.hasSameBytes(as: right.writtenTo) else { return false }
+        guard left.references.hasSameBytes(as: right.references) else { return false }
+        guard left.isAnswer == right.isAnswer else { return false }
+        guard left.isAutomatic == right.isAutomatic else { return false }
+        guard left.notice.hasSameBytes(as: right.notice) else { return false }
+        guard left.solves == right.solves else { return false }
+        guard left.language.hasSameBytes(as: right.language) else { return false }
+        guard left.forwarded == right.forwarded else { return false }
+        guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        guard left.history == right.history else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.record.versionNeeded)
+        needed = max(needed, self.mail.versionNeeded)
+        return needed
+    }
+}
+
+/// Lists one shard's mails that await delivery.
+package struct ListMails: Hashable, Sendable, ProtoMessage {
+    package var limit: Int
+
+    package init(
+        limit: Int
+    ) {
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.limit)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.limit = try reader.plain(1)
+    }
+}
+
+/// Reads a shard's cases for the dispatcher, which assigns cases to agents.
+package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
+    package var place: DispatchPlace
+
+    package init(
+        place: DispatchPlace
+    ) {
+        self.place = place
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.place)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.place = try reader.plain(1)
+    }
+}
+
+/// Reads one shard's part of the statistics.
+package struct ReadFigures: Hashable, Sendable, ProtoMessage {
+    package var query: FigureQuery
+
+    package init(
+        _ query: FigureQuery
+    ) {
+        self.query = query
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.query)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.query = try reader.plain(1)
+    }
+}
+
+/// The statistics of one group.
+package struct FigureRow: Hashable, Sendable, ProtoMessage {
+    package var group: FigureGroup
+    package var figures: CaseFigures
+
+    package init(
+        group: FigureGroup,
+        figures: CaseFigures
+    ) {
+        self.group = group
+        self.figures = figures
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.figures)
+        writer.plain(1, self.group)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.group = try reader.plain(1)
+        self.figures = try reader.plain(2)
+    }
+}
+
+package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
+    /// The number of the message's history entry, or 0 if the case has no such message.
+    package var entry: UInt64
+    package var text: String
+    package var files: [Attachment]
+    /// The sanitized HTML, or empty.
+    package var html: String
+    /// The author's name and address. Empty if staff wrote the message.
+    package var from: String
+    package var by: PrincipalID
+    package var at: Timestamp
+
+    package init(
+        entry: UInt64 = 0,
+        text: String = "",
+        files: [Attachment] = [],
+        html: String = "",
+        from: String = "",
+        by: PrincipalID = PrincipalID(""),
+        at: Timestamp = .zero
+    ) {
+        self.entry = entry
+        self.text = text
+        self.files = files
+        self.html = html
+        self.from = from
+        self.by = by
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.at)
+        writer.plain(6, self.by)
+        writer.plain(5, self.from)
+        writer.plain(4, self.html)
+        writer.repeated(3, self.files)
+        writer.plain(2, self.text)
+        writer.plain(1, self.entry)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.files = try reader.repeated(3)
+        self.html = try reader.plain(4)
+        self.from = try reader.plain(5)
+        self.by = try reader.plain(6)
+        self.at = try reader.plain(7)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.entry == right.entry else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.files == right.files else { return false }
+        guard left.html.hasSameBytes(as: right.html) else { return false }
+        guard left.from.hasSameBytes(as: right.from) else { return false }
+        guard left.by == right.by else { return false }
+        guard left.at == right.at else { return false }
+        return true
+    }
+}
+
+/// Reads a chunk of a file that is attached to a history entry.
+package struct GetFile: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBGetFileRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBGetFileRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+/// Requests the keys that a node uses to encrypt mailbox credentials. The node responds without
+/// reading a shard's store.
+package struct ReadSecretKeys: Hashable, Sendable, ProtoMessage {
+    package var asker: NodeID
+
+    package init(
+        asker: NodeID
+    ) {
+        self.asker = asker
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.asker)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.asker = try reader.plain(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.asker.isProtoDefault { needed = max(needed, 3) }
+        return needed
+    }
+}
+
+/// The contents of a node's file `secret.keys`.
+package struct SecretKeyList: Hashable, Sendable, ProtoMessage {
+    package var keys: [[UInt8]]
+
+    package init(
+        keys: [[UInt8]] = []
+    ) {
+        self.keys = keys
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.keys)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.keys = try reader.repeated(1)
+    }
+}
+
+/// An OAuth sign-in in progress. It is encrypted and passed in the OAuth `state` parameter.
+package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
+    package var admin: PrincipalID
+    package var request: PBPutMailboxRequest
+    /// The PKCE code verifier (RFC 7636).
+    package var verifier: String
+    package var expiresAt: Timestamp
+
+    package init(
+        admin: PrincipalID,
+        request: PBPutMailboxRequest,
+        verifier: String = "",
+        expiresAt: Timestamp
+    ) {
+        self.admin = admin
+        self.request = request
+        self.verifier = verifier
+        self.expiresAt = expiresAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.expiresAt)
+        writer.plain(3, self.verifier)
+        writer.plain(2, self.request)
+        writer.plain(1, self.admin)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.admin = try reader.plain(1)
+        self.request = try reader.plain(2)
+        self.verifier = try reader.plain(3)
+        self.expiresAt = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.admin == right.admin else { return false }
+        guard left.request == right.request else { return false }
+        guard left.verifier.hasSameBytes(as: right.verifier) else { return false }
+        guard left.expiresAt == right.expiresAt else { return false }
+        return true
+    }
+}
+
+/// Counts the mails and timers that are paused after the cluster was restored from a backup.
+package struct CountHeld: Hashable, Sendable, ProtoMessage {
+    /// Mails created up to this time were written before the restore.
+    package var latest: Timestamp
+    package var now: Timestamp
+
+    package init(
+        latest: Timestamp,
+        now: Timestamp
+    ) {
+        self.latest = latest
+        self.now = now
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.now)
+        writer.plain(1, self.latest)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.latest = try reader.plain(1)
+        self.now = try reader.plain(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.now.isProtoDefault { needed = max(needed, 4) }
+        return needed
+    }
+}

@@ -1,0 +1,264 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import Mail
+import Primitives
+
+/// A client's query about one case, consisting of the request and the caller.
+protocol CaseRead: ShardQuery where Answer: CallMessage {
+    associatedtype Request: CaseRequest
+
+    /// The RPC method for this query.
+    static var method: ProtocolMethod<Request, Answer> { get }
+
+    var caller: Actor { get }
+    var id: CaseID { get }
+    var request: Request { get }
+
+    init(caller: Actor, id: CaseID, request: Request)
+
+    /// Builds the response. The caller's access to `record` has already been checked.
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> Answer
+    /// Adds directory data, which shards do not have, to the response.
+    static func finish(_ answer: inout Answer, _ state: SystemState)
+}
+
+extension CaseRead {
+    static func finish(_ answer: inout Answer, _ state: SystemState) {}
+}
+
+/// All single-case queries that clients can call.
+let caseReads: [any CaseRead.Type] = [
+    GetCase.self, GetHistory.self, VerifyCase.self, GetRawMessage.self, GetFile.self,
+]
+
+/// A request about one case.
+protocol CaseRequest: CallMessage {
+    var caseID: String { get }
+}
+
+extension PBGetRequest: CaseRequest {}
+extension PBHistoryRequest: CaseRequest {}
+extension PBVerifyRequest: CaseRequest {}
+extension PBGetRawRequest: CaseRequest {}
+
+extension CaseRead {
+    func read(_ shard: ShardReader) throws -> Answer {
+        guard let record = try shard.record(id), CaseMachine.maySee(caller, record) else {
+            throw WireError.notFound
+        }
+        return try answer(about: record, in: shard)
+    }
+
+}
+
+extension GetCase: CaseRead {
+    typealias Answer = PBCase
+
+    static let method = CasesMethods.get
+
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBCase {
+        var answer = PBCase(record, forStaff: caller.role != .requester)
+        let version = try shard.version()
+        answer.actions = CaseMachine.actions(openTo: caller, on: record, under: version).map(
+            \.label
+        )
+        if version >= 5 { answer.silenceSolves = false }
+        guard caller.role != .requester else { return answer }
+        answer.answersTo = record.mailAddress ?? ""
+        answer.copies = record.copies.filter { ContactURI.mail($0) != nil }
+        answer.noWay = record.status.isLive && !record.reachesCustomer
+        answer.draft = try draft(on: record, in: shard)
+        guard record.undelivered > 0 || !record.copies.isEmpty else { return answer }
+        answer.deliveries = try shard.deliveries(of: record.id).map { PBDelivery($0) }
+        return answer
+    }
+
+    private func draft(on record: CaseRecord, in shard: ShardReader) throws -> PBDraft? {
+        guard record.draftEntry > 0 else { return nil }
+        let after = record.draftEntry - 1
+        let found = try shard.entries(of: record.id, after: after, limit: 1, includeStaff: true)
+        guard let entry = found.first, case .drafted(let text) = entry.event else { return nil }
+        return .with {
+            $0.text = text
+            $0.by = entry.by.rawValue
+            $0.at = entry.at.rawValue
+        }
+    }
+}
+
+extension GetCase {
+    static func finish(_ answer: inout PBCase, _ state: SystemState) {
+        if state.mailFacts == nil {
+            (answer.answersTo, answer.copies) = ("", [])
+            answer.actions.removeAll { $0 == ActionName.forward.label }
+        }
+        answer.nameLastSpeaker(state)
+        guard state.clusterVersion < .newest else { return }
+        answer.actions.removeAll {
+            ActionName(label: $0)?.versionNeeded ?? .first > state.clusterVersion
+        }
+    }
+}
+
+extension PBCase {
+    /// Fills in the display name of the last message's author from the directory, if the author is
+    /// staff.
+    mutating func nameLastSpeaker(_ state: SystemState) {
+        guard let last = lastMessage, !last.customers else { return }
+        lastMessage?.fromName = state.principal(PrincipalID(last.from))?.title ?? ""
+    }
+}
+
+extension GetHistory {
+    static func finish(_ answer: inout PBHistoryResponse, _ state: SystemState) {
+        for place in answer.entries.indices {
+            let actor = state.principal(PrincipalID(answer.entries[place].actor))
+            guard let actor, actor.role.isStaff else { continue }
+            answer.entries[place].actorName = actor.title
+        }
+    }
+}
+
+extension GetHistory: CaseRead {
+    typealias Answer = PBHistoryResponse
+
+    static let method = CasesMethods.history
+
+    private var includesStaff: Bool {
+        #if CASECLUSTER_FAULTS
+        if DeliberateNodeFault.showsNotes.isOn { return true }
+        #endif
+        return caller.role != .requester
+    }
+
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBHistoryResponse {
+        guard request.pageSize <= CasesService.pageMax else {
+            throw WireError.invalid("page_size", "must be at most \(CasesService.pageMax)")
+        }
+        let size =
+            request.pageSize == 0 ? CasesService.historyPageDefault : Int(request.pageSize)
+        var page = PageBudget(itemsMax: size)
+        var response = PBHistoryResponse()
+        var after = request.afterNumber
+        // The store may return fewer entries than requested. Only an empty page marks the end.
+        while !response.more {
+            let found = try shard.entries(
+                of: record.id,
+                after: after,
+                limit: size + 1 - response.entries.count,
+                includeStaff: includesStaff
+            )
+            guard let last = found.last else { break }
+            after = last.number
+            for event in found {
+                var (entry, bytes) = try entry(event, of: record.id, in: shard)
+                if event.number <= record.publicAfter { entry.staffOnly = true }
+                guard page.take(bytes) else {
+                    response.more = true
+                    break
+                }
+                response.entries.append(entry)
+            }
+        }
+        return response
+    }
+
+    /// Converts a history entry to its protobuf message, with the full text if requested. Also
+    /// returns the bytes to count against the page's size limit.
+    private func entry(
+        _ event: HistoryEntry,
+        of id: CaseID,
+        in shard: ShardReader
+    ) throws -> (PBEntry, bytes: Int) {
+        var entry = PBEntry(event)
+        if let words = try shard.usualWords(of: event, in: id) { entry.text = words }
+        guard request.wholeTexts, entry.isFolded else { return (entry, entry.pageBytes) }
+        guard event.isOlderMail,
+            let raw = try shard.raw(of: id, entry: event.number, includeStaff: includesStaff)
+        else {
+            entry.unfold(to: event.event.interaction?.fullText ?? "")
+            return (entry, entry.pageBytes)
+        }
+        entry.unfold(to: try OlderMails.mail(raw).fullText)
+        return (entry, entry.pageBytes + raw.count)
+    }
+}
+
+extension VerifyCase: CaseRead {
+    typealias Answer = PBVerifyResponse
+
+    static let method = CasesMethods.verify
+
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBVerifyResponse {
+        guard caller.role != .requester else {
+            throw WireError.forbidden(caller.role, needs: "staff")
+        }
+        guard let verdict = try shard.verify(record.id) else { throw WireError.notFound }
+        return PBVerifyResponse(verdict, of: record)
+    }
+}
+
+extension GetRawMessage: CaseRead {
+    typealias Answer = PBGetRawResponse
+
+    static let method = CasesMethods.getRaw
+
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBGetRawResponse {
+        let bytes = try shard.raw(
+            of: record.id,
+            entry: request.number,
+            includeStaff: caller.role != .requester
+        )
+        guard let bytes else {
+            throw WireError(
+                code: WireError.Code.notFound,
+                kind: .notFound,
+                field: "number",
+                message: "this entry has no raw message"
+            )
+        }
+        let entry = try shard.entries(
+            of: id,
+            after: request.number - 1,
+            limit: 1,
+            includeStaff: true
+        )
+        let isOlder = entry.first?.isOlderMail == true
+        return PBGetRawResponse.with {
+            $0.raw = .init(isOlder ? LinkSecrets.overwritten(bytes) : bytes)
+        }
+    }
+}
+
+extension CountCases: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [UInt64] { try shard.counts(queries) }
+}
+
+extension ListCases: ShardQuery {
+    /// Returns a page of at most `PageBudget.bytesMax`, so that it fits into one message.
+    func read(_ shard: ShardReader) throws -> CasePage {
+        var page = try shard.list(query)
+        var budget = PageBudget(itemsMax: max(1, page.records.count))
+        let fitting = page.records.prefix { budget.take($0.pageBytes) }
+        if fitting.count < page.records.count, let last = fitting.last {
+            page = CasePage(
+                records: Array(fitting),
+                next: CaseSortKey(of: last, in: query.sort)
+            )
+        }
+        return page
+    }
+}
+
+extension ReadServed: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [PrincipalID] {
+        var query = CaseQuery(scope: caller)
+        query.limit = 1
+        return try customers.filter { customer in
+            query.requesters = [customer]
+            return try !shard.list(query).records.isEmpty
+        }
+    }
+}

@@ -1,0 +1,196 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// `casecluster.v1.Cases`: commands and reads on cases.
+struct CasesService: Sendable {
+    static let name = "casecluster.v1.Cases"
+    /// The default number of history entries per page.
+    static let historyPageDefault = 100
+    /// The maximum number of entries or cases per page, so that a page fits into one message.
+    static let pageMax = 500
+
+    let context: ServiceContext
+    let assignments: Assignments
+
+    func register(in router: inout RPCRouter) {
+        router.unary(CasesMethods.create, calling: create)
+        router.unary(CasesMethods.execute, calling: execute)
+        router.unary(CasesMethods.look, calling: look)
+        for query in caseReads { read(query, in: &router) }
+    }
+
+    // MARK: Commands
+
+    @Sendable
+    private func create(_ request: PBCreateRequest, _ reply: MessageReply<PBReceipt>) {
+        context.answering(reply) { actor throws(WireError) in
+            guard actor.onlyCase == nil else {
+                throw .forbidden(actor.role, needs: "a token of your own: this link opens one case")
+            }
+            let new: NewCase
+            do throws(RequestError) {
+                new = try request.newCase(by: actor, directory: context.directory)
+            } catch { throw WireError(error) }
+            let scope = try context.scope(actor, CasesMethods.create.path, request)
+            var command = context.command(actor, target: nil, action: .create(new))
+            let shard = context.shard(of: scope)
+            try context.follow(shard, reply.context)
+            command.files = try context.files(request.files, of: actor, in: shard)
+            finish(command, scope, shard, reply)
+        }
+    }
+
+    @Sendable
+    private func execute(_ request: PBExecuteRequest, _ reply: MessageReply<PBReceipt>) {
+        context.answering(reply) { actor throws(WireError) in
+            let (id, shard) = try locate(request.caseID)
+            try context.follow(shard, reply.context)
+            var action: CaseAction
+            do throws(RequestError) {
+                action = try request.caseAction(directory: context.directory)
+            } catch { throw WireError(error) }
+            // Shards below version 5 demand a resolution note.
+            if case .proposeSolution("", let message) = action, context.clusterVersion < 5 {
+                action = .proposeSolution(note: "Resolved.", message: message)
+            }
+            let scope = try context.scope(actor, CasesMethods.execute.path, request, on: id)
+            var command = context.command(
+                actor,
+                target: id,
+                action: action,
+                expectedVersion: request.expectedVersion
+            )
+            command.copies = CopyChoice(added: request.copyTo, removed: request.without)
+            if request.onlyCopyTo { command.copies.isExact = context.clusterVersion >= 5 }
+            for address in request.copyTo where context.system.machine.state.isOwn(address: address)
+            {
+                throw WireError.invalid("copy_to", "\(address) is an address of the centre")
+            }
+            if case .forward(let address, _, _) = action,
+                context.system.machine.state.isOwn(address: address)
+            {
+                throw WireError.invalid(
+                    "forward.to",
+                    "is an address of the centre: transfer the case"
+                )
+            }
+            if case .markSender(let sender) = action { try check(sender) }
+            if case .assignToMe(let take)? = request.action, !take.from.isEmpty {
+                guard take.from.utf8.count <= SystemLimits.idBytesMax else {
+                    throw WireError.invalid("assign_to_me.from", "is too long for a name")
+                }
+                // `isThere: true` is a placeholder. The coordinator replaces it with the case
+                // owner's actual presence.
+                let owner = OwnerFacts(id: PrincipalID(take.from), isThere: true)
+                command.assignment = AssignmentFacts(owner: owner)
+            }
+            command.files = try context.files(request.files, of: actor, in: shard)
+            finish(command, scope, shard, reply)
+        }
+    }
+
+    /// Checks that the address in a `mark_sender` request does not belong to the help desk or to a
+    /// registered customer. A shard cannot check this, because it does not have the user directory.
+    private func check(_ sender: Sender) throws(WireError) {
+        let state = context.system.machine.state
+        guard sender.kind == .other || !state.isOwn(address: sender.address) else {
+            throw .invalid("mark_sender.address", "is an address of the centre")
+        }
+        guard sender.kind == .customer, let holder = state.requester(forAddress: sender.address),
+            state.principal(holder) != nil
+        else { return }
+        throw WireError(
+            code: WireError.Code.alreadyExists,
+            kind: .otherCustomer,
+            field: "address",
+            message:
+                "the address belongs to the customer \(holder): an admin can move it with casectl requester set"
+        )
+    }
+
+    private func finish(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        _ shard: GroupRoute<ShardMachine>,
+        _ reply: MessageReply<PBReceipt>
+    ) {
+        assignments.propose(command, scope: scope, to: shard) { result in
+            reply.answer(result, metadata: context.guidance(shard)) {
+                PBReceipt($0, key: scope.key)
+            }
+        }
+    }
+
+    /// Records that the caller is viewing a case, and returns the other viewers. Only staff with
+    /// access to the case may call it.
+    @Sendable
+    private func look(_ request: PBGetRequest, _ reply: MessageReply<PBLookersResponse>) {
+        context.answering(reply) { actor throws(WireError) in
+            guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
+            let (id, shard) = try locate(request.caseID)
+            let query = GetCase(caller: actor, id: id, request: request)
+            context.query(query, of: shard, for: reply.context) { found in
+                if case .failure(let error) = found { return reply.fail(RPCStatus(error)) }
+                assignments.look(actor.id, at: id) { others in
+                    reply.answer(others) { others in
+                        .with { $0.names = others.names.map(\.rawValue) }
+                    }
+                }
+            }
+        }
+    }
+
+    // MARK: Shared
+
+    /// Parses a case ID and finds its shard. Throws `notFound` if the shard does not exist.
+    func locate(_ text: String) throws(WireError) -> (CaseID, GroupRoute<ShardMachine>) {
+        let id: CaseID
+        do throws(RequestError) {
+            id = try CaseID(field: "case_id", text)
+        } catch { throw WireError(error) }
+        guard let shard = context.shard(of: id) else { throw .notFound }
+        return (id, shard)
+    }
+
+    /// Rejects admins, who manage the cluster but cannot see cases. An explicit error is clearer
+    /// than "no such case" or an empty list.
+    static func requireReader(_ actor: Actor) throws(WireError) {
+        guard actor.role != .admin else {
+            throw .forbidden(actor.role, needs: "a requester's or staff's token")
+        }
+    }
+
+    /// Registers the RPC method for a single-case query.
+    private func read<Query: CaseRead>(
+        _ query: Query.Type,
+        in router: inout RPCRouter
+    ) {
+        router.unary(Query.method, calling: handler(query))
+    }
+
+    func handler<Query: CaseRead>(
+        _ query: Query.Type
+    ) -> @Sendable (Query.Request, MessageReply<Query.Answer>) -> Void {
+        { request, reply in
+            context.answering(reply) { actor throws(WireError) in
+                try Self.requireReader(actor)
+                let (id, shard) = try locate(request.caseID)
+                let consistency = context.consistency(reply.context, [shard])
+                if case .linearizable = consistency { try context.follow(shard, reply.context) }
+                let query = Query(caller: actor, id: id, request: request)
+                context.query(query, of: shard, consistency, for: reply.context) { result in
+                    let guidance = context.guidance(shard).merging(consistency.guidance)
+                    reply.answer(result, metadata: guidance) { response in
+                        var response = response
+                        Query.finish(&response, context.system.machine.state)
+                        return response
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,150 @@
+import CaseModel
+import CaseProtocol
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.Cases/Desk`, which returns the data for one page of the agents' web
+/// UI. It runs the handlers of the individual RPCs concurrently, so their permission checks apply.
+struct DeskService: Sendable {
+    /// The maximum number of case lists per request: the main list, and the list of unread cases
+    /// below it.
+    private static let listsMax = 2
+    /// The maximum number of queues whose cases are counted. It is below the per-request limit
+    /// `ListService.countsMax`, because the page also shows counts that are not per queue.
+    private static let queuesMax = 40
+
+    private typealias Reply = MessageReply<PBDeskResponse>
+
+    let cases: CasesService
+    let directory: DirectoryService
+
+    private var context: ServiceContext { cases.context }
+    private var lists: ListService { ListService(cases: cases) }
+
+    @Sendable func answer(_ request: PBDeskRequest, _ reply: MessageReply<PBDeskResponse>) {
+        Task {
+            do {
+                let page = try await page(request, reply)
+                let bytes = page.encodedBytes
+                guard bytes.count > PageBudget.bytesMax else { return reply.call.complete(bytes) }
+                reply.complete(
+                    .with {
+                        ($0.counts, $0.waiting, $0.viewers) = (
+                            page.counts, page.waiting, page.viewers
+                        )
+                        $0.opened = page.opened
+                    }
+                )
+            } catch let error as WireError {
+                reply.fail(RPCStatus(error))
+            } catch {
+                reply.fail(RPCStatus(outcomeOf: error))
+            }
+        }
+    }
+
+    private func page(_ request: PBDeskRequest, _ reply: Reply) async throws -> PBDeskResponse {
+        // Wait until this node's directory has every change that was acknowledged before the call.
+        let actor = try await withCheckedThrowingContinuation { waiter in
+            context.catchUp(reply.context) { waiter.resume(with: $0) }
+        }
+        guard actor.role.isStaff || actor.role == .reviewer else {
+            throw WireError.forbidden(actor.role, needs: "staff")
+        }
+        guard request.lists.count <= Self.listsMax else {
+            throw WireError.invalid("lists", "must be at most \(Self.listsMax)")
+        }
+        let countsMax = ListService.countsMax - Self.queuesMax
+        guard request.counts.count <= countsMax else {
+            throw WireError.invalid("counts", "must be at most \(countsMax)")
+        }
+        let state = context.system.machine.state
+        let isSupervisor = actor.role == .supervisor
+        let teams = state.principal(actor.id)?.teams ?? []
+        let queues = state.queues.filter { isSupervisor || teams.contains($0.team) }.prefix(
+            Self.queuesMax
+        ).map(\.id.rawValue)
+
+        async let first = list(request.lists.first, reply)
+        async let second = list(request.lists.dropFirst().first, reply)
+        async let counts = count(request.counts, waitingIn: queues, reply)
+        var page = try await open(request, by: actor, reply)
+        page.lists = try await first + second
+        page.counts = Array(try await counts.prefix(request.counts.count))
+        page.waiting = zip(queues, try await counts.dropFirst(request.counts.count)).map { pair in
+            .with { ($0.queue, $0.count) = pair }
+        }
+        let all = try DirectoryService.Page(after: "", size: UInt32(DirectoryService.pageSizeMax))
+        page.queues = all.cut(state.queues, into: \.queues, name: { $0.id.rawValue }) {
+            PBQueue($0, under: state.clusterVersion)
+        }
+        if request.principals {
+            page.principals = directory.principals(state, all, isManager: isSupervisor)
+        }
+        if page.opened != nil {
+            page.replies = all.cut(state.replies, into: \.replies, name: { $0.name }, PBReply.init)
+        }
+        return page
+    }
+
+    private func list(_ request: PBListRequest?, _ reply: Reply) async throws -> [PBListResponse] {
+        guard let request else { return [] }
+        return [try await reply.part(lists.list, request)]
+    }
+
+    private func count(
+        _ own: [PBListRequest],
+        waitingIn queues: [String],
+        _ reply: Reply
+    ) async throws -> [UInt64] {
+        guard !own.isEmpty else { return [] }
+        let waiting = queues.map { name in
+            PBListRequest.with { ($0.queue, $0.order) = (name, .queue) }
+        }
+        return try await reply.part(lists.count, .with { $0.lists = own + waiting }).counts
+    }
+
+    /// Reads the selected case, its latest history entries, its current viewers and its customer's
+    /// other cases.
+    private func open(
+        _ request: PBDeskRequest,
+        by actor: Actor,
+        _ reply: Reply
+    ) async throws -> PBDeskResponse {
+        var page = PBDeskResponse()
+        guard !request.caseID.isEmpty else { return page }
+        let record = try await reply.part(
+            cases.handler(GetCase.self),
+            .with { $0.caseID = request.caseID }
+        )
+        let entries = PBHistoryRequest.with {
+            $0.caseID = record.id
+            $0.afterNumber = record.entryCount - min(record.entryCount, request.entries)
+            $0.pageSize = UInt32(CasesService.pageMax)
+        }
+        let others = PBListRequest.with {
+            $0.requester = record.requester.principal.rawValue
+            $0.order = .liveFirst
+            $0.pageSize = request.customersCases
+        }
+        async let history = reply.part(cases.handler(GetHistory.self), entries)
+        async let viewers = viewers(of: cases.locate(record.id).0, besides: actor)
+        page.customersCases = try await reply.part(lists.list, others)
+        (page.opened, page.history, page.viewers) = try await (record, history, viewers)
+        return page
+    }
+
+    /// Returns the other staff who are viewing the case. Returns an empty list if the coordinator
+    /// is unavailable, so that the page does not wait for a failover.
+    private func viewers(of id: CaseID, besides actor: Actor) async -> [String] {
+        guard actor.role.isStaff else { return [] }
+        return await withCheckedContinuation { waiter in
+            cases.assignments.look(actor.id, at: id) { result in
+                guard case .success(let others) = result else {
+                    return waiter.resume(returning: [])
+                }
+                waiter.resume(returning: others.names.map(\.rawValue))
+            }
+        }
+    }
+}

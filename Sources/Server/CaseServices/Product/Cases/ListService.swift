@@ -1,0 +1,387 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import NIOCore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Cases/List` and `Count`. Queries all shards, then merges the lists by
+/// sort key or sums the counts.
+struct ListService: Sendable {
+    /// The default number of cases per page.
+    static let pageDefault = 50
+    /// The maximum number of lists per `Count` call, enough for one screen.
+    static let countsMax = 50
+    /// The number of extra cases requested from each shard, because matches may be spread unevenly.
+    /// Each shard is asked for `2 * page size / shard count` cases plus this number.
+    static let shareReserve = 10
+    /// The maximum size of the search terms.
+    static let wordsBytesMax = 256
+    /// How long one call keeps searching to fill a page. After that, the caller gets the results so
+    /// far and can request more.
+    static let searchMilliseconds: Int64 = 500
+    /// A call stops fetching pages once its results reach this many bytes. The last page can
+    /// overshoot this limit, so it is well below the maximum response size.
+    static let searchBytesMax = 1 << 19
+
+    let cases: CasesService
+
+    func register(in router: inout RPCRouter) {
+        router.unary(CasesMethods.list, calling: list)
+        router.unary(CasesMethods.count, calling: count)
+    }
+
+    @Sendable
+    func count(_ request: PBCountRequest, _ reply: MessageReply<PBCountResponse>) {
+        cases.context.answering(reply) { actor throws(WireError) in
+            try CasesService.requireReader(actor)
+            guard (1...Self.countsMax).contains(request.lists.count) else {
+                throw WireError.invalid("lists", "must be 1 to \(Self.countsMax)")
+            }
+            let queries = try request.lists.map { list throws(WireError) in
+                let query = try cases.context.query(list, actor)
+                guard !query.statuses.contains(.archived), !query.statuses.contains(.deleted) else {
+                    throw WireError.invalid(
+                        "statuses",
+                        "archived and deleted cases can't be counted"
+                    )
+                }
+                return query
+            }
+            let context = cases.context
+            let consistency = context.consistency(reply.context, context.shards)
+            context.queryAll(CountCases(queries), consistency, for: reply.context) { result in
+                reply.answer(result, metadata: consistency.guidance) { shards in
+                    .with {
+                        $0.counts = queries.indices.map { place in
+                            shards.reduce(0) { $0 + $1[place] }
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    @Sendable
+    func list(_ request: PBListRequest, _ reply: MessageReply<PBListResponse>) {
+        cases.context.answering(reply) { actor throws(WireError) in
+            try CasesService.requireReader(actor)
+            var query = try cases.context.query(request, actor)
+            if request.statuses.isEmpty, !request.isOfWork { query.statuses.append(.archived) }
+            query.includesOthers = actor.role == .agent && request.isOfCustomer
+            let deadline = NIODeadline.now() + .milliseconds(Self.searchMilliseconds)
+            pages(query, [], by: deadline, reply) { [query, cases] page, consistency in
+                let state = cases.context.system.machine.version.state
+                reply.complete(
+                    PBListResponse.with {
+                        $0.cases = page.records.map {
+                            guard CaseMachine.maySee(actor, $0) else { return PBCase(outline: $0) }
+                            var row = PBCase($0, forStaff: actor.role != .requester)
+                            row.nameLastSpeaker(state)
+                            return row
+                        }
+                        guard let next = page.next else { return }
+                        $0.nextPageToken = Self.token(next, query.sort)
+                        if query.sort == .liveFirst { $0.reach = PBListReach(next) }
+                    },
+                    metadata: consistency.guidance
+                )
+            }
+        }
+    }
+
+    /// Fetches pages until the limit or the deadline is reached. Shards return a short page when
+    /// they have scanned many cases and found few matches.
+    private func pages(
+        _ query: CaseQuery,
+        _ found: [CaseRecord],
+        by deadline: NIODeadline,
+        _ reply: MessageReply<PBListResponse>,
+        _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
+    ) {
+        page(query, isWhole: !query.isByColumns, reply) { [self] page, consistency in
+            customers(query, page.records, consistency, reply) { [self] records in
+                let found = found + records
+                let room = query.limit - records.count
+                let bytes = found.reduce(0) { $0 + $1.pageBytes }
+                let isTime = NIODeadline.now() < deadline && bytes < Self.searchBytesMax
+                guard let next = page.next, room > 0, isTime, !reply.context.isCancelled else {
+                    return done(CasePage(records: found, next: page.next), consistency)
+                }
+                var rest = query
+                rest.after = next
+                rest.limit = room
+                // The permission check removed some of this customer's cases, because they belong
+                // to teams that the caller is not in. Do not fetch such cases for the remaining
+                // pages.
+                if records.count < page.records.count, !query.requesters.isEmpty {
+                    rest.includesOthers = false
+                }
+                pages(rest, found, by: deadline, reply, done)
+            }
+        }
+    }
+
+    /// Removes the cases that the caller may not see. As an exception, if the caller can see at
+    /// least one case of a customer, that customer's other cases are kept too.
+    private func customers(
+        _ query: CaseQuery,
+        _ records: [CaseRecord],
+        _ consistency: ReadConsistency,
+        _ reply: MessageReply<PBListResponse>,
+        _ done: @escaping @Sendable ([CaseRecord]) -> Void
+    ) {
+        guard query.includesOthers, let caller = query.scope else { return done(records) }
+        let state = cases.context.system.machine.version.state
+        var names: [PrincipalID: [PrincipalID]] = [:]
+        for record in records where !CaseMachine.maySee(caller, record) {
+            let principal = record.requester.principal
+            // Skip unverified requesters, because a name alone does not identify a customer.
+            guard names[principal] == nil, !principal.rawValue.hasPrefix("unverified:") else {
+                continue
+            }
+            names[principal] = state.requesters(named: principal.rawValue) + [principal]
+        }
+        guard !names.isEmpty else {
+            return done(records.filter { CaseMachine.maySee(caller, $0) })
+        }
+        let served = ReadServed(caller: caller, customers: Array(Set(names.values.joined())))
+        cases.context.queryAll(served, consistency, for: reply.context) { [names] result in
+            switch result {
+            case .failure(let error): reply.fail(RPCStatus(error))
+            case .success(let shards):
+                let served = Set(shards.joined())
+                done(
+                    records.filter { record in
+                        CaseMachine.maySee(caller, record)
+                            || names[record.requester.principal]?.contains { served.contains($0) }
+                                == true
+                    }
+                )
+            }
+        }
+    }
+
+    /// Fetches cases from all shards and merges them into one page. To save reads, each shard is
+    /// first asked for only a fraction of a page. If that is not enough to fill the page, each
+    /// shard is asked again for a full page.
+    private func page(
+        _ query: CaseQuery,
+        isWhole: Bool,
+        _ reply: MessageReply<PBListResponse>,
+        _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
+    ) {
+        let context = cases.context
+        let consistency = context.consistency(reply.context, context.shards)
+        var part = query
+        if !isWhole {
+            let share = query.limit / context.shards.count
+            part.limit = min(query.limit, share * 2 + Self.shareReserve)
+        }
+        context.queryAll(ListCases(part), consistency, for: reply.context) { [self] result in
+            switch result {
+            case .success(let pages):
+                let page = Self.merge(pages, query.sort, limit: query.limit)
+                guard page.records.count < query.limit, page.next != nil, !isWhole else {
+                    return done(page, consistency)
+                }
+                self.page(query, isWhole: true, reply, done)
+            case .failure(let error): reply.fail(RPCStatus(error))
+            }
+        }
+    }
+
+    // MARK: Tokens
+
+    /// Encodes a list position and its sort order as a page token.
+    static func token(_ place: CaseSortKey, _ sort: CaseSort) -> String {
+        PageToken.encode([sort.rawValue] + place.encodedBytes)
+    }
+
+    /// Decodes a client's page token.
+    static func place(_ token: String, _ sort: CaseSort) throws(WireError) -> CaseSortKey {
+        let fault = RequestError("page_token", "was not issued by this cluster")
+        guard let bytes = PageToken.decode(token), let order = bytes.first else {
+            throw WireError(fault)
+        }
+        guard order == sort.rawValue else {
+            throw WireError.invalid("page_token", "belongs to a list in another order")
+        }
+        do {
+            return try CaseSortKey(decoding: Array(bytes.dropFirst()))
+        } catch { throw WireError(fault) }
+    }
+
+    // MARK: Merging
+
+    /// Merges the shards' pages in sort order. The merge stops when it reaches the end of a page
+    /// whose shard has more results. Those unfetched results may sort before the cases that remain
+    /// on the other pages.
+    static func merge(
+        _ pages: [CasePage],
+        _ sort: CaseSort,
+        limit: Int
+    ) -> CasePage {
+        var items: [(key: CaseSortKey, record: CaseRecord)] = []
+        for page in pages {
+            for record in page.records { items.append((CaseSortKey(of: record, in: sort), record)) }
+        }
+        items.sort { $0.key < $1.key }
+        let bound = pages.compactMap(\.next).min()
+        if let bound { items.removeAll { $0.key > bound } }
+        var budget = PageBudget(itemsMax: limit)
+        let taken = items.prefix { budget.take($0.record.pageBytes) }
+        let next = items.count > taken.count ? taken.last?.key : bound
+        return CasePage(records: taken.map(\.record), next: next)
+    }
+}
+
+extension PBListRequest {
+    /// True if the request is for a work list, such as the cases of a queue, team or owner, and not
+    /// a search by text or customer.
+    fileprivate var isOfWork: Bool {
+        let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty || mayBeOver
+        return words.isEmpty && requester.isEmpty
+            && (isNarrowed || order == .queue || order == .due)
+    }
+
+    /// True if the request searches for a customer or a case ID and has no other filter.
+    ///
+    /// Only such a search may return other teams' cases. With more filters, a caller could infer
+    /// hidden details from which cases match. A general text search would match too many cases that
+    /// the caller may not see.
+    fileprivate var isOfCustomer: Bool {
+        var rest = self
+        (rest.words, rest.requester, rest.pageToken) = ("", "", "")
+        (rest.pageSize, rest.order) = (0, nil)
+        return rest == PBListRequest() && (!requester.isEmpty || CaseWords(words).isName)
+    }
+}
+
+extension PBListReach {
+    init(_ place: CaseSortKey) {
+        self.init()
+        let reach = place.reach
+        (ended, since) = (reach.hasEnded, reach.since.rawValue)
+    }
+}
+
+extension ServiceContext {
+    /// Converts a list request to a query. Rejects unknown names, and filters that the caller's
+    /// role may not use.
+    func query(_ request: PBListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
+        var query = CaseQuery(scope: actor)
+        (query.statuses, query.priorities) = (request.statuses, request.priorities)
+        if request.changedSince != 0 {
+            query.updatedSince = Timestamp(rawValue: request.changedSince)
+        }
+        guard request.pageSize <= CasesService.pageMax else {
+            throw .invalid("page_size", "must be at most \(CasesService.pageMax)")
+        }
+        guard !request.mayBeOver || clusterVersion < 5 else {
+            throw .invalid("may_be_over", "was withdrawn")
+        }
+        if query.statuses.isEmpty {
+            query.statuses = CaseStatus.allCases.filter { $0 != .archived && $0 != .deleted }
+        }
+        do throws(RequestError) {
+            try addFilters(request, actor, to: &query)
+        } catch { throw WireError(error) }
+        switch request.order {
+        case nil:
+            let isSearch = !(request.words + request.requester).isEmpty
+            query.sort = isSearch ? .liveFirst : .createdDescending
+        case .createdDescending: query.sort = .createdDescending
+        case .liveFirst: query.sort = .liveFirst
+        case .created: query.sort = .created
+        case .changedDescending: query.sort = .updatedDescending
+        case .due:
+            guard actor.role != .requester else {
+                throw WireError.invalid(
+                    "order",
+                    "is for staff: service-level deadlines are internal"
+                )
+            }
+            query.sort = .due
+        case .queue:
+            guard actor.role != .requester else {
+                throw WireError.invalid("order", "is for staff: a queue's order is internal")
+            }
+            query.sort = .queue
+            query.statuses = query.statuses.filter { $0 == .new || $0 == .escalated }
+            guard !query.statuses.isEmpty else {
+                throw WireError.invalid("statuses", "only new and escalated cases wait in a queue")
+            }
+        }
+        query.limit = request.pageSize == 0 ? ListService.pageDefault : Int(request.pageSize)
+        if !request.pageToken.isEmpty {
+            query.after = try ListService.place(request.pageToken, query.sort)
+        }
+        return query
+    }
+
+    /// Adds the request's filters to `query`. An unknown name in a filter is an error. Customers do
+    /// not get this error, because they must not learn which names exist.
+    private func addFilters(
+        _ request: PBListRequest,
+        _ actor: Actor,
+        to query: inout CaseQuery
+    ) throws(RequestError) {
+        let state = system.machine.version.state
+        func require(_ isKnown: Bool, _ field: String, _ name: String) throws(RequestError) {
+            guard isKnown || actor.role == .requester else {
+                throw RequestError(field, "there is no \(field) named \(name)")
+            }
+        }
+        if !request.queue.isEmpty {
+            let id = QueueID(request.queue)
+            try require(state.queue(id) != nil, "queue", request.queue)
+            query.queue = id
+        }
+        if !request.team.isEmpty {
+            let id = TeamID(request.team)
+            try require(state.team(id) != nil, "team", request.team)
+            query.team = id
+        }
+        if !request.owner.isEmpty {
+            let id = request.owner == "me" ? actor.id : PrincipalID(request.owner)
+            try require(state.hasKnown(id), "owner", request.owner)
+            query.owner = id
+        }
+        if !request.needsHelpFrom.isEmpty {
+            guard actor.role.isStaff else { throw RequestError("needs_help_from", "is for staff") }
+            let id =
+                request.needsHelpFrom == "me" ? actor.id : PrincipalID(request.needsHelpFrom)
+            guard state.principal(id)?.role == .supervisor else {
+                throw RequestError("needs_help_from", "must name a supervisor")
+            }
+            query.needsHelpIn = QueueList(state.queuesCalling(id))
+        }
+        if !request.requester.isEmpty {
+            let found = state.requesters(named: request.requester)
+            try require(!found.isEmpty, "requester", request.requester)
+            query.requesters = found.isEmpty ? [PrincipalID(request.requester)] : found
+        }
+        query.isUnread = request.unread && actor.role != .requester
+        if !request.words.isEmpty {
+            guard actor.role != .requester else { throw RequestError("words", "is for staff") }
+            guard request.words.utf8.count <= ListService.wordsBytesMax else {
+                throw RequestError("words", "has more than \(ListService.wordsBytesMax) bytes")
+            }
+            query.words = CaseWords(request.words)
+        }
+        if request.mayBeOver {
+            guard actor.role != .requester else {
+                throw RequestError("may_be_over", "is for staff")
+            }
+            query.mayBeOver = true
+            // Narrow the search to these statuses, because the `mayBeOver` filter never matches any
+            // other status.
+            if request.statuses.isEmpty { query.statuses = [.new, .open, .pending] }
+        }
+        guard !request.tag.isEmpty else { return }
+        guard actor.role != .requester else { throw RequestError("tag", "is for staff") }
+        query.tag = request.tag
+    }
+}

@@ -1,0 +1,230 @@
+import CaseProtocol
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Directory/Changes`, `VerifyChanges` and `Restore` on the directory's
+/// audit chain.
+struct ChangesService: Sendable {
+    /// The default and maximum number of changes per page.
+    static let pageDefault = 100
+    static let pageMax = 500
+
+    let context: ServiceContext
+    let directory: DirectoryService
+
+    func register(in router: inout RPCRouter) {
+        router.unary(DirectoryMethods.changes) { request, reply in
+            guard request.limit <= Self.pageMax else {
+                let error = WireError.invalid("limit", "must be at most \(Self.pageMax)")
+                return reply.fail(RPCStatus(error))
+            }
+            let limit = request.limit == 0 ? Self.pageDefault : Int(request.limit)
+            let below = request.below == 0 ? UInt64.max : request.below
+            read(reply) { machine in
+                let changes = try machine.changes(below: below, limit: limit)
+                return .with { $0.changes = changes.map { PBDirectoryChange($0) } }
+            }
+        }
+        router.unary(DirectoryMethods.verifyChanges) { _, reply in
+            read(reply) { machine in
+                // Verify the audit chain only up to the change that is newest now. Changes made
+                // during this check are left for the next one.
+                let last = machine.state.lastChange
+                let changes = try machine.changes(
+                    below: last.number + 1,
+                    limit: SystemLimits.changesKept
+                )
+                let fault = DirectoryChange.firstFault(
+                    in: changes.reversed(),
+                    count: last.number,
+                    head: last.hash
+                )
+                return .with {
+                    $0.count = last.number
+                    $0.head = .init(last.hash.bytes)
+                    $0.broken = fault ?? 0
+                }
+            }
+        }
+        router.unary(DirectoryMethods.restore, calling: restore)
+    }
+
+    /// Requires an admin, then reads the store linearizably on a reader thread.
+    private func read<Response>(
+        _ reply: MessageReply<Response>,
+        _ body: @escaping @Sendable (SystemMachine) throws -> Response
+    ) {
+        context.answering(reply) { actor throws(WireError) in
+            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            readStore(body) { reply.answer($0) { $0 } }
+        }
+    }
+
+    private func readStore<Value: Sendable>(
+        _ body: @escaping @Sendable (SystemMachine) throws -> Value,
+        _ reply: @escaping @Sendable (Result<Value, WireError>) -> Void
+    ) {
+        context.system.read { [context] failure in
+            if let failure { return reply(.failure(context.wireError(failure))) }
+            context.readers.submit { state in
+                guard state == .active else { return reply(.failure(WireError(.stopping))) }
+                do {
+                    reply(.success(try body(context.system.machine)))
+                } catch let error as WireError {
+                    reply(.failure(error))
+                } catch {
+                    reply(.failure(.storage))
+                }
+            }
+        }
+    }
+
+    @Sendable
+    private func restore(_ request: PBRestoreRequest, _ reply: MessageReply<PBDirectoryReceipt>) {
+        context.answering(reply) { actor throws(WireError) in
+            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            guard let subject = DirectoryChange.Subject(restorable: request.subject) else {
+                throw WireError.invalid("subject", "must be team, queue or principal")
+            }
+            let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
+            readStore {
+                try Self.removed(subject, request.name, in: $0)
+            } _: { found in
+                switch found {
+                case .failure(let error): reply.fail(RPCStatus(error))
+                case .success(let command):
+                    context.proposeSystem(command, by: actor, scope: scope, condition: .wasRemoved)
+                    { result in
+                        Task {
+                            if case .success = result, case .putQueue(let queue) = command {
+                                await directory.tellShards(of: queue, before: nil)
+                            }
+                            reply.answer(result) { PBDirectoryReceipt($0) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Returns the command that restores an entry to its state before its most recent removal.
+    private static func removed(
+        _ subject: DirectoryChange.Subject,
+        _ name: String,
+        in machine: SystemMachine
+    ) throws -> SystemCommand {
+        var below = UInt64.max
+        while true {
+            let page = try machine.changes(below: below, limit: pageMax)
+            let removal = page.first {
+                $0.subject == subject && $0.isRemoval && $0.name.hasSameBytes(as: name)
+            }
+            switch try removal?.content.before {
+            case .team(let team): return .putTeam(team)
+            case .queue(let queue): return .putQueue(queue)
+            case .principal(let entry): return .putPrincipal(entry)
+            default: break
+            }
+            guard let last = page.last, removal == nil else {
+                throw WireError(
+                    code: WireError.Code.notFound,
+                    kind: .notFound,
+                    field: "name",
+                    message: "no \(subject.label) of that name was removed"
+                )
+            }
+            below = last.number
+        }
+    }
+}
+
+extension DirectoryChange.Subject {
+    fileprivate init?(restorable label: String) {
+        guard let found = [Self.team, .queue, .principal].first(where: { $0.label == label }) else {
+            return nil
+        }
+        self = found
+    }
+
+    fileprivate var word: String { self == .member ? "node" : label }
+}
+
+extension PBDirectoryChange {
+    init(_ change: DirectoryChange) {
+        self.init()
+        number = change.number
+        at = change.at.rawValue
+        by = change.by.rawValue
+        role = change.role
+        origin = change.origin
+        subject = change.subject.word
+        name = change.name
+        removed = change.isRemoval
+        do {
+            let (before, after) = try change.content
+            let (old, new) = (before?.values ?? [:], after?.values ?? [:])
+            fields = Set(old.keys).union(new.keys).sorted().compactMap { name in
+                guard old[name] != new[name] else { return nil }
+                return .with {
+                    $0.name = name
+                    $0.before = old[name] ?? ""
+                    $0.after = new[name] ?? ""
+                }
+            }
+        } catch {
+            fields = [.with { $0.name = "unreadable: \(error)" }]
+        }
+    }
+}
+
+extension DirectoryContent {
+    /// The entry's values, keyed by protocol field name.
+    fileprivate var values: [String: String] {
+        switch self {
+        case .settings(let settings):
+            Dictionary(settings.rendered.map { ($0.name, $0.value) }) { first, _ in first }
+        case .member(let record):
+            [
+                "peer_address": record.member.peerAddress,
+                "client_address": record.member.clientAddress,
+                "drained": record.isDrained ? "true" : nil,
+            ].compactMapValues { $0 }
+        case .backup(let plan):
+            plan.target.values.merging([
+                "keep": "\(plan.keep)", "requested_at": "\(plan.requestedAt)",
+            ]) { $1 }
+        case .restoration(let record):
+            record.openedAt == nil
+                ? [:]
+                : ["restored_to": "\(record.cut)", "sends_waiting": "\(record.sendsWaiting)"]
+        case .team(let team): PBTeam(team).values
+        case .queue(let queue): PBQueue(queue).values
+        case .principal(let entry):
+            PBPrincipal(entry).values
+        case .token(let token): PBToken(token).values
+        case .mailbox(let mailbox): PBMailbox(mailbox).values
+        case .provider(let provider): PBMailProvider(provider).values
+        case .reply(let reply): PBReply(reply).values
+        }
+    }
+}
+
+extension ProtoMessage {
+    /// The fields that are set, as text. Reflection finds them, so that a new field is included
+    /// automatically.
+    fileprivate var values: [String: String] {
+        let texts = Mirror(reflecting: self).children.map { child in
+            switch child.value {
+            case let list as [String]: list.joined(separator: ", ")
+            case let flag as Bool: flag ? "true" : ""
+            case let number as any BinaryInteger: "\(number)" == "0" ? "" : "\(number)"
+            case let text as String: text
+            default: (child.value as? any ProtoEnumeration)?.label ?? ""
+            }
+        }
+        let pairs = zip(Self.fieldNames.map(\.value), texts).filter { !$0.1.isEmpty }
+        return Dictionary(uniqueKeysWithValues: pairs)
+    }
+}

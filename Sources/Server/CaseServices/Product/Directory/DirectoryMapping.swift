@@ -1,0 +1,128 @@
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import Primitives
+
+extension KeyedRequest {
+    /// The precondition that the directory must meet for this request, if any.
+    var condition: SystemCondition? {
+        guard let put = self as? any PutRequest else { return nil }
+        if put.onlyNew { return .isNew }
+        return put.directoryVersion == 0 ? nil : .directoryVersion(put.directoryVersion)
+    }
+}
+
+extension PBPrincipal {
+    /// Converts a directory entry to its protobuf message, adding the principal's presence and
+    /// whether they accept cases.
+    init(_ entry: DirectoryEntry, _ state: SystemState, _ presence: NodePresence) {
+        self.init(entry)
+        guard state.agentFacts(entry.id) != nil else { return }
+        self.presence = presence.presence(of: entry.id, state)
+        guard let said = state.presenceRecord(of: entry.id) else { return }
+        takesCases = said.presence == .available
+        switchedBy = said.by?.rawValue ?? StoreLimits.systemName
+        switchedAt = said.since.rawValue
+    }
+
+    init(_ entry: DirectoryEntry) {
+        self.init()
+        name = entry.id.rawValue
+        role = entry.role
+        displayName = entry.title
+        teams = entry.teams.map(\.rawValue)
+        queues = entry.queues.map(\.rawValue)
+        addresses = entry.contacts.compactMap { Self.stripped($0, "mailto:") }
+        phones = entry.contacts.compactMap { Self.stripped($0, "tel:") }
+        maximum = entry.caseMaximum
+        skills = entry.skills
+    }
+
+    private static func stripped(_ uri: String, _ scheme: String) -> String? {
+        uri.hasPrefix(scheme) ? String(uri.dropFirst(scheme.count)) : nil
+    }
+}
+
+extension PBReply {
+    init(_ reply: CannedReply) {
+        self.init()
+        name = reply.name
+        text = reply.text
+    }
+}
+
+extension PBTeam {
+    init(_ team: Team) {
+        self.init()
+        name = team.id.rawValue
+        displayName = team.title
+    }
+}
+
+extension PBQueue {
+    /// The `remind_after` value that turns reminders off.
+    static let never = "never"
+
+    init(_ queue: WorkQueue, under version: ClusterVersion = .first) {
+        self.init()
+        name = queue.id.rawValue
+        team = queue.team.rawValue
+        displayName = queue.title
+        addresses = queue.recipients
+        commentPends = queue.commentPends
+        acknowledges = queue.acknowledges
+        signature = queue.signature
+        skills = queue.requiredSkills
+        offerTime = "\(queue.offerTime)"
+        aiFirst = queue.isAIFirst
+        aiSendsUnseen = queue.aiSendsUnseen
+        serviceLevels = queue.service.levels.map(\.text)
+        hours = queue.service.hours.text
+        holidays = queue.service.hours.holidayTexts
+        zone = queue.service.hours.zone
+        callsForHelp = queue.service.callsForHelp
+        absentTime = "\(queue.absentTime)"
+        let silence = queue.service.silence
+        remindAfter = silence.remindsAfter.map { "\($0)" } ?? Self.never
+        reminder = silence.reminder
+        silenceAfter = "\(silence.endsAfter)"
+        silenceSolves = silence.solves && version < 5
+        silenceMessage = silence.farewell
+        helpers = queue.helpers.map(\.rawValue)
+    }
+}
+
+extension PBBoardResponse {
+    init(_ board: DispatchBoard) {
+        self.init()
+        agents = board.agents.map { agent in
+            .with {
+                $0.name = agent.id.rawValue
+                $0.presence = agent.presence
+                $0.inHand = agent.inHand
+                $0.maximum = agent.maximum
+            }
+        }
+        lines = board.lanes.map { lane in
+            .with {
+                $0.queue = lane.queue.rawValue
+                $0.team = lane.team?.rawValue ?? ""
+                $0.waiting = lane.waiting
+                $0.oldestAt = lane.oldest.rawValue
+                $0.obstacle = lane.obstacle
+            }
+        }
+    }
+}
+
+extension PBToken {
+    init(_ token: AccessToken) {
+        self.init()
+        tokenID = token.id
+        principal = token.principal.rawValue
+        createdAt = token.createdAt.rawValue
+        expiresAt = token.expiresAt?.rawValue ?? 0
+        revoked = token.revokedAt != nil
+        kind = token.kind
+    }
+}

@@ -1,0 +1,107 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Primitives
+import RPC
+
+/// Sign-in and sign-out. A session is a separate token, so any node can verify it, and ending it
+/// does not affect other tokens.
+extension DirectoryService {
+    /// The lifetime of a session opened through a link in a mail. The link itself stays valid
+    /// afterwards. These sessions are not stored, so that outsiders cannot fill the directory by
+    /// creating many of them.
+    static let linkSessionLife = TimeSpan.seconds(12 * 3_600)
+
+    /// Starts a session derived from the caller's token and the idempotency key. A retry returns
+    /// the same session, even if the first attempt used up a single-use token.
+    @Sendable
+    func signIn(_ request: PBSignInRequest, _ reply: MessageReply<PBSignInResponse>) {
+        context.answering(reply) { actor throws(WireError) in
+            let header = reply.context.metadata["authorization"] ?? ""
+            let now = context.clock.now()
+            if var link = CaseAccess(header: header, context.seal) {
+                link.expiresAt = min(link.expiresAt, now + Self.linkSessionLife)
+                return reply.complete(PBSignInResponse(link.token(context.seal), link.expiresAt))
+            }
+            let state = context.system.machine.version.state
+            guard let opener = BearerToken.secret(in: header),
+                let token = state.token(ofHash: opener.hash)
+            else { throw .unauthenticated }
+            // Signing in with a session token returns that session without extending it.
+            guard token.kind != .session else {
+                return reply.complete(PBSignInResponse(opener.text, token.expiresAt))
+            }
+            guard request.idempotencyKey.utf8.count <= CaseLimits.keyBytesMax else {
+                throw .invalid(
+                    "idempotency_key",
+                    "has more than \(CaseLimits.keyBytesMax) bytes"
+                )
+            }
+            let session = opener.session(
+                key: request.idempotencyKey.isEmpty
+                    ? Hex.encode(ServiceContext.randomBytes(16)) : request.idempotencyKey
+            )
+            if let known = state.token(ofHash: session.hash), known.isLive(at: now) {
+                return reply.complete(PBSignInResponse(session.text, known.expiresAt))
+            }
+            guard token.revokedAt == nil else { throw .unauthenticated }
+            begin(session, with: token, by: actor, at: now, reply)
+        }
+    }
+
+    private func begin(
+        _ session: TokenSecret,
+        with token: AccessToken,
+        by actor: Actor,
+        at now: Timestamp,
+        _ reply: MessageReply<PBSignInResponse>
+    ) {
+        let longest = now + SystemLimits.sessionLife
+        let end = token.kind == .signIn ? longest : min(longest, token.expiresAt ?? longest)
+        let new = NewToken(
+            id: session.derivedID,
+            secretHash: session.hash,
+            principal: actor.id,
+            expiresAt: end,
+            kind: .session,
+            begunWith: token.id
+        )
+        context.proposeSystem(.beginSession(new), by: actor, scope: nil) { result in
+            // `notFound` means that another call used the single-use token first.
+            let result = result.mapError {
+                $0.code == WireError.Code.notFound ? .unauthenticated : $0
+            }
+            reply.answer(result) { _ in PBSignInResponse(session.text, end) }
+        }
+    }
+
+    /// Ends the caller's session, at all nodes.
+    @Sendable
+    func signOut(_ request: PBSignOutRequest, _ reply: MessageReply<PBDirectoryReceipt>) {
+        context.answering(reply) { actor throws(WireError) in
+            let state = context.system.machine.version.state
+            guard !actor.isByLink else {
+                return reply.complete(.with { $0.directoryVersion = state.directoryVersion })
+            }
+            let hash = reply.context.metadata["authorization"].flatMap(BearerToken.hash)
+            guard let token = hash.flatMap(state.token(ofHash:)) else { throw .unauthenticated }
+            guard token.kind == .session else {
+                throw .invalid(
+                    "authorization",
+                    "is not a session token: use RevokeToken for other tokens"
+                )
+            }
+            context.proposeSystem(.endSession(actor.id, token.id), by: actor, scope: nil) {
+                reply.answer($0, PBDirectoryReceipt.init)
+            }
+        }
+    }
+}
+
+extension PBSignInResponse {
+    fileprivate init(_ secret: String, _ expiresAt: Timestamp?) {
+        self.init()
+        self.secret = secret
+        self.expiresAt = expiresAt?.rawValue ?? 0
+    }
+}

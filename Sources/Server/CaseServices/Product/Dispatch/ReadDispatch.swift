@@ -1,0 +1,20 @@
+import CaseStore
+import CoordinatorCore
+import Primitives
+
+extension ReadDispatch: ShardQuery {
+    func read(_ shard: ShardReader) throws -> DispatchPage { try shard.dispatch(from: place) }
+}
+
+extension ServiceContext {
+    /// Reads a page of a shard's cases for the coordinator. Replies with nil if the read fails.
+    package func readDispatch(
+        _ shard: ShardID,
+        from place: DispatchPlace,
+        _ reply: @escaping @Sendable (DispatchPage?) -> Void
+    ) {
+        query(ReadDispatch(place: place), of: shards[Int(shard.rawValue)]) { result in
+            if case .success(let page) = result { reply(page) } else { reply(nil) }
+        }
+    }
+}

@@ -1,0 +1,304 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import Mail
+import Primitives
+import ShardRuntime
+
+/// Implements `casecluster.v1.Cases/Upload`. A file is stored in the same shard as the case that it
+/// will be attached to.
+struct FilesService: Sendable {
+    /// The upload rate limit per customer and node, about 100 MiB an hour. A customer may use the
+    /// hourly amount in one burst. All plus addresses of a mailbox are one customer.
+    private static let customerKibibytesPerSecond: Int64 = 29
+    /// The maximum number of waiting uploads, counted separately for staff and customers. Each
+    /// waiting upload holds its whole file in memory.
+    private static let waitingMax = 2
+    /// The limit for one customer's unattached uploads to one case: the files of two messages.
+    private static let unattachedBytesMax = 2 * UInt64(CaseLimits.fileBytesMax)
+    /// The limit for everything that customers upload to one case.
+    private static let caseBytesMax: UInt64 = 250 << 20
+    /// The limit for all customers' unattached uploads. The shards have equal parts of it, but each
+    /// at least `unattachedBytesMax`.
+    private static let clusterBytesMax: UInt64 = 256 << 20
+    /// Staff's unattached uploads have a budget of their own, this many times as large.
+    private static let staffFactor: UInt64 = 8
+    /// A smaller file counts as this many bytes, so that the budgets also limit the number of
+    /// files.
+    private static let countedBytesMin = 64 << 10
+
+    let cases: CasesService
+    private let turns = KeyedLock()
+    private let allowances = CallRates(burstSeconds: 3_600)
+
+    @Sendable func upload(
+        _ request: PBUploadRequest,
+        _ actor: Actor
+    ) async throws -> PBUploadResponse {
+        let context = cases.context
+        guard actor.role.isStaff || actor.role == .requester else {
+            throw WireError.forbidden(actor.role, needs: "a requester's or staff's token")
+        }
+        guard request.content.count <= CaseLimits.fileBytesMax else {
+            throw WireError.filesTooLarge
+        }
+        let shard = try await shard(for: request, actor)
+        let (isCustomer, holder) = (!actor.role.isStaff, ContactURI.quotaName(actor.id.rawValue))
+        if isCustomer, context.isShortOfSpace {
+            throw WireError.noRoomForFiles("no files can be accepted just now: try again later")
+        }
+        // A customer has one upload in line at a time, so that they can't fill the line.
+        if isCustomer { try await enter("customer \(holder)", waitingMax: 0) }
+        defer { if isCustomer { turns.leave("customer \(holder)") } }
+        let turn = isCustomer ? "customers" : "staff"
+        try await enter(turn, waitingMax: Self.waitingMax)
+        defer { turns.leave(turn) }
+        if isCustomer,
+            let wait = allowances.take(
+                PrincipalID(holder),
+                cost: Int64(request.content.count >> 10) + 1,
+                perSecond: Self.customerKibibytesPerSecond,
+                now: Int64(NodeMeters.now())
+            )
+        {
+            // Clients don't retry this error. The desk would hold the file in memory while it
+            // waits.
+            throw WireError.noRoomForFiles(
+                "too many files in a short time: try again in \(wait / 60_000 + 1) min"
+            )
+        }
+        let file = MailFile(name: request.fileName, content: [UInt8](request.content))
+        guard !file.name.isEmpty else { throw WireError.invalid("file_name", "is required") }
+        let stored = Attachment(
+            fileName: file.name,
+            mediaType: file.mediaType,
+            byteCount: UInt64(file.content.count),
+            sha256: SHA256Digest(hashing: file.content)
+        )
+        let upload = try budgets(for: request, of: holder, isCustomer: isCustomer)
+        try await context.store(file.content, as: stored, in: shard, upload: upload)
+        let bytes = stored.encodedBytes
+        return .with { $0.token = PageToken.encode(context.proof(of: bytes, actor, shard) + bytes) }
+    }
+
+    private func enter(_ turn: String, waitingMax: Int) async throws {
+        guard await turns.enter(turn, waitingMax: waitingMax) else {
+            throw WireError(
+                ReplicaFailure.overloaded(inFlight: waitingMax + 1, limit: waitingMax + 1)
+            )
+        }
+    }
+
+    /// Returns nil below cluster version 5, whose shards keep no budgets.
+    private func budgets(
+        for request: PBUploadRequest,
+        of holder: String,
+        isCustomer: Bool
+    ) throws -> Upload? {
+        let context = cases.context
+        guard context.system.machine.state.clusterVersion >= 5 else { return nil }
+        let part = max(Self.clusterBytesMax / UInt64(context.shards.count), Self.unattachedBytesMax)
+        return Upload(
+            caseID: request.caseID.isEmpty ? nil : try cases.locate(request.caseID).0,
+            holder: context.derivedKey("uploader \(holder)"),
+            isCustomers: isCustomer,
+            byteCount: UInt64(max(request.content.count, Self.countedBytesMin)),
+            shardBytesMax: isCustomer ? part : part * Self.staffFactor,
+            unattachedBytesMax: Self.unattachedBytesMax,
+            caseBytesMax: Self.caseBytesMax
+        )
+    }
+
+    private func shard(
+        for request: PBUploadRequest,
+        _ actor: Actor
+    ) async throws -> GroupRoute<ShardMachine> {
+        guard request.caseID.isEmpty else {
+            let (id, shard) = try cases.locate(request.caseID)
+            _ = try await cases.context.query(
+                GetCase(caller: actor, id: id, request: .init()),
+                of: shard
+            )
+            return shard
+        }
+        guard !request.createKey.isEmpty, actor.onlyCase == nil else {
+            throw WireError.invalid("case_id", "is required, or create_key for a new case")
+        }
+        return cases.context.shard(
+            of: IdempotencyScope(
+                principal: actor.id,
+                method: CasesMethods.create.path,
+                key: request.createKey,
+                requestHash: .zero
+            )
+        )
+    }
+}
+
+extension ServiceContext {
+    /// Replicates a file one chunk at a time, so that the shard can process other commands between
+    /// chunks.
+    func store(
+        _ content: [UInt8],
+        as file: Attachment,
+        in shard: GroupRoute<ShardMachine>,
+        upload: Upload? = nil
+    ) async throws {
+        for number in 0..<file.chunkCount {
+            let put = ShardCommand.putChunk(
+                file: file.sha256,
+                number: UInt64(number),
+                bytes: content.chunk(number),
+                upload: upload
+            )
+            switch try await propose(put, to: shard) {
+            case .refused(let refusal): throw WireError(refusal)
+            case .swept(0, _, _):
+                throw WireError.noRoomForFiles("this case has no room for more files")
+            default: break
+            }
+        }
+    }
+
+    /// Verifies a request's upload tokens and returns the files that they refer to.
+    func files(
+        _ tokens: [String],
+        of actor: Actor,
+        in shard: GroupRoute<ShardMachine>
+    ) throws(WireError) -> [Attachment] {
+        guard tokens.count <= CaseLimits.filesMax else {
+            throw .invalid("files", "must be at most \(CaseLimits.filesMax)")
+        }
+        let files = try tokens.map { token throws(WireError) in
+            let bytes = PageToken.decode(token) ?? []
+            let (given, file) = (Array(bytes.prefix(32)), Array(bytes.dropFirst(32)))
+            // Check the token's signature (`proof`). Hash both sides first, so that the
+            // comparison's timing reveals nothing about the correct signature.
+            guard
+                SHA256Digest(hashing: given)
+                    == SHA256Digest(hashing: proof(of: file, actor, shard)),
+                // A token that does not decode is refused like a forged one.
+                let file = try? Attachment(decoding: file)
+            else {
+                throw .invalid("files", "has a token that is not from your upload for this case")
+            }
+            return file
+        }
+        guard files.reduce(0, { $0 + $1.byteCount }) <= CaseLimits.fileBytesMax else {
+            throw .filesTooLarge
+        }
+        return files
+    }
+
+    /// Returns a signature that proves that `actor` uploaded the file. Without it, anyone who knows
+    /// a file's digest could gain access to another case's file.
+    ///
+    /// The same upload always gets the same signature, so a retried command is still recognized as
+    /// a retry.
+    fileprivate func proof(
+        of file: [UInt8],
+        _ actor: Actor,
+        _ shard: GroupRoute<ShardMachine>
+    ) -> [UInt8] {
+        SHA256Digest(authenticating: file, key: derivedKey("upload \(shard.shard) \(actor.id)"))
+            .bytes
+    }
+
+    /// A key for one purpose, derived from the cluster's secret.
+    func derivedKey(_ purpose: String) -> [UInt8] {
+        SHA256Digest(
+            authenticating: Array(purpose.utf8),
+            key: system.machine.version.state.cluster?.secret ?? []
+        ).bytes
+    }
+
+    /// Reads the full contents of a history entry's files, to attach them to a mail.
+    func contents(
+        _ files: [Attachment],
+        of id: CaseID,
+        entry: UInt64,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws -> [MailFile] {
+        var found: [MailFile] = []
+        for (index, file) in zip(UInt32(0)..., files) {
+            var content: [UInt8] = []
+            content.reserveCapacity(Int(file.byteCount))
+            for chunk in 0..<UInt32(file.chunkCount) {
+                let request = PBGetFileRequest.with {
+                    ($0.number, $0.index, $0.chunk) = (entry, index, chunk)
+                }
+                let query = GetFile(
+                    caller: Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor),
+                    id: id,
+                    request: request
+                )
+                content += try await self.query(query, of: shard).content
+            }
+            found.append(MailFile(name: file.fileName, content: content))
+        }
+        return found
+    }
+}
+
+extension PBGetFileRequest: CaseRequest {}
+
+extension GetFile: CaseRead {
+    typealias Answer = PBGetFileResponse
+
+    static let method = CasesMethods.getFile
+
+    /// Older nodes do not know this query.
+    package var versionNeeded: ClusterVersion { 3 }
+
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBGetFileResponse {
+        let isStaff = caller.role != .requester
+        let missing = WireError(
+            code: WireError.Code.notFound,
+            kind: .notFound,
+            field: "index",
+            message: "this entry has no such file"
+        )
+        guard (1...record.entryCount).contains(request.number),
+            let entry = try shard.entries(
+                of: id,
+                after: request.number - 1,
+                limit: 1,
+                includeStaff: isStaff
+            ).first, entry.number == request.number,
+            let file = entry.event.interaction?.attachments.dropFirst(Int(request.index)).first,
+            request.chunk < file.chunkCount
+        else { throw missing }
+        // A mail from before version 5 may have its attachments only in its raw bytes.
+        let content =
+            try shard.chunk(UInt64(request.chunk), of: file.sha256)
+            ?? shard.raw(of: id, entry: entry.number, includeStaff: isStaff).flatMap {
+                try OlderMails.mail($0).files[file.sha256]?.chunk(Int(request.chunk))
+            }
+        guard let content else { throw missing }
+        return .with {
+            $0.file = file
+            $0.content = .init(content)
+            $0.more = request.chunk + 1 < file.chunkCount
+            if request.chunk == 0 { $0.viewableType = MailFile.viewableType(of: content) ?? "" }
+        }
+    }
+}
+
+extension [UInt8] {
+    fileprivate func chunk(_ number: Int) -> [UInt8] {
+        Array(dropFirst(number * CaseLimits.chunkBytes).prefix(CaseLimits.chunkBytes))
+    }
+}
+
+extension WireError {
+    fileprivate static let filesTooLarge = invalid("files", "must have at most 25 MiB in all")
+
+    fileprivate static func noRoomForFiles(_ message: String) -> WireError {
+        WireError(
+            code: Code.failedPrecondition,
+            kind: .noRoomForFiles,
+            field: "files",
+            message: message
+        )
+    }
+}

@@ -1,0 +1,19 @@
+import CaseModel
+import CoordinatorCore
+import Mail
+
+extension IncomingContact {
+    /// Adds the facts that depend on the help desk's own addresses.
+    mutating func relate(to state: SystemState) {
+        guard let from = origin?.from else { return }
+        func isOurs(_ address: String) -> Bool {
+            state.isOwn(address: address) || state.settings.mailForms.contains(address)
+        }
+        // After a blind copy the other recipients do not know of us, so replies must not reach them.
+        if copies.contains(where: isOurs) { copies.removeAll(where: isOurs) } else { copies = [] }
+        origin?.isOwnAddress = state.isOwn(address: from)
+        let centre = MailCentre(domains: state.mailDomains)
+        guard !isForged, centre.isOwnDomain(of: from) else { return }
+        origin?.forwarded = ForwardedSender(subject: title, text: fullText, centre: centre)
+    }
+}

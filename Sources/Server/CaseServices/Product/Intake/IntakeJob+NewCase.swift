@@ -1,0 +1,155 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Mail
+import Primitives
+import ShardRuntime
+
+/// Creates a case for an incoming mail, chat or call. Also handles the automatic acknowledgement
+/// and the link to an earlier case.
+extension IntakeJob {
+    /// Builds the command that creates a case for the incoming message. If the message replies to a
+    /// case that has ended, `ended` is that case.
+    func creation(
+        after ended: CaseRecord? = nil,
+        by speaker: Speaker = .stranger
+    ) async -> CaseCommand {
+        let old = ended.flatMap { Self.link(to: $0, by: speaker) }
+        let address = contact.sender.address
+        let isFollowUp = old?.kind == .followUpOf
+        // A follow-up omits the quoted history, because the previous case already has it.
+        let text = isFollowUp || contact.fullText.isEmpty ? contact.text : contact.fullText
+        let sender = senderActor.id
+        // If the directory knows a caller's phone number, it supplies their name and mail address.
+        let known = context.directory.details(of: sender)
+        let isNamed = contact.sender.displayName != address.value || known.name.isEmpty
+        let name = isNamed ? contact.sender.displayName : known.name
+        let title = isFollowUp ? contact.topic : contact.title
+        let customer = isFollowUp && speaker == .otherAddress ? ended?.requester : nil
+        var interaction = contact.interaction(raw: raw, beside: text)
+        // Drop the Cc recipients if the customer wrote from a secondary address. Only their main
+        // address may add any.
+        if customer != nil { interaction.info.removeAll { $0.name == Interaction.copy } }
+        let new = NewCase(
+            title: title == contact.sender.displayName ? name : title,
+            requester: customer
+                ?? Requester(
+                    principal: sender,
+                    name: name,
+                    address: address.kind == .email ? address.value : known.address,
+                    phone: address.kind == .phone ? address.value : ""
+                ),
+            channel: contact.modelChannel,
+            channelInfo: contact.recipients.prefix(Self.recipientsMax).map {
+                NamedValue("to", $0.value)
+            }
+                + (customer == nil ? answersTo : [])
+                + contact.details.map { NamedValue($0.name, $0.value) },
+            firstMessage: CaseMessage(text: text, interaction: interaction),
+            queue: queue,
+            tags: contact.automatic == .none ? [] : ["automatic"],
+            links: old.map { [$0] } ?? [],
+            alsoFor: alsoFor,
+            acknowledgement: customer == nil ? await acknowledgement() : "",
+            senders: isFollowUp ? ended?.senders ?? [] : []
+        )
+        return context.command(intakeActor, target: nil, action: .create(new))
+    }
+
+    func create(
+        after ended: CaseRecord? = nil,
+        by speaker: Speaker = .stranger
+    ) async throws -> PBSubmitResponse {
+        let old = ended.flatMap { Self.link(to: $0, by: speaker) }
+        let command = await creation(after: ended, by: speaker)
+        let result = try await propose(command, scope(key), to: home)
+        switch result {
+        case .accepted(let receipt):
+            try await settle(receipt.id, linkedTo: old)
+            let outcome: PBSubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
+            return try await respond(receipt.id, outcome, duplicate: false)
+        case .refused(let refusal): throw WireError(refusal)
+        case .claimed, .swept: preconditionFailure("a create is accepted or refused")
+        }
+    }
+
+    /// The sender's Reply-To address, unless it equals the sender's address or belongs to the help
+    /// desk.
+    private var answersTo: [NamedValue] {
+        guard let address = contact.origin?.answersTo, !address.isEmpty,
+            !context.system.machine.state.isOwn(address: address)
+        else { return [] }
+        return [NamedValue(CaseRecord.answersTo, address)]
+    }
+
+    /// The address to send an acknowledgement to, as a URI. Nil if the mail is not acknowledged.
+    ///
+    /// A sender can claim any address. Therefore no acknowledgement is sent to an address that the
+    /// mail server reports as forged, or that appears only in Reply-To.
+    var acknowledgedAddress: String? {
+        let state = context.system.machine.state
+        let address = contact.sender.address.value
+        guard contact.channel == .email, contact.automatic == .none, contact.allowsAutomaticAnswer,
+            !contact.isForged, answersTo.isEmpty, state.mailFacts != nil,
+            state.queue(queue.id)?.acknowledges == true, !state.isOwn(address: address),
+            // Mail from a web form can name any address as the customer. If trusted mail servers
+            // are configured, require proof that the mail came from the help desk's own form.
+            contact.isOwnWord || state.settings.trustedMailServers.isEmpty
+                || contact.origin?.proof == .proved
+        else { return nil }
+        return ContactURI.mail(address)
+    }
+
+    /// Returns the acknowledgement's text, or an empty string if none should be sent. Counts the
+    /// acknowledgement against the per-address and the global hourly limit.
+    private func acknowledgement() async -> String {
+        let settings = context.system.machine.state.settings
+        guard let uri = acknowledgedAddress,
+            await mayAcknowledge(uri, perHour: settings.automaticMails),
+            await mayAcknowledge("all", perHour: settings.acknowledgements)
+        else { return "" }
+        return Acknowledgement.text(in: contact.language)
+    }
+
+    /// Counts an automatic acknowledgement mail, and returns whether it is within the hourly limit.
+    /// The limit stops loops between autoresponders. `name` identifies a cluster-wide counter: a
+    /// recipient's address, or `all` for the total.
+    private func mayAcknowledge(_ name: String, perHour limit: Int64) async -> Bool {
+        let counted = IdempotencyScope(
+            principal: PrincipalID(name),
+            method: "automatic",
+            key: "",
+            requestHash: .zero
+        )
+        let take = ShardCommand.allowAutomatic(address: name, perHour: UInt32(clamping: limit))
+        do {
+            let answer = try await context.propose(take, to: context.shard(of: counted))
+            guard case .swept(1, _, _) = answer else { return false }
+            return true
+        } catch {
+            // The hourly limit could not be checked. Skip the acknowledgement instead of delaying
+            // the case.
+            return false
+        }
+    }
+
+    /// Adds a link from the ended case to the new case. No link is added if the ended case has been
+    /// erased.
+    func linkBack(from old: CaseLink, to new: CaseID) async throws {
+        guard let shard = context.shard(of: old.other) else { return }
+        let kind: LinkKind = old.kind == .followUpOf ? .followedUpBy : .relatedTo
+        let link = CaseAction.link(CaseLink(kind: kind, other: new))
+        // Keep the sender and the Message-ID out of this command: use the channel as the actor, and
+        // hash `key`. The command is stored with the old case, so erasing the new case would not
+        // remove those details.
+        let actor = Actor(id: channel, role: .intake)
+        let name = ShardCommand.digest(ofName: key)
+        _ = try await context.propose(
+            .onCase(
+                context.command(actor, target: old.other, action: link),
+                scope(name, "/\(IntakeService.name)/LinkBack")
+            ),
+            to: shard
+        )
+    }
+}

@@ -1,0 +1,94 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Mail
+import Primitives
+import ShardRuntime
+
+/// Matches delivery reports, such as bounces, to the case whose outgoing mail they are about.
+extension IntakeJob {
+    /// If a bounce identifies only the recipient, it is matched to the last mail sent to that
+    /// recipient within this time. Mail servers stop retrying after four or five days.
+    static let addressTime = TimeSpan.days(5)
+    /// The maximum length of the reason recorded with a failure. The full report is stored as a
+    /// note.
+    static let reasonCharactersMax = 300
+
+    /// Records a bounce on the case, as if the relay had rejected the mail. Reports can be forged,
+    /// so the report must quote the unguessable part of our Message-ID.
+    func reportFailure(on id: CaseID) async throws {
+        guard let report = contact.report, report.outcome == .failed,
+            let shard = context.shard(of: id), let sent = try await mail(of: report, on: id),
+            let letter = try await context.query(
+                ReadLetter(id: id, entry: sent.entry, copy: sent.copy),
+                of: shard
+            ),
+            // Ignore a report that comes from the recipient's own address. That mailbox evidently
+            // exists, so the report is probably an out-of-office reply.
+            contact.writtenFrom != letter.recipient.lowercased(),
+            // After a restore, the same entry number may belong to a different message.
+            SentMail(messageID: letter.mail.externalKey)?.incarnation == sent.incarnation
+        else { return }
+        let failure = DeliveryReport(
+            entry: sent.entry,
+            recipient: letter.recipient,
+            failure: "it came back: \(report.reason.prefix(Self.reasonCharactersMax))",
+            isAwaited: false,
+            isAnswer: letter.isAnswer && sent.copy == 0 && letter.forwarded == nil
+        )
+        var actor = intakeActor
+        actor.onlyCase = id
+        let command = context.command(actor, target: id, action: .deliveryFailed(failure))
+        let bounced = scope(key, "/\(IntakeService.name)/Bounce")
+        _ = try await context.propose(.onCase(command, bounced), to: shard)
+    }
+
+    /// Returns the sent mail that a delivery report refers to. Falls back to the case's latest
+    /// outgoing mail if the report names only the thread, because some relays drop the mail's
+    /// Message-ID.
+    private func mail(of report: MailReport, on id: CaseID) async throws -> SentMail? {
+        let sent = answered(on: id)
+        guard !sent.isEmpty, let shard = context.shard(of: id) else { return nil }
+        let named = report.mails.compactMap { SentMail(messageID: $0) }
+            .first { $0.entry > 0 && sent.contains($0) }
+        if let named { return named }
+        guard let latest = try await context.query(ReadLatestMail(id: id), of: shard),
+            var mail = SentMail(messageID: latest.externalKey)
+        else { return nil }
+        // Use the first match: the report lists the failed recipient before the addresses from the
+        // mail's headers.
+        let addresses = ([latest.sentTo] + latest.copies).map { $0.lowercased() }
+        let place = report.recipients.compactMap { addresses.firstIndex(of: $0) }.first
+        mail.copy = UInt32(place ?? 0)
+        return mail
+    }
+
+    /// Returns the case that most recently sent mail to any of `recipients`.
+    func caseWritten(to recipients: [String]) async throws -> CaseID? {
+        let state = context.system.machine.state
+        let addresses = recipients.filter { !state.isOwn(address: $0) }
+        var names: [PrincipalID] = []
+        for address in addresses {
+            guard let name = state.requester(forAddress: address) else { continue }
+            names += [name] + (state.actor(name)?.aliases ?? [])
+        }
+        guard !names.isEmpty else { return nil }
+        let since = context.clock.now() + TimeSpan(milliseconds: -Self.addressTime.milliseconds)
+        let latest = ReadLatestMail(addresses: addresses, requesters: names, since: since)
+        let found = try await context.queryAll(latest).compactMap(\.self)
+        return found.max { $0.sentAt < $1.sentAt }
+            .flatMap { SentMail(messageID: $0.externalKey)?.caseID }
+    }
+
+    /// Adds a delivery report that matches none of our sent mails to the list of rejected mails.
+    /// Such a report means that someone else has sent mail in our name.
+    func refuseReport() async throws -> PBSubmitResponse {
+        let mail = RefusedMail(from: contact.writtenFrom, reason: "about no mail of ours")
+        let result = try await context.propose(.refuseMail(key: key, mail), to: home)
+        return .with {
+            $0.outcome = .refused
+            $0.externalKey = key
+            if case .swept(count: 0, _, _) = result { $0.duplicate = true }
+        }
+    }
+}

@@ -1,0 +1,314 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Foundation
+import Mail
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Intake`. A contact (mail, chat or call) is processed in three steps.
+/// First, its unique key, such as the Message-ID, is stored in a record called a claim. Second, a
+/// case is created or added to. Third, the case ID is stored in the claim.
+///
+/// Each step is idempotent, so a retry resumes where the last attempt stopped. If the claim already
+/// holds a case ID, the retry returns that case. Otherwise it repeats the second step and gets the
+/// same result as before. A node processes contacts with the same key one at a time.
+struct IntakeService: Sendable {
+    static let name = "casecluster.v1.Intake"
+
+    let context: ServiceContext
+    let gate = KeyedLock()
+    let parsers = ParserThreads()
+
+    func register(in router: inout RPCRouter) {
+        context.serve(&router, IntakeMethods.submit, submit)
+        router.unary(IntakeMethods.refused, calling: refused)
+    }
+
+    /// The default and maximum number of rejected mails per response.
+    private static let refusedDefault = 100
+    private static let refusedMax = 500
+
+    @Sendable
+    private func refused(_ request: PBRefusedRequest, _ reply: MessageReply<PBRefusedResponse>) {
+        context.answering(reply) { actor throws(WireError) in
+            guard actor.role == .supervisor || actor.role == .admin else {
+                throw .forbidden(actor.role, needs: "a supervisor or an admin")
+            }
+            guard request.limit <= Self.refusedMax else {
+                throw WireError.invalid("limit", "must be at most \(Self.refusedMax)")
+            }
+            let limit = request.limit == 0 ? Self.refusedDefault : Int(request.limit)
+            context.queryAll(ListRefusedMails(limit: limit), for: reply.context) { result in
+                reply.answer(result) { shards in
+                    let mails = shards.flatMap(\.mails).sorted { $0.at > $1.at }
+                    return .with { $0.mails = Array(mails.prefix(limit)) }
+                }
+            }
+        }
+    }
+
+    @Sendable private func submit(
+        _ request: PBSubmitRequest,
+        _ actor: Actor
+    ) async throws -> PBSubmitResponse {
+        guard [.intake, .supervisor, .admin].contains(actor.role) else {
+            throw WireError.forbidden(actor.role, needs: "intake, a supervisor or an admin")
+        }
+        guard let (way, data) = request.contact?.parts else {
+            throw WireError.invalid("contact", "is required: mail, chat or call")
+        }
+        let (contact, kept) = try await parse(data, as: way)
+        return try await take(
+            contact,
+            raw: kept,
+            queue: request.queue,
+            via: "\(actor.id) \(actor.origin)"
+        )
+    }
+
+    /// Routes a parsed contact to a new or existing case. If `queue` is empty, the recipient
+    /// addresses determine the queue.
+    func take(
+        _ contact: IncomingContact,
+        raw: [UInt8],
+        queue: String = "",
+        via origin: String,
+        isReread: Bool = false
+    ) async throws -> PBSubmitResponse {
+        var contact = contact
+        let state = context.system.machine.state
+        contact.relate(to: state)
+        // This mail is being read again after a restore from a backup. It was acknowledged before
+        // the restore, so do not acknowledge it twice.
+        if isReread { contact.allowsAutomaticAnswer = false }
+        if state.clusterVersion < 3 { (contact.html, contact.files) = ("", [:]) }
+        contact.storesFullText = state.clusterVersion >= 5
+        // The attachments were stripped from the raw mail but are stored as separate files. Remove
+        // the note that says they were left out.
+        if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
+        // A case keeps only the first recipients, and ours must be among them.
+        if contact.recipients.count > IntakeJob.recipientsMax {
+            let own = contact.recipients.filter { state.isOwn(address: $0.value) }
+            contact.recipients = own + contact.recipients.filter { !own.contains($0) }
+        }
+        let isRoutedByAddress = queue.isEmpty
+        let (queue, alsoFor) = try queues(queue, contact)
+        var job = IntakeJob(
+            context: context,
+            contact: contact,
+            raw: raw,
+            queue: queue,
+            alsoFor: alsoFor,
+            origin: "\(contact.channel.rawValue) via \(origin)"
+        )
+        job.isReread = isReread
+        job.isRoutedByAddress = isRoutedByAddress
+        await gate.enter(contact.externalKey)
+        defer { gate.leave(contact.externalKey) }
+        let response = try await job.runForAllQueues()
+        if contact.channel != .email { await job.noteTalk(on: response.caseID) }
+        return response
+    }
+
+    /// The `gate` key that is locked while a large mail is parsed. The space makes it differ from
+    /// all message IDs, which are locked in the same `gate`.
+    private static let largeOnes = "large mails"
+    /// The maximum number of large mails waiting to be parsed. They are parsed one at a time,
+    /// because parsing needs ten times a mail's size in memory.
+    private static let largeOnesWaitingMax = 3
+
+    /// Returns the parsed contact and the raw bytes to store with its case.
+    func parse(
+        _ given: some Collection<UInt8> & Sendable,
+        as way: IncomingContact.Way
+    ) async throws -> (contact: IncomingContact, kept: [UInt8]) {
+
+        guard given.count > CaseLimits.rawBytesMax else {
+            return try await parseOnThread(Array(given), as: way)
+        }
+        let waiting = Self.largeOnesWaitingMax
+        guard await gate.enter(Self.largeOnes, waitingMax: waiting) else {
+            throw WireError(ReplicaFailure.overloaded(inFlight: waiting, limit: waiting))
+        }
+        defer { gate.leave(Self.largeOnes) }
+        releaseFreeMemory()
+        return try await parseOnThread(Array(given), as: way)
+    }
+
+    /// Parses on the threads for parsing, so that slow input holds up no read.
+    private func parseOnThread(
+        _ bytes: [UInt8],
+        as way: IncomingContact.Way
+    ) async throws -> (contact: IncomingContact, kept: [UInt8]) {
+        let state = context.system.machine.state
+        let code = state.settings.countryCode
+        let centre = MailCentre(
+            servers: state.settings.trustedMailServers,
+            domains: state.mailDomains,
+            forms: state.settings.mailForms
+        )
+        do {
+            return try await parsers.run(bytes: bytes.count) {
+                switch way {
+                case .email:
+                    return try MailParser.parse(
+                        bytes,
+                        centre: centre,
+                        keptBytesMax: CaseLimits.rawBytesMax
+                    )
+                case .chat:
+                    return (try ChatParser.parse(bytes, countryCode: code), bytes)
+                case .call:
+                    return (try CallParser.parse(bytes, countryCode: code), bytes)
+                }
+            }
+        } catch let full as ParserThreads.Full {
+            throw WireError(ReplicaFailure.overloaded(inFlight: full.waiting, limit: full.waiting))
+        } catch let error as IntakeError {
+            throw WireError(
+                code: WireError.Code.invalidArgument,
+                message: "\(error)",
+                detail: .with {
+                    $0.kind = "intake-\(error.code)"
+                    $0.field = "contact"
+                }
+            )
+        }
+    }
+
+    /// Returns the queue for an incoming mail, chat or call. `alsoFor` holds the queues of other
+    /// teams that it was also addressed to.
+    private func queues(
+        _ name: String,
+        _ contact: IncomingContact
+    ) throws(WireError) -> (first: QueueFacts, alsoFor: [QueueFacts]) {
+        let state = context.system.machine.state
+        if !name.isEmpty {
+            guard let facts = state.queueFacts(QueueID(name)) else {
+                throw WireError.invalid("queue", "there is no queue of this name")
+            }
+            return (facts, [])
+        }
+        let recipients = contact.recipients.map(\.value)
+        let channel = contact.modelChannel
+        guard let first = state.queueFacts(forRecipients: recipients, channel: channel) else {
+            throw .notFounded
+        }
+        let others = state.allQueueFacts(forRecipients: recipients, channel: channel)
+            .filter { $0.team != first.team }
+        return (first, Array(others.prefix(CaseLimits.alsoForMax)))
+    }
+}
+
+extension PBSubmitRequest.Contact {
+    fileprivate var parts: (IncomingContact.Way, [UInt8]) {
+        switch self {
+        case .mail(let data): (.email, data)
+        case .chat(let data): (.chat, data)
+        case .call(let data): (.call, data)
+        }
+    }
+}
+
+extension IncomingContact {
+    /// The channel as a `CaseModel` value.
+    var modelChannel: Channel {
+        switch channel {
+        case .email: .email
+        case .chat: .chat
+        case .call: .call
+        }
+    }
+
+    /// The namespace for the message's deduplication key. It depends only on the channel, so a
+    /// duplicate is detected even if another client submits it.
+    var channelPrincipal: PrincipalID {
+        PrincipalID(IdempotencyScope.channelPrefix + channel.rawValue)
+    }
+
+    /// The content hash that detects duplicate deliveries. It does not cover the raw bytes, because
+    /// each mail server adds its own headers. The Message-ID alone is not enough, because buggy
+    /// programs reuse IDs.
+    var contentHash: SHA256Digest {
+        var writer = ByteWriter(reserving: fullText.utf8.count + 512)
+        writer.write(writtenFrom)
+        writer.write(title)
+        writer.write(fullText)
+        writer.write(sentAt?.rawValue ?? 0)
+        writer.write(array: attachments) { $0.write(raw: $1.digest.bytes) }
+        // For a call, also hash details such as the recording and the duration. Otherwise an update
+        // of only those details would count as a duplicate.
+        if channel == .call { writer.write(array: details) { $0.write($1.name + "=" + $1.value) } }
+        // The end of a chat is news even without a new line, because the chat stops ringing.
+        if channel == .chat, details.contains(where: { $0.name == "endedAt" }) {
+            writer.write("end")
+        }
+        return SHA256Digest(hashing: writer.bytes)
+    }
+
+    /// Builds the metadata that a case stores with `text`. If `text` is a shortened message, the
+    /// `folded` value records how many lines were omitted.
+    func interaction(raw: [UInt8], beside text: String) -> Interaction {
+        var info = [NamedValue("from", sender.address.value)]
+        if sender.displayName != sender.address.value {
+            info.append(NamedValue("from-name", sender.displayName))
+        }
+        if let origin {
+            if writtenFrom != sender.address.value {
+                info.append(NamedValue("through", writtenFrom))
+            }
+            if !origin.answersTo.isEmpty { info.append(NamedValue("reply-to", origin.answersTo)) }
+            if isForged {
+                info.append(NamedValue(Interaction.sender, Interaction.forged))
+            } else if origin.proof != .proved, origin.isOwnAddress {
+                info.append(NamedValue(Interaction.sender, Interaction.ownAddress))
+            } else if origin.proof != .proved || !isOwnWord {
+                info.append(NamedValue(Interaction.sender, Interaction.notProved))
+            }
+        }
+        if let forwarded = origin?.forwarded {
+            info += [
+                NamedValue(Interaction.forwardedFrom, forwarded.address),
+                NamedValue(Interaction.forwardedName, forwarded.name),
+                NamedValue(Interaction.forwardedSubject, forwarded.subject),
+            ]
+        }
+        info += recipients.prefix(IntakeJob.recipientsMax).map { NamedValue("to", $0.value) }
+        info += copies.prefix(CaseLimits.copiesMax).map { NamedValue(Interaction.copy, $0) }
+        info += details.map { NamedValue($0.name, $0.value) }
+        if automatic != .none { info.append(NamedValue("automatic", automatic.rawValue)) }
+        if automatic == .none, !allowsAutomaticAnswer {
+            info.append(NamedValue("automatic-answer", "no"))
+        }
+        let lineCounts = [fullText, text].map { $0.utf8.count { $0 == UInt8(ascii: "\n") } }
+        let isFolded = channel == .email && lineCounts[0] > lineCounts[1]
+        if isFolded {
+            info.append(NamedValue("folded", String(lineCounts[0] - lineCounts[1])))
+        }
+        if let language { info.append(NamedValue("language", language)) }
+        return Interaction(
+            channel: modelChannel,
+            externalKey: externalKey,
+            sentAt: sentAt ?? .zero,
+            info: info,
+            attachments: attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init),
+            raw: raw,
+            html: html,
+            fullText: channel == .email && storesFullText ? (isFolded ? fullText : "") : nil,
+            arrivedAt: arrivedAt ?? .zero
+        )
+    }
+}
+
+extension Attachment {
+    init(_ file: MailAttachment) {
+        self.init(
+            fileName: file.fileName,
+            mediaType: file.mediaType,
+            byteCount: UInt64(file.byteCount),
+            sha256: file.digest
+        )
+    }
+}

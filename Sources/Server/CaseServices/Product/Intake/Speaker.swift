@@ -1,0 +1,87 @@
+import CaseModel
+import Mail
+
+/// The role of a contact's sender in an existing case.
+///
+/// The From header can be forged and the case ID appears on every mail, so neither proves that the
+/// sender belongs to the case. A reply to one of our mails is proof, because our Message-IDs cannot
+/// be guessed.
+enum Speaker: Equatable {
+    /// The case's customer. The From header has their address, and our mail server does not report
+    /// it as forged.
+    case customer
+    /// A third party who replies to one of our mails or is marked as a participant. Their message
+    /// changes the case's status as a customer's would.
+    case correspondent
+    /// The customer, writing from a second address that staff have confirmed. The message can
+    /// change the case's status, but that address gets no access to the case.
+    case otherAddress
+    /// A third party who only mentions the case. The owner sees the message, but the status does
+    /// not change.
+    case stranger
+    /// An automated sender, or the help desk itself. The message is stored as a note.
+    case nobody
+
+    /// Classifies the sender of a contact for one case.
+    /// - Parameters:
+    ///   - contact: the parsed contact.
+    ///   - text: the part of the contact's text that is new to the case.
+    ///   - record: the case.
+    ///   - names: the sender's principal ID and aliases in the directory.
+    ///   - answersOurs: true if the contact references the unguessable Message-ID of one of our
+    ///     mails on this case.
+    ///   - isOurs: true if the contact comes from a queue's address.
+    ///   - isContinued: true if the contact continues the call or chat that started the case.
+    init(
+        of contact: IncomingContact,
+        saying text: String,
+        on record: CaseRecord,
+        names: [PrincipalID],
+        answersOurs: Bool,
+        isOurs: Bool,
+        isContinued: Bool
+    ) {
+        let isRelayed = contact.writtenFrom != contact.sender.address.value
+        // An update to an existing call record is not a new message from the customer. It may
+        // arrive long after the call ended.
+        let isRecord = isContinued && contact.channel == .call
+        if isRecord || isOurs && !isRelayed || !contact.hasCustomersWord(in: text) {
+            self = .nobody
+        } else if isContinued {
+            // Later parts of a chat still count as the customer's messages, even if staff have
+            // edited the customer's details since the chat began.
+            self = .customer
+        } else if contact.isOwnWord, names.contains(record.requester.principal) {
+            self = .customer
+        } else {
+            // Trust a chat visitor's address only if it is verified, because visitors can type any
+            // address.
+            let isTheirs =
+                contact.isOwnWord && (contact.channel == .email || contact.sender.isVerified)
+            self =
+                switch record.kind(ofSender: contact.writtenFrom) {
+                case .machine: .nobody
+                case .customer where isTheirs: .otherAddress
+                case .participant where isTheirs: .correspondent
+                default: answersOurs ? .correspondent : .stranger
+                }
+        }
+    }
+}
+
+extension IncomingContact {
+    /// True if the sender cannot be trusted. Either our mail server reports the From header as
+    /// forged, or that header does not have exactly one address.
+    var isForged: Bool { origin.map { $0.proof == .forged || $0.from.isEmpty } ?? false }
+
+    /// True if the sender sent the contact directly. False for forged mail and for mail relayed by
+    /// a form or group.
+    var isOwnWord: Bool { !isForged && writtenFrom == sender.address.value }
+
+    /// The address that actually sent the contact. For mail from a web form, this is the form's
+    /// address, not the person's.
+    var writtenFrom: String {
+        guard let origin, !origin.from.isEmpty else { return sender.address.value }
+        return origin.from
+    }
+}

@@ -1,0 +1,342 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import Logging
+import Mail
+import NIOCore
+import NIOPosix
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// Sends the mail of the shards that this node leads to the SMTP relay.
+final class MailSender: ShardListener, MailTransport {
+    /// The maximum time between proposing a delivery attempt to the Raft log and passing the mail
+    /// to the SMTP relay.
+    static let patience = TimeAmount.seconds(8)
+    /// The time after which a delivery attempt expires. It is the SMTP relay's timeout plus a
+    /// margin for the work before and after sending.
+    static let tryTime = TimeSpan.seconds(Int64(MailRelay.secondsMax) + 20)
+
+    private let context: ServiceContext
+    private let sentCopies: SentCopies
+    private let accounts: MailAccounts
+    /// The total size of the attachments being sent, in bytes. Sending a mail needs about four
+    /// times the size of its attachments in memory.
+    private let fileBytesInFlight = Atomic<UInt64>(0)
+    private let meters: NodeMeters
+    private let log: RateLimitedLogger
+    private let senders = NIOThreadPool(numberOfThreads: OutboxScheduler<MailSender>.mailsMax)
+    private let rounds = Mutex<OutboxScheduler<MailSender>?>(nil)
+
+    init(
+        context: ServiceContext,
+        accounts: MailAccounts,
+        sentCopies: SentCopies,
+        meters: NodeMeters,
+        logger: Logger
+    ) {
+        self.context = context
+        self.accounts = accounts
+        self.sentCopies = sentCopies
+        self.meters = meters
+        log = RateLimitedLogger(logger)
+    }
+
+    var isWatching: Bool { false }
+
+    /// The time between two mails from this node. Each active node gets an equal share of the
+    /// cluster's configured mail rate.
+    var interval: TimeAmount {
+        let state = context.system.machine.state
+        guard state.settings.mailRate > 0 else { return .zero }
+        let nodes = Int64(max(1, state.members.count(where: \.isActive)))
+        return .nanoseconds(nodes * 60_000_000_000 / state.settings.mailRate)
+    }
+
+    func shardChanged(_ shard: ShardID) {
+        let route = context.shards[Int(shard.rawValue)]
+        if isAnyDue(route, at: context.clock.now()) { rounds.withLock { $0 }?.wake() }
+    }
+
+    func start() {
+        senders.start()
+        let rounds = OutboxScheduler(
+            context.shards,
+            clock: context.clock,
+            eventLoop: context.system.replica.eventLoop,
+            carrier: self,
+            tryTime: Self.tryTime
+        )
+        self.rounds.withLock { $0 = rounds }
+        rounds.start()
+    }
+
+    /// Stops starting new attempts, and waits for the mails in flight.
+    func stop() async {
+        let rounds = self.rounds.withLock { rounds in
+            defer { rounds = nil }
+            return rounds
+        }
+        await rounds?.stop()
+        do {
+            try await senders.shutdownGracefully()
+        } catch {
+            log.notice("the threads for mail did not end: \(error)")
+        }
+    }
+
+    // MARK: The way out
+
+    func isAnyDue(_ shard: GroupRoute<ShardMachine>, at now: Timestamp) -> Bool {
+        guard let next = shard.local?.machine.store.state.nextDeliveryAt, next <= now else {
+            return false
+        }
+        return !context.system.machine.version.state.isOnHold
+    }
+
+    func due(
+        _ shard: GroupRoute<ShardMachine>,
+        at now: Timestamp,
+        limit: Int,
+        _ reply: @escaping @Sendable ([Delivery]) -> Void
+    ) {
+        // Read linearizably, or a mail that was just sent could still appear to be due.
+        shard.read { [readers = context.readers] failure in
+            guard failure == nil else { return reply([]) }
+            readers.submit { state in
+                guard state == .active, let machine = shard.local?.machine else { return reply([]) }
+                do throws(StoreError) {
+                    reply(
+                        try machine.read { reader throws(StoreError) in
+                            try reader.deliveries(dueAt: now, limit: limit)
+                        }
+                    )
+                } catch {
+                    reply([])  // The node has already reported the disk failure.
+                }
+            }
+        }
+    }
+
+    func carry(
+        _ delivery: Delivery,
+        of shard: GroupRoute<ShardMachine>,
+        attempt: UInt32,
+        begunAt: NIODeadline,
+        _ reply: @escaping @Sendable (DeliveryResult?, _ isClosed: Bool) -> Void
+    ) {
+        Task {
+            var recipient = ""
+            var outcome: DeliveryResult.Outcome
+            var isClosed = false
+            do {
+                let query = ReadLetter(
+                    id: delivery.caseID,
+                    entry: delivery.entry,
+                    copy: delivery.copy
+                )
+                guard let letter = try await context.query(query, of: shard) else {
+                    return reply(nil, false)
+                }
+                recipient = letter.recipient
+                (outcome, isClosed) = try await give(
+                    letter,
+                    of: delivery,
+                    shard,
+                    attempt: attempt,
+                    by: begunAt + Self.patience
+                )
+            } catch let error as WireError where error.code == WireError.Code.notFound {
+                outcome = .refused("one of its files was not kept")
+            } catch {
+                let pause = Self.pause(after: attempt)
+                outcome = .postponed("its text can't be read now", pause: pause)
+            }
+            reply(
+                DeliveryResult(
+                    caseID: delivery.caseID,
+                    entry: delivery.entry,
+                    copy: delivery.copy,
+                    attempt: attempt,
+                    recipient: recipient,
+                    outcome: outcome,
+                    salt: ServiceContext.randomBytes(CaseLimits.saltBytes)
+                ),
+                isClosed
+            )
+        }
+    }
+
+    private func give(
+        _ letter: Letter,
+        of delivery: Delivery,
+        _ shard: GroupRoute<ShardMachine>,
+        attempt: UInt32,
+        by deadline: NIODeadline
+    ) async throws -> (DeliveryResult.Outcome, isClosed: Bool) {
+        let state = context.system.machine.state
+        guard letter.mail.sentTo == letter.record.mailAddress || letter.forwarded != nil else {
+            return (.refused("the case has another address for its customer by now"), false)
+        }
+        guard !state.withholdsMail(writtenAt: delivery.since) else {
+            return (
+                .refused("it was not sent again after a restore; it may have arrived before"), false
+            )
+        }
+        let desk = state.settings.deskAddress
+        // Only the customer's mail includes the access link. Cc recipients get no access.
+        let access = CaseAccess(to: letter.record, from: letter.mail.sentAt)
+        let link =
+            desk.isEmpty || letter.copy > 0 || !letter.isForCustomer
+            ? "" : access.map { "\(desk)/case#\($0.token(context.seal))" } ?? ""
+        guard !state.settings.mailRelay.isEmpty || !state.mailboxes.isEmpty else {
+            let reason = "the setting mail-relay is empty"
+            context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
+            return Self.closed(reason)
+        }
+        guard var mail = letter.composed(state, link: link, lastDay: lastDay(of: letter.record))
+        else {
+            let reason = "no queue has a mail address to send from"
+            context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
+            return Self.closed(reason)
+        }
+        let forwarded = letter.forwarded ?? ForwardedMessage()
+        let bytes = (letter.mail.attachments + forwarded.files).reduce(0) { $0 + $1.byteCount }
+        let others = fileBytesInFlight.add(bytes, ordering: .relaxed).oldValue
+        defer { fileBytesInFlight.subtract(bytes, ordering: .relaxed) }
+        guard bytes == 0 || others == 0 || others + bytes <= CaseLimits.fileBytesMax else {
+            return (.postponed("other large mails are being sent", pause: .seconds(2)), false)
+        }
+        for (entry, files) in [
+            (delivery.entry, letter.mail.attachments), (forwarded.entry, forwarded.files),
+        ] {
+            mail.files += try await context.contents(
+                files,
+                of: delivery.caseID,
+                entry: entry,
+                in: shard
+            )
+        }
+        let mailbox = state.mailbox(mail.sender.address)
+        let outcome: MailRelay.Outcome
+        do {
+            outcome = try await accounts.sending(from: mailbox) { [mail] relay in
+                try await senders.runIfActive {
+                    // Give up if the mail has waited too long for a sender thread. This delivery
+                    // attempt could otherwise time out while the mail is still being sent.
+                    guard NIODeadline.now() < deadline else {
+                        return .unavailable("this node was too busy")
+                    }
+                    let takesTags = mailbox?.takesTags ?? state.settings.mailReturnTags
+                    let signsIn = mailbox?.usesRelay == false
+                    return Self.send(
+                        mail,
+                        letter,
+                        by: relay,
+                        takesTags: takesTags,
+                        signsIn: signsIn
+                    )
+                }
+            }
+        } catch let error as MailServerError where error.isDenied {
+            outcome = .denied(error.description)
+        } catch {
+            outcome = .unavailable("\(error)")
+        }
+        if let mailbox { await note(outcome, of: mail, letter, sentFrom: mailbox) }
+        context.nodeProblems.noteSending(outcome, to: letter.recipient, through: mailbox)
+        switch outcome {
+        case .taken:
+            meters.mailsTaken.add()
+            return (.arrived, false)
+        case .refused(let words):
+            meters.mailsRefused.add()
+            return (.refused(words), false)
+        case .postponed(let words):
+            meters.mailsPostponed.add()
+            return (.postponed(words, pause: Self.pause(after: attempt)), false)
+        case .unavailable(let reason), .denied(let reason):
+            meters.mailsPostponed.add()
+            meters.relayFailures.add()
+            log.notice("the mail relay takes no mail just now: it is tried again")
+            // If the mailbox that failed is not the only way to send mail, postpone just this mail
+            // instead of pausing all sending.
+            if let mailbox {
+                accounts.forget(mailbox.address)
+                if state.mailboxes.count > 1 || !state.settings.mailRelay.isEmpty {
+                    // After a refused sign-in, attempts do not reach the server. They stay frequent,
+                    // so that the mail leaves soon after the password is corrected.
+                    let backoff = TimeSpan.seconds(min(8 << min(attempt, 7), 600))
+                    let pause = outcome == .denied(reason) ? Self.pause(after: attempt) : backoff
+                    return (.postponed(reason, pause: pause), false)
+                }
+            }
+            return Self.closed(reason)
+        }
+    }
+
+    /// Returns the last full day on which the case could still be reopened if it were solved now.
+    /// Uses the cluster's time zone. Returns nil if the case would close within a day.
+    private func lastDay(of record: CaseRecord) -> String? {
+        let zone = context.system.machine.state.settings.zone
+        guard let window = record.reopenWindow, window > .days(1) else { return nil }
+        let closes = context.clock.now() + window
+        return (ZoneFiles.rules(named: zone) ?? .utc).days(2, through: closes).first?.name
+    }
+
+    /// Passes a mail to an SMTP server. Blocks the calling thread.
+    private static func send(
+        _ mail: OutgoingMail,
+        _ letter: Letter,
+        by relay: MailRelay,
+        takesTags: Bool,
+        signsIn: Bool
+    ) -> MailRelay.Outcome {
+        // Quoted text, or a file, may hold the customer's link, which is for the customer alone.
+        let isForCustomer = letter.copy == 0 && letter.forwarded == nil
+        let address = OutgoingMail.ascii(mail.sender.address)
+        let comesBackTo =
+            takesTags ? SentMail.returnAddress(address, messageID: mail.messageID) : address
+        return relay.send(
+            (isForCustomer ? mail : mail.withoutLinkSecrets()).bytes,
+            // Automatic acknowledgements have no return address, to prevent loops between
+            // autoresponders, except at a mailbox's server, which may demand one. An AI agent's
+            // reply does have one, so that a bounce can be added to the case.
+            from: letter.isAnswer ? comesBackTo : signsIn ? address : "",
+            orFrom: address,
+            to: letter.recipient,
+            domain: address.split(separator: "@").last.map(String.init) ?? ""
+        )
+    }
+
+    /// Files a sent reply in Sent, and shows a refused sign-in as the mailbox's problem.
+    private func note(
+        _ outcome: MailRelay.Outcome,
+        of mail: OutgoingMail,
+        _ letter: Letter,
+        sentFrom mailbox: Mailbox
+    ) async {
+        if outcome == .taken, letter.isAnswer, letter.copy == 0 {
+            sentCopies.add(mail, sentFrom: mailbox)
+        }
+        var words = ""
+        switch outcome {
+        case .denied(let reason) where !mailbox.usesRelay: words = "no email is sent: \(reason)"
+        case .denied, .unavailable: return
+        case .taken, .refused, .postponed: break
+        }
+        await accounts.report(words, as: \.sendingProblem, of: mailbox.address, log)
+    }
+
+    /// Returns the outcome for a mail when the relay is unavailable: retry in five seconds. The
+    /// short delay causes no flood, because `OutboxScheduler` limits attempts during an outage.
+    private static func closed(_ reason: String) -> (DeliveryResult.Outcome, isClosed: Bool) {
+        (.postponed(reason, pause: .seconds(5)), true)
+    }
+
+    /// The delay before retrying a mail that the relay deferred: 8 seconds for the first 15
+    /// minutes, then 10 minutes. A temporary error can last seconds or hours.
+    static func pause(after attempt: UInt32) -> TimeSpan { .seconds(attempt <= 110 ? 8 : 600) }
+}

@@ -1,0 +1,111 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Cases/Mails` and `RetryMails`, which list and retry undelivered mail
+/// to customers.
+struct MailService: Sendable {
+    /// The default and maximum number of mails per response.
+    static let pageDefault = 100
+    static let pageMax = 500
+    /// The maximum number of mails that one command retries.
+    static let retriesMax = UInt32(StoreLimits.sweepPageMax)
+
+    let cases: CasesService
+
+    func register(in router: inout RPCRouter) {
+        router.unary(CasesMethods.mails, calling: mails)
+        router.unary(CasesMethods.retryMails, calling: retry)
+    }
+
+    private static func require(_ actor: Actor) throws(WireError) {
+        guard actor.role == .supervisor || actor.role == .admin else {
+            throw .forbidden(actor.role, needs: "a supervisor or an admin")
+        }
+    }
+
+    @Sendable
+    private func mails(_ request: PBMailsRequest, _ reply: MessageReply<PBMailsResponse>) {
+        cases.context.answering(reply) { actor throws(WireError) in
+            try Self.require(actor)
+            guard request.limit <= Self.pageMax else {
+                throw WireError.invalid("limit", "must be at most \(Self.pageMax)")
+            }
+            let limit = request.limit == 0 ? Self.pageDefault : Int(request.limit)
+            cases.context.queryAll(ListMails(limit: limit), for: reply.context) { result in
+                reply.answer(result) { shards in
+                    let mails = shards.flatMap(\.mails).sorted {
+                        ($0.since, $0.caseID, $0.number) < ($1.since, $1.caseID, $1.number)
+                    }
+                    return .with {
+                        $0.mails = Array(mails.prefix(limit))
+                        $0.count = shards.reduce(0) { $0 + $1.count }
+                    }
+                }
+            }
+        }
+    }
+
+    @Sendable
+    private func retry(_ request: PBRetryMailsRequest, _ reply: MessageReply<PBRetryMailsResponse>)
+    {
+        cases.context.answering(reply) { actor throws(WireError) in
+            try Self.require(actor)
+            var (id, shards): (CaseID?, _) = (nil, cases.context.shards[...])
+            if !request.caseID.isEmpty {
+                let (found, shard) = try cases.locate(request.caseID)
+                (id, shards) = (found, [shard])
+            }
+            retry(id, in: shards, count: 0, reply)
+        }
+    }
+
+    /// Retries waiting mails in batches, one shard after another. Running in parallel would not
+    /// help, because the mail relay is the bottleneck.
+    private func retry(
+        _ id: CaseID?,
+        in shards: ArraySlice<GroupRoute<ShardMachine>>,
+        count: UInt64,
+        _ reply: MessageReply<PBRetryMailsResponse>
+    ) {
+        guard let shard = shards.first else { return reply.complete(.with { $0.count = count }) }
+        let command = ShardCommand.retryDeliveries(of: id, limit: Self.retriesMax)
+        cases.context.propose(command, to: shard) { result in
+            switch result {
+            case .success(.swept(let found, let more, _)):
+                let rest = more ? shards : shards.dropFirst()
+                retry(id, in: rest, count: count + UInt64(found), reply)
+            case .success: preconditionFailure("a page of work is counted")
+            case .failure(let error): reply.fail(RPCStatus(error))
+            }
+        }
+    }
+}
+
+extension ListMails: ShardQuery {
+    typealias Answer = PBMailsResponse
+
+    func read(_ shard: ShardReader) throws -> PBMailsResponse {
+        let (mails, count) = try shard.waitingDeliveries(limit: limit)
+        return .with {
+            $0.mails = mails.map { PBDelivery($0) }
+            $0.count = UInt64(count)
+        }
+    }
+}
+
+extension PBDelivery {
+    init(_ delivery: Delivery) {
+        self.init()
+        caseID = delivery.caseID.description
+        number = delivery.entry
+        copy = delivery.copy
+        since = delivery.since.rawValue
+        tries = delivery.tries
+        nextAt = delivery.nextAt.rawValue
+        problem = delivery.problem
+    }
+}

@@ -1,0 +1,289 @@
+import CaseModel
+import CaseStore
+import NIOCore
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// The transport for outgoing mail. The server sends to an SMTP relay, while the simulator only
+/// records the mail.
+package protocol MailTransport<Machine>: Sendable {
+    associatedtype Machine: RoutedMachine
+
+    /// The minimum time between two mails, or zero if no rate limit is set.
+    var interval: TimeAmount { get }
+
+    /// Whether the shard's local replica has a mail due at or before `now`. Must not block.
+    func isAnyDue(_ shard: GroupRoute<Machine>, at now: Timestamp) -> Bool
+
+    /// Reads the shard's due mails, oldest first. Replies with an empty list if the read fails.
+    func due(
+        _ shard: GroupRoute<Machine>,
+        at now: Timestamp,
+        limit: Int,
+        _ reply: @escaping @Sendable ([Delivery]) -> Void
+    )
+
+    /// Sends one mail and calls `reply` with the result, or with nil if the mail was erased.
+    /// `isClosed` is true if no mail can be sent at all, because the transport is down.
+    ///
+    /// A delivery attempt expires after a while, and another node may then send the mail. Measure
+    /// this attempt's age from `begunAt`, the time just before it was proposed to the shard's Raft
+    /// log.
+    func carry(
+        _ delivery: Delivery,
+        of shard: GroupRoute<Machine>,
+        attempt: UInt32,
+        begunAt: NIODeadline,
+        _ reply: @escaping @Sendable (DeliveryResult?, _ isClosed: Bool) -> Void
+    )
+}
+
+/// Schedules outgoing mail for the shards that this node leads, a few mails at a time.
+///
+/// The shards store the pending mails (`Delivery`); this object tracks only those in flight. Each
+/// attempt is committed before the mail is sent, which stops a deposed leader from sending. The
+/// outcome is committed afterwards. If the node crashes in between, the attempt expires and the
+/// mail is resent with the same Message-ID.
+///
+/// After `failuresMax` consecutive failures, the transport is considered down. One mail is then
+/// tried every `probeTime` while the others wait. The first success resumes normal sending.
+package final class OutboxScheduler<Carrier: MailTransport>: Sendable
+where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardResult {
+    package typealias Shard = GroupRoute<Carrier.Machine>
+
+    /// The maximum number of mails in flight.
+    package static var mailsMax: Int { 4 }
+    /// The interval between polls for mail that is due to be sent. A newly queued mail does not
+    /// wait for the next poll.
+    private static var lookMilliseconds: Int64 { 1_000 }
+    /// The maximum number of attempts to record a mail's delivery result in its shard. Together
+    /// they outlast several leader elections. If all fail, the mail is sent again.
+    private static var reportsMax: Int { 20 }
+    /// The delay between attempts to record a mail's delivery result in its shard.
+    private static var reportMilliseconds: Int64 { 1_000 }
+    /// The number of consecutive transport failures after which the transport is considered down.
+    /// It equals the maximum number of mails in flight.
+    ///
+    /// A mail that the relay defers does not count as a failure. Otherwise a few bad addresses
+    /// would block all mail.
+    private static var failuresMax: Int { mailsMax }
+    /// The interval between attempts while the transport is down.
+    package static var probeTime: TimeAmount { .seconds(5) }
+    /// After an idle period, the sender may send this much time's worth of its rate limit in one
+    /// burst. The value equals the polling interval.
+    private static var burstTime: TimeAmount { .seconds(1) }
+
+    private struct Mail: Hashable {
+        let caseID: CaseID
+        let entry: UInt64
+        let copy: UInt32
+
+        init(_ delivery: Delivery) {
+            (caseID, entry, copy) = (delivery.caseID, delivery.entry, delivery.copy)
+        }
+    }
+
+    private struct State {
+        var carried: Set<Mail> = []
+        /// Mails whose attempt failed to start. They are skipped until the next periodic poll.
+        var held: Set<Mail> = []
+        /// The shard whose turn is next.
+        var next = 0
+        /// The number of consecutive transport failures.
+        var failures = 0
+        /// The earliest time at which the next attempt may start.
+        var opensAt = NIODeadline.uptimeNanoseconds(0)
+        var isLooking = false
+        /// True if `wake()` was called during the current poll, so another poll must follow.
+        var looksAgain = false
+        var isStopped = false
+        var whenIdle: (@Sendable () -> Void)?
+    }
+
+    private let shards: [Shard]
+    private let clock: SystemClock
+    private let eventLoop: any EventLoop
+    private let carrier: Carrier
+    /// The time after which an unfinished attempt expires.
+    private let tryTime: TimeSpan
+    private let state = Mutex(State())
+
+    /// - Parameters:
+    ///   - shards: all shards, indexed by shard number.
+    ///   - clock: the node's clock.
+    ///   - eventLoop: runs the polling timer.
+    ///   - carrier: the transport that sends the mail.
+    ///   - tryTime: the maximum duration of an attempt, including the work before and after
+    ///     sending.
+    package init(
+        _ shards: [Shard],
+        clock: SystemClock,
+        eventLoop: any EventLoop,
+        carrier: Carrier,
+        tryTime: TimeSpan
+    ) {
+        self.shards = shards
+        self.clock = clock
+        self.eventLoop = eventLoop
+        self.carrier = carrier
+        self.tryTime = tryTime
+    }
+
+    /// Starts polling for due mail.
+    package func start() {
+        eventLoop.execute { [self] in
+            _ = eventLoop.scheduleRepeatedTask(
+                initialDelay: .zero,
+                delay: .milliseconds(Self.lookMilliseconds)
+            ) { [weak self] task in
+                guard let self, !state.withLock({ $0.isStopped }) else { return task.cancel() }
+                state.withLock { $0.held = [] }
+                wake()
+            }
+        }
+    }
+
+    /// Stops starting new attempts, and waits for the mails in flight.
+    package func stop() async {
+        await withCheckedContinuation { waiter in
+            let isIdle = state.withLock { state in
+                state.isStopped = true
+                guard !state.carried.isEmpty else { return true }
+                state.whenIdle = { waiter.resume() }
+                return false
+            }
+            if isIdle { waiter.resume() }
+        }
+    }
+
+    // MARK: Looking
+
+    /// Triggers a poll for due mail. Safe to call from any thread.
+    package func wake() {
+        let begins = state.withLock { state in
+            defer { (state.looksAgain, state.isLooking) = (state.isLooking, true) }
+            return !state.isLooking
+        }
+        if begins { eventLoop.execute { [self] in look() } }
+    }
+
+    private func look() { look(from: state.withLock { $0.next }, at: 0, hasBegun: false) }
+
+    /// Takes one mail from each shard in turn, so that a shard with a large backlog does not starve
+    /// the others.
+    private func look(from first: Int, at step: Int, hasBegun: Bool) {
+        let now = clock.now()
+        for step in step..<shards.count {
+            let place = (first + step) % shards.count
+            let shard = shards[place]
+            guard shard.isLeader, carrier.isAnyDue(shard, at: now) else { continue }
+            guard state.withLock({ mayBegin($0) }) else { return rest() }
+            // Read `mailsMax + 1` due mails, because up to `mailsMax` of them may already be in
+            // flight and must be skipped.
+            return carrier.due(shard, at: now, limit: Self.mailsMax + 1) { [self] due in
+                let delivery = state.withLock { state in
+                    let delivery = due.first {
+                        let mail = Mail($0)
+                        return !state.isStopped && !state.carried.contains(mail)
+                            && !state.held.contains(mail)
+                    }
+                    if let delivery {
+                        let earliest = eventLoop.now - Self.burstTime
+                        state.opensAt = max(state.opensAt, earliest) + carrier.interval
+                        state.carried.insert(Mail(delivery))
+                        state.next = (place + 1) % shards.count
+                    }
+                    return delivery
+                }
+                if let delivery { begin(delivery, shard) }
+                look(from: first, at: step + 1, hasBegun: hasBegun || delivery != nil)
+            }
+        }
+        if hasBegun { look() } else { rest() }
+    }
+
+    private func mayBegin(_ state: State) -> Bool {
+        let atOnce = state.failures < Self.failuresMax ? Self.mailsMax : 1
+        return !state.isStopped && state.carried.count < atOnce && state.opensAt <= eventLoop.now
+    }
+
+    /// Records whether a delivery attempt failed because the transport is down. Repeated failures
+    /// slow sending to one mail per `probeTime`, until an attempt succeeds.
+    private func note(isClosed: Bool) {
+        state.withLock { state in
+            if isClosed {
+                state.failures += 1
+                guard state.failures >= Self.failuresMax else { return }
+                state.opensAt = eventLoop.now + Self.probeTime
+            } else {
+                if state.failures >= Self.failuresMax { state.opensAt = eventLoop.now }
+                state.failures = 0
+            }
+        }
+    }
+
+    private func rest() {
+        let looksAgain = state.withLock { state in
+            defer { (state.isLooking, state.looksAgain) = (state.looksAgain, false) }
+            return state.looksAgain
+        }
+        if looksAgain { eventLoop.execute { [self] in look() } }
+    }
+
+    // MARK: Carrying
+
+    private func begin(_ delivery: Delivery, _ shard: Shard) {
+        let attempt = delivery.tries + 1
+        let begin = ShardCommand.beginDelivery(
+            delivery.caseID,
+            entry: delivery.entry,
+            copy: delivery.copy,
+            attempt: attempt,
+            lasting: tryTime
+        )
+        let begunAt = eventLoop.now
+        shard.propose(begin) { [self] outcome in
+            // Send the mail only if the shard granted this attempt. Otherwise another node may be
+            // sending the mail, or may have sent it. If the shard granted the attempt but its
+            // response was lost, the attempt expires and the shard's leader tries again.
+            guard case .success(.swept(1, _, _)) = outcome else {
+                state.withLock { _ = $0.held.insert(Mail(delivery)) }
+                return end(delivery)
+            }
+            carrier.carry(delivery, of: shard, attempt: attempt, begunAt: begunAt) {
+                [self] result, isClosed in
+                guard let result else { return end(delivery) }
+                note(isClosed: isClosed)
+                report(result, of: delivery, shard, triesLeft: Self.reportsMax)
+            }
+        }
+    }
+
+    /// Records the delivery result through the shard's current leader. The command is idempotent.
+    private func report(
+        _ result: DeliveryResult,
+        of delivery: Delivery,
+        _ shard: Shard,
+        triesLeft: Int
+    ) {
+        shard.propose(.endDelivery(result)) { [self] outcome in
+            if case .success = outcome { return end(delivery) }
+            guard triesLeft > 1 else { return end(delivery) }
+            eventLoop.scheduleTask(in: .milliseconds(Self.reportMilliseconds)) { [self] in
+                report(result, of: delivery, shard, triesLeft: triesLeft - 1)
+            }
+        }
+    }
+
+    private func end(_ delivery: Delivery) {
+        let whenIdle = state.withLock { state -> (@Sendable () -> Void)? in
+            state.carried.remove(Mail(delivery))
+            guard state.carried.isEmpty else { return nil }
+            defer { state.whenIdle = nil }
+            return state.whenIdle
+        }
+        whenIdle?()
+        wake()
+    }
+}

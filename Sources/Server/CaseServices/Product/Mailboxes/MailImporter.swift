@@ -1,0 +1,224 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Mail
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// Fetches single emails and submits them to intake, so that no email can stop its mailbox.
+///
+/// Each attempt is recorded in the mailbox's replicated record before the email is parsed. An email
+/// that crashes its node therefore reaches the next coordinator with a count, and is refused after
+/// `attemptsMax`. An email that hangs the parser is refused after `parseSecondsMax`.
+final class MailImporter: Sendable {
+    /// The problem that a mailbox shows after an email was given up.
+    static let gaveUp =
+        "an email could not be imported, and is in the folder Refused: read it with a mail program"
+
+    private static let attemptsMax: UInt32 = 2
+    /// The number of unfinished emails that a mailbox's record holds. The oldest goes first.
+    private static let begunMax = 16
+    /// Far above the parsers' own budget of work, so that a busy machine refuses nothing.
+    private static let parseSecondsMax = 120
+    /// An email gets no automatic acknowledgement if it was sent more than this long before the
+    /// mailbox was connected. Staff may have answered such an email long ago.
+    private static let backlogAge = TimeSpan.seconds(3_600)
+
+    let accounts: MailAccounts
+    private let intake: IntakeService
+    private let meters: NodeMeters
+    private let log: RateLimitedLogger
+    /// Across all mailboxes, one large email is in memory at a time, and one second attempt runs.
+    private let turns = KeyedLock()
+    /// Each mailbox's last finished attempt. The next attempt's record replaces it, which saves a
+    /// replicated command for each email.
+    private let finished = Mutex<[String: BegunMail]>([:])
+    /// True after a parse has hung, until the parser has proved that it still works.
+    private let isParserSuspect = Atomic(false)
+    private var context: ServiceContext { accounts.context }
+
+    init(accounts: MailAccounts, intake: IntakeService, meters: NodeMeters, log: RateLimitedLogger)
+    {
+        (self.accounts, self.intake, self.meters, self.log) = (accounts, intake, meters, log)
+    }
+
+    /// Fetches one email and submits it. Throws if the cluster cannot accept the email now, in which
+    /// case it stays where it is.
+    /// - Returns: the folder to move it to, or nil if the email no longer exists.
+    func take(
+        _ uid: UInt32,
+        from mailbox: Mailbox,
+        _ connection: IMAPConnection,
+        isReread: Bool = false
+    ) async throws -> IMAPFolder? {
+        var begun = BegunMail(uidValidity: connection.uidValidity, uid: uid, attempts: 0)
+        let known = context.system.machine.state.mailbox(mailbox.address)?.begun ?? []
+        begun.attempts = known.first(where: begun.isSameMail)?.attempts ?? 0
+        guard begun.attempts < Self.attemptsMax else {
+            return try await giveUp(begun, "was begun twice and never finished", mailbox)
+        }
+        let smallMax = CaseLimits.rawBytesMax
+        guard var mail = try await blocking({ try connection.fetch(uid, bytesMax: smallMax) })
+        else { return nil }
+        let isLarge = mail.bytes.count > smallMax
+        if isLarge { await turns.enter("large") }
+        defer { if isLarge { turns.leave("large") } }
+        if isLarge {
+            guard let whole = try await blocking({ try connection.fetch(uid) }) else { return nil }
+            mail = whole
+        }
+        // Second attempts take turns, or one email's second crash would condemn another with it.
+        let isAgain = begun.attempts > 0
+        if isAgain { await turns.enter("again") }
+        defer { if isAgain { turns.leave("again") } }
+        try await checkParser()
+        try await record(begun, adding: 1, mailbox.address)
+        if isAgain {
+            log.notice("an email is begun again", metadata: ["mailbox": "\(mailbox.address)"])
+        }
+        do {
+            let folder = try await submit(mail.bytes, mail.arrivedAt, mailbox, isReread: isReread)
+            guard let folder else {
+                isParserSuspect.store(true, ordering: .relaxed)
+                return try await giveUp(begun, "was never finished: its parsing hangs", mailbox)
+            }
+            finished.withLock { [begun] in $0[mailbox.address] = begun }
+            return folder
+        } catch let error as WireError {
+            // The cluster is busy or has no quorum. That says nothing against this email.
+            try await record(begun, adding: 0, mailbox.address)
+            throw error
+        }
+    }
+
+    /// Removes the record of the last finished attempt.
+    func settle(_ address: String) async throws { try await record(nil, adding: 0, address) }
+
+    private func record(_ begun: BegunMail?, adding more: UInt32, _ address: String) async throws {
+        guard context.system.machine.state.clusterVersion >= 5 else { return }
+        let last = finished.withLock { $0[address] }
+        try await accounts.update(address) { mailbox in
+            mailbox.begun.removeAll {
+                last?.isSameMail($0) == true || begun?.isSameMail($0) == true
+            }
+            guard var begun else { return }
+            begun.attempts += more
+            if begun.attempts > 0 {
+                mailbox.begun = mailbox.begun.suffix(Self.begunMax - 1) + [begun]
+            }
+        }
+        finished.withLock { $0[address] = nil }
+    }
+
+    /// Returns the folder for the email, or nil if its parsing hangs.
+    private func submit(
+        _ mail: [UInt8],
+        _ arrivedAt: Timestamp?,
+        _ mailbox: Mailbox,
+        isReread: Bool
+    ) async throws -> IMAPFolder? {
+        do {
+            guard let (parsed, kept) = try await parse(mail) else { return nil }
+            var contact = parsed
+            // Add the mailbox's own address to the recipients, because an email received as Bcc does
+            // not list it.
+            let own = ContactAddress(kind: .email, value: mailbox.address)
+            if !contact.recipients.contains(own) { contact.recipients.append(own) }
+            if let sentAt = contact.sentAt, sentAt + Self.backlogAge < mailbox.connectedAt {
+                contact.allowsAutomaticAnswer = false
+            }
+            if context.system.machine.state.clusterVersion >= 5 {
+                contact.arrivedAt = arrivedAt.map { max(.zero, min($0, context.clock.now())) }
+            }
+            let response = try await intake.take(
+                contact,
+                raw: kept,
+                via: "mailbox \(mailbox.address)",
+                isReread: isReread
+            )
+            if response.outcome != .refused { return .cases }
+        } catch let error as WireError
+            where error.detail.refused || error.code == WireError.Code.invalidArgument
+        {
+            try await list(SHA256Digest(hashing: mail), error.message, mailbox)
+        }
+        return refused(by: mailbox)
+    }
+
+    /// Parses an email. Returns nil after `parseSecondsMax`; the thread can't be stopped.
+    private func parse(_ mail: [UInt8]) async throws -> (IncomingContact, [UInt8])? {
+        let (results, waiter) = AsyncThrowingStream.makeStream(of: (IncomingContact, [UInt8]).self)
+        Task { [intake] in
+            do {
+                let (contact, kept) = try await intake.parse(mail, as: .email)
+                waiter.yield((contact, kept))
+            } catch {
+                waiter.finish(throwing: error)
+            }
+        }
+        let timer = Task {
+            // Count seconds, so that the time in which the process was suspended does not count.
+            for _ in 0..<Self.parseSecondsMax { guard await pause(.seconds(1)) else { return } }
+            waiter.finish()
+        }
+        defer { timer.cancel() }
+        for try await result in results { return result }
+        try Task.checkCancellation()
+        return nil
+    }
+
+    /// Throws if hung parses hold all the parser's threads. Every later email would otherwise be
+    /// refused for their fault.
+    private func checkParser() async throws {
+        guard isParserSuspect.load(ordering: .relaxed) else { return }
+        guard try await parse(Array("From: test@example.com\n\nTest\n".utf8)) != nil else {
+            throw ParserHangs()
+        }
+        isParserSuspect.store(false, ordering: .relaxed)
+    }
+
+    private struct ParserHangs: Error, CustomStringConvertible {
+        let description = "the email parser hangs: restart the coordinator's node"
+    }
+
+    private func giveUp(
+        _ begun: BegunMail,
+        _ reason: String,
+        _ mailbox: Mailbox
+    ) async throws -> IMAPFolder {
+        let name = "\(mailbox.address) \(begun.uidValidity) \(begun.uid)"
+        try await list(SHA256Digest(hashing: Array(name.utf8)), "an email \(reason)", mailbox)
+        // The attempts stay on record: the email may still be in the inbox after the next crash.
+        if context.system.machine.state.clusterVersion >= 5 {
+            try await accounts.update(mailbox.address) { $0.gaveUpAt = context.clock.now() }
+        }
+        return refused(by: mailbox)
+    }
+
+    /// Adds an email to the list that `casectl intake refused` and the desk show.
+    private func list(_ key: SHA256Digest, _ reason: String, _ mailbox: Mailbox) async throws {
+        let mail = RefusedMail(
+            reason: "\(mailbox.address), folder \(IMAPFolder.refused): \(reason)"
+        )
+        _ = try await context.propose(
+            .refuseMail(key: "\(key)", mail),
+            to: context.shards[Int(key.prefix64 % UInt64(context.shards.count))]
+        )
+    }
+
+    private func refused(by mailbox: Mailbox) -> IMAPFolder {
+        meters.mailboxRefusals.add()
+        log.notice(
+            "an email became no case: see the folder Refused",
+            metadata: ["mailbox": "\(mailbox.address)"]
+        )
+        return .refused
+    }
+}
+
+extension BegunMail {
+    fileprivate func isSameMail(_ other: BegunMail) -> Bool {
+        (uidValidity, uid) == (other.uidValidity, other.uid)
+    }
+}

@@ -1,0 +1,221 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Foundation
+import Mail
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// Reads all mailboxes while this node is the coordinator.
+///
+/// An email is moved out of the inbox only after its case is committed. After a crash, or if two
+/// nodes read the same inbox, an email can be submitted twice. Intake detects such duplicates.
+final class MailboxReaders: MailboxProgress {
+    /// The longest time between two reads, and between two attempts to connect.
+    private static let interval = Duration.seconds(20)
+    /// How often the directory is checked for new mailboxes, keys and sign-ins.
+    private static let checkInterval = Duration.milliseconds(500)
+    /// Below cluster version 5, a new coordinator closes no cases until it has checked every
+    /// mailbox for customer replies. This is the maximum time that it waits.
+    private static let firstReadTimeMax = Duration.seconds(600)
+    /// How often to update `emptiedAt`, the time at which a mailbox's inbox was last fully read.
+    /// Each update costs a replicated command.
+    private static let emptiedInterval = TimeSpan.seconds(6 * 3_600)
+    /// How long a mailbox shows that an email was given up. Its sender still waits for a reply.
+    private static let gaveUpShownTime = TimeSpan.days(1)
+
+    private struct State {
+        var isStopping = false
+        var running: Set<String> = []
+        /// The Raft term in which this node is the coordinator, the time at which it took that
+        /// role, and the mailboxes that it has read completely since then.
+        var epoch: (term: Term, since: ContinuousClock.Instant, read: Set<String>)?
+        /// For each mailbox, the start of the last read that left no email unread.
+        var readAt: [String: Timestamp] = [:]
+        /// The mailboxes to read without waiting for new mail.
+        var wanted: Set<String> = []
+    }
+
+    private let accounts: MailAccounts
+    private let importer: MailImporter
+    private let meters: NodeMeters
+    private let log: RateLimitedLogger
+    private let state = Mutex(State())
+    private var context: ServiceContext { accounts.context }
+
+    init(accounts: MailAccounts, intake: IntakeService, meters: NodeMeters, log: RateLimitedLogger)
+    {
+        (self.accounts, self.meters, self.log) = (accounts, meters, log)
+        importer = MailImporter(accounts: accounts, intake: intake, meters: meters, log: log)
+    }
+
+    var awaitsMail: Bool {
+        let (term, mailboxes) = (
+            context.system.replica.leadership.term, context.system.machine.state.mailboxes
+        )
+        guard let epoch = state.withLock({ $0.epoch }), epoch.term == term else {
+            return !mailboxes.isEmpty
+        }
+        return epoch.since + Self.firstReadTimeMax > .now
+            && mailboxes.contains { !epoch.read.contains($0.address) }
+    }
+
+    var reads: [MailboxRead] {
+        let (directory, readAt) = (context.system.machine.state, state.withLock { $0.readAt })
+        return directory.mailboxes.map {
+            MailboxRead(
+                queue: directory.queueID(ofMailbox: $0.address),
+                at: readAt[$0.address] ?? .zero
+            )
+        }
+    }
+
+    func readNow() { state.withLock { $0.wanted = $0.running } }
+
+    /// Runs until its task is cancelled.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            repeat {
+                let directory = context.system.machine.state
+                await fetchKeys(
+                    for: directory.mailboxes.flatMap { [$0.secret, $0.smtpSecret] }
+                        + directory.mailProviders.map(\.secret)
+                )
+                guard context.system.isLeader, !directory.isClosed else { continue }
+                let term = context.system.replica.leadership.term
+                state.withLock { if $0.epoch?.term != term { $0.epoch = (term, .now, []) } }
+                for mailbox in directory.mailboxes
+                where state.withLock({ $0.running.insert(mailbox.address).inserted }) {
+                    group.addTask { [self] in
+                        await keepReading(mailbox)
+                        state.withLock {
+                            $0.running.remove(mailbox.address)
+                            $0.readAt[mailbox.address] = nil
+                        }
+                    }
+                }
+            } while await pause(Self.checkInterval)
+            state.withLock { $0.isStopping = true }
+        }
+    }
+
+    /// Fetches any missing decryption keys for `secrets` from peers. Every node does this in
+    /// advance, because the node that created a key may be down when the key is needed.
+    private func fetchKeys(for secrets: [[UInt8]]) async {
+        for secret in secrets {
+            do { _ = try await accounts.open(secret) } catch {
+                log.notice("a mailbox's secret can't be opened", metadata: ["reason": "\(error)"])
+            }
+        }
+    }
+
+    /// Returns the mailbox's current record. Nil if this node should no longer read it, or if it
+    /// has moved to another server or user.
+    private func current(_ first: Mailbox) -> Mailbox? {
+        guard context.system.isLeader, !state.withLock({ $0.isStopping }),
+            let now = context.system.machine.version.state.mailbox(first.address),
+            (now.imap, now.user, now.connectedAt) == (first.imap, first.user, first.connectedAt)
+        else { return nil }
+        return now
+    }
+
+    private func keepReading(_ first: Mailbox) async {
+        let (address, reader) = (first.address, MailboxReader(importer))
+        // Each failure adds a second to the pause before the next attempt.
+        var failures = 0
+        while let mailbox = current(first) {
+            let progress = reader.progress
+            do {
+                let connection = try await accounts.connect(to: mailbox) { [self] in
+                    current(first) == nil
+                }
+                try await reader.open(mailbox, connection)
+                while let mailbox = current(first) {
+                    try await read(mailbox, reader, connection)
+                    failures = 0
+                    try await blocking { [self] in
+                        try connection.waitForMail(Self.interval) {
+                            state.withLock { $0.wanted.contains(address) }
+                                || current(first)?.backlog != mailbox.backlog
+                        }
+                    }
+                }
+            } catch is CancellationError {
+                return
+            } catch {
+                accounts.forget(address)
+                // Mail servers end sessions, also in the middle of a long read, so report only
+                // repeated failures without progress. A report also ends a restored cluster's hold.
+                failures = reader.progress > progress ? 1 : failures + 1
+                if failures > 1 {
+                    await report((error as? WireError)?.message ?? "\(error)", of: address)
+                }
+                let end = ContinuousClock.now + min(Self.interval, .seconds(failures))
+                // A corrected sign-in ends the pause.
+                while end > .now, current(first)?.secret == mailbox.secret,
+                    current(first)?.signedInAt == mailbox.signedInAt
+                {
+                    guard await pause(Self.checkInterval) else { return }
+                }
+                // A renewed OAuth token changes the secret too, and must not cause a busy loop.
+                guard await pause(Self.checkInterval) else { return }
+            }
+        }
+    }
+
+    private func read(
+        _ mailbox: Mailbox,
+        _ reader: MailboxReader,
+        _ connection: IMAPConnection
+    ) async throws {
+        let address = mailbox.address
+        state.withLock { _ = $0.wanted.remove(address) }
+        let began = context.clock.now()
+        let result = try await reader.read(mailbox, connection)
+        state.withLock {
+            $0.epoch?.read.insert(address)
+            if result.isComplete { $0.readAt[address] = began }
+        }
+        await report(result.problem, of: address, readAt: began)
+    }
+
+    private func report(_ problem: String, of address: String, readAt: Timestamp = .zero) async {
+        if !problem.isEmpty {
+            meters.mailboxFailures.add()
+            log.notice(
+                "a mailbox can't be read",
+                metadata: ["mailbox": "\(address)", "reason": "\(problem)"]
+            )
+        }
+        do {
+            let version = context.system.machine.state.clusterVersion
+            try await accounts.update(address) {
+                let hasGivenUp = problem.isEmpty && $0.gaveUpAt + Self.gaveUpShownTime > readAt
+                $0.set(\.readingProblem, to: hasGivenUp ? MailImporter.gaveUp : problem, version)
+                if problem.isEmpty, version >= 4, $0.emptiedAt + Self.emptiedInterval < readAt {
+                    $0.emptiedAt = readAt
+                }
+            }
+        } catch {
+            log.notice("a mailbox's state was not recorded", metadata: ["reason": "\(error)"])
+        }
+    }
+}
+
+extension Mailbox {
+    /// Sets one part of `problem`. Below cluster version 5, only the reader's part is kept.
+    mutating func set(
+        _ part: WritableKeyPath<Mailbox, String>,
+        to words: String,
+        _ version: ClusterVersion
+    ) {
+        guard version >= 5 else {
+            if part == \Mailbox.readingProblem { problem = words }
+            return
+        }
+        self[keyPath: part] = words
+        problem = [readingProblem, sendingProblem, sentFolderProblem].filter { !$0.isEmpty }
+            .joined(separator: "; ")
+    }
+}

@@ -1,0 +1,292 @@
+import CaseModel
+import CaseProtocol
+import CoordinatorCore
+import Foundation
+import Mail
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.Mailboxes`. Its commands deliberately have no idempotency key. Using
+/// a key would store a hash of the request, from which an attacker could brute-force the mailbox's
+/// password.
+struct MailboxService: Sendable {
+    static let name = "casecluster.v1.Mailboxes"
+    /// The time that an admin has for signing in at the provider.
+    private static let signInTime = TimeSpan.seconds(900)
+
+    let accounts: MailAccounts
+    private var context: ServiceContext { accounts.context }
+    private var state: SystemState { context.system.machine.state }
+    private var signInKey: [UInt8] { context.derivedKey("mailbox sign-in") }
+
+    func register(in router: inout RPCRouter) {
+        serve(&router, MailboxesMethods.list) { _, _ in
+            .with {
+                $0.mailboxes = state.mailboxes.map { mailbox in
+                    var shown = PBMailbox(mailbox)
+                    shown.queue = state.queueID(ofMailbox: mailbox.address).rawValue
+                    shown.imports = mailbox.backlog?.imports ?? InboxSelection.Choice.all.rawValue
+                    if let backlog = mailbox.backlog { shown.inbox = PBInboxCounts(backlog) }
+                    return shown
+                }
+                $0.providers = state.mailProviders.map(PBMailProvider.init)
+            }
+        }
+        serve(&router, MailboxesMethods.put, put)
+        serve(&router, MailboxesMethods.authorize, authorize)
+        serve(&router, MailboxesMethods.putProvider, putProvider)
+        context.serveAdmin(&router, MailboxesMethods.chooseImports, since: 5, chooseImports)
+        let tests = TestMails(accounts)
+        serve(&router, MailboxesMethods.test) { request, _ in
+            guard !state.isClosed else {
+                throw MailServerError(
+                    "a restored cluster sends no mail before casectl cluster open"
+                )
+            }
+            return try tests.progress(of: request)
+        }
+        context.change(&router, MailboxesMethods.remove) { request, _ in
+            SystemChange(
+                command: .removeMailbox(request.name.lowercased()),
+                answer: PBDirectoryReceipt.init
+            )
+        }
+    }
+
+    /// Registers a handler that only admins may call. This node's copy of the directory is brought
+    /// up to date before the handler runs.
+    private func serve<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
+    ) {
+        context.serveAdmin(&router, method, since: 3) { request, actor in
+            do {
+                return try await handler(request, actor)
+            } catch  where error is MailServerError || error is IMAPConnection.Refusal {
+                throw WireError.invalid("mailbox", "\(error)")
+            }
+        }
+    }
+
+    @Sendable private func put(
+        _ request: PBPutMailboxRequest,
+        _ actor: Actor
+    ) async throws -> PBPutMailboxResponse {
+        let mailbox = try mailbox(request.mailbox)
+        guard !mailbox.provider.isEmpty else {
+            guard !request.password.isEmpty else {
+                throw WireError.invalid("password", "is required")
+            }
+            return try await connect(
+                mailbox,
+                as: request,
+                MailAccount(user: mailbox.user, secret: request.password),
+                keeping: request.password,
+                by: actor
+            )
+        }
+        guard !request.redirectUri.isEmpty else {
+            throw WireError.invalid("redirect_uri", "is required")
+        }
+        let provider = try accounts.provider(mailbox.provider)
+        let pending = PendingSignIn(
+            admin: actor.id,
+            request: request,
+            verifier: Hex.encode(ServiceContext.randomBytes(32)),
+            expiresAt: context.clock.now() + Self.signInTime
+        )
+        let sealed = SealedBytes.seal(
+            pending.encodedBytes,
+            key: signInKey,
+            nonce: ServiceContext.randomBytes(SealedBytes.nonceBytes)
+        )
+        let query = OAuthTokens.query([
+            "response_type": "code", "client_id": provider.clientID,
+            "redirect_uri": request.redirectUri, "scope": provider.scopes,
+            "state": PageToken.encode(sealed),
+            // A shared mailbox has no sign-in of its own: the person who sends for it signs in.
+            "login_hint": mailbox.smtpUser.isEmpty || !request.smtpPassword.isEmpty
+                ? mailbox.user : mailbox.smtpUser,
+            "code_challenge_method": "S256",
+            "code_challenge": PageToken.encode(
+                SHA256Digest(hashing: Array(pending.verifier.utf8)).bytes
+            ),
+        ])
+        return .with {
+            $0.authorizeURL =
+                provider.authorizeURL + (provider.authorizeURL.contains("?") ? "&" : "?") + query
+        }
+    }
+
+    @Sendable private func authorize(
+        _ request: PBAuthorizeRequest,
+        _ actor: Actor
+    ) async throws -> PBPutMailboxResponse {
+        let pending = try PageToken.decode(request.state).flatMap {
+            SealedBytes.open($0, key: signInKey)
+        }.map { try PendingSignIn(decoding: $0) }
+        guard let pending, pending.admin == actor.id, pending.expiresAt > context.clock.now() else {
+            throw MailServerError(
+                "this sign-in has expired, or another admin began it: begin again"
+            )
+        }
+        let mailbox = try mailbox(pending.request.mailbox)
+        let tokens = try await accounts.grant(
+            [
+                "grant_type": "authorization_code", "code": request.code,
+                "code_verifier": pending.verifier, "redirect_uri": pending.request.redirectUri,
+            ],
+            for: mailbox
+        )
+        guard let refresh = tokens.refresh else {
+            throw MailServerError(
+                "the provider gave no refresh token: its scopes must ask for offline access"
+            )
+        }
+        return try await connect(
+            mailbox,
+            as: pending.request,
+            MailAccount(user: mailbox.user, token: tokens.access),
+            keeping: refresh,
+            by: actor
+        )
+    }
+
+    /// Checks that signing in to the mailbox works, creates its folders, and stores it.
+    private func connect(
+        _ mailbox: Mailbox,
+        as request: PBPutMailboxRequest,
+        _ account: MailAccount,
+        keeping secret: String,
+        by actor: Actor
+    ) async throws -> PBPutMailboxResponse {
+        let choice = try InboxSelection.Choice(field: request.mailbox.imports)
+        let known = state.mailbox(mailbox.address)
+        let selection = InboxSelection(connectedAt: mailbox.connectedAt, context)
+        let survey = try await blocking {
+            let connection = try IMAPConnection(url: mailbox.imap, account: account)
+            for folder in [IMAPFolder.cases, .refused] { try connection.create(folder) }
+            try connection.select()
+            return known == nil ? try selection.survey(connection, choice: choice) : nil
+        }
+        var sealed = mailbox
+        sealed.secret = try context.secretKeys.seal(secret)
+        if !request.smtpPassword.isEmpty {
+            sealed.smtpSecret = try context.secretKeys.seal(request.smtpPassword)
+        }
+        // Below version 5 every email is imported, and an explicit other choice is refused.
+        if let survey, survey.leavesAny, state.clusterVersion >= 5 || choice != .undecided {
+            sealed.backlog = survey.backlog
+        }
+        sealed.choose(choice)
+        let name = request.mailbox.queue
+        let queue = name.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(name)
+        try await context.proposeSystem(.putMailbox(sealed, queue: queue), by: actor)
+        if known != nil { retryWaitingMail() }
+        return .with { if let survey { $0.inbox = PBInboxCounts(survey.backlog) } }
+    }
+
+    /// Sends the replies that waited for a corrected sign-in. If this fails, their own next attempt
+    /// sends them.
+    private func retryWaitingMail() {
+        for shard in context.shards {
+            context.propose(.retryDeliveries(of: nil, limit: MailService.retriesMax), to: shard) {
+                _ in
+            }
+        }
+    }
+
+    @Sendable private func chooseImports(
+        _ request: PBImportMailboxRequest,
+        _ actor: Actor
+    ) async throws -> PBDirectoryReceipt {
+        let choice = try InboxSelection.Choice(field: request.imports)
+        guard choice != .undecided else { throw WireError.invalid("imports", "is required") }
+        guard let mailbox = state.mailbox(request.address.lowercased()) else {
+            throw WireError.invalid("address", "is not a connected mailbox")
+        }
+        try await accounts.update(mailbox.address) { $0.choose(choice) }
+        return .with { $0.directoryVersion = state.directoryVersion }
+    }
+
+    private func mailbox(_ given: PBMailbox) throws -> Mailbox {
+        guard let address = ContactURI.mail(given.address).flatMap({ ContactURI.address(in: $0) })
+        else { throw WireError.invalid("address", "is not a mail address") }
+        let provider = given.provider.isEmpty ? nil : try accounts.provider(given.provider)
+        let known = state.mailbox(address)
+        let smtp = provider?.smtp ?? given.smtp
+        let usesRelay = given.usesRelay || smtp.isEmpty
+        guard !usesRelay || !state.settings.mailRelay.isEmpty else {
+            throw given.usesRelay
+                ? WireError.invalid("uses_relay", "needs the setting mail-relay, which is empty")
+                : WireError.invalid("smtp", "is required, unless the setting mail-relay is set")
+        }
+        _ = try InboxSelection.Choice(field: given.imports)
+        return Mailbox(
+            address: address,
+            imap: try Self.server(provider?.imap ?? given.imap, "imap"),
+            smtp: usesRelay ? "" : try Self.server(smtp, "smtp"),
+            user: given.user.isEmpty ? address : given.user,
+            provider: given.provider,
+            connectedAt: known?.connectedAt ?? context.clock.now(),
+            takesTags: known?.takesTags ?? false,
+            smtpUser: given.smtpUser,
+            usesRelay: usesRelay,
+            signedInAt: state.clusterVersion >= 5 ? context.clock.now() : .zero,
+            backlog: known?.backlog
+        )
+    }
+
+    /// Converts a server address to a URL with `scheme` or its TLS variant. If `text` has no
+    /// scheme, the standard ports 993 and 465 select implicit TLS.
+    private static func server(_ text: String, _ scheme: String) throws(WireError) -> String {
+        var text = text.trimmingCharacters(in: .whitespaces)
+        if !text.contains(":") { text += scheme == "imap" ? ":993" : ":587" }
+        if !text.contains("://") {
+            text =
+                "\(scheme)\(text.hasSuffix(":993") || text.hasSuffix(":465") ? "s" : "")://\(text)"
+        }
+        guard let url = URLComponents(string: text), [scheme, scheme + "s"].contains(url.scheme),
+            url.host?.isEmpty == false, url.user == nil, url.path.isEmpty, url.query == nil
+        else { throw .invalid(scheme, "must be a server, as \(scheme).example.com") }
+        return text
+    }
+
+    @Sendable private func putProvider(
+        _ request: PBPutProviderRequest,
+        _ actor: Actor
+    ) async throws -> PBDirectoryReceipt {
+        let given = request.provider
+        let old = state.mailProviders.first { $0.name == given.name } ?? MailProvider()
+        func value(_ field: String, _ new: String, _ old: String) throws(WireError) -> String {
+            let text = new.isEmpty ? old : new
+            guard !text.isEmpty else { throw .invalid(field, "is required") }
+            guard !field.hasSuffix("url") || text.hasPrefix("https://") else {
+                throw .invalid(field, "must begin with https://")
+            }
+            return text
+        }
+        var provider = try MailProvider(
+            name: value("name", given.name, ""),
+            authorizeURL: value("authorize_url", given.authorizeURL, old.authorizeURL),
+            tokenURL: value("token_url", given.tokenURL, old.tokenURL),
+            scopes: value("scopes", given.scopes, old.scopes),
+            imap: Self.server(value("imap", given.imap, old.imap), "imap"),
+            smtp: Self.server(value("smtp", given.smtp, old.smtp), "smtp"),
+            clientID: value("client_id", given.clientID, old.clientID)
+        )
+        // Keep the stored secret only if the token URL is unchanged. Otherwise a caller could steal
+        // secrets by pointing the URL at their own server.
+        if provider.tokenURL == old.tokenURL {
+            provider.secret = old.secret
+        } else if state.mailboxes.contains(where: { $0.provider == given.name }) {
+            throw WireError.invalid("token_url", "can't change while a mailbox uses this provider")
+        }
+        if !request.clientSecret.isEmpty {
+            provider.secret = try context.secretKeys.seal(request.clientSecret)
+        }
+        try await context.proposeSystem(.putProvider(provider), by: actor)
+        return .with { $0.directoryVersion = state.directoryVersion }
+    }
+}

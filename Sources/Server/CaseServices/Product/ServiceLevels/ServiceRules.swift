@@ -1,0 +1,69 @@
+import CaseModel
+import ShardRuntime
+
+/// Copies each queue's team and service levels to the shards that this node leads. Shards need
+/// their own copy, because applying a command must not read node-local state.
+struct ServiceRules: Sendable {
+    /// The interval between checks for shards whose copy of the queue settings is outdated.
+    static let look = Duration.seconds(1)
+
+    let context: ServiceContext
+    let log: RateLimitedLogger
+
+    /// Runs until its task is cancelled.
+    func run() async {
+        var version: UInt64 = 0
+        var service: [QueueID: QueueService] = [:]
+        while !Task.isCancelled {
+            let state = context.system.machine.state
+            if state.directoryVersion != version {
+                (version, service) = (state.directoryVersion, state.service)
+            }
+            for shard in context.shards where shard.isLeader {
+                guard let told = shard.local?.machine.store.state, told.service != service,
+                    told.serviceVersion < version
+                else { continue }
+                do {
+                    try await Self.tell(shard, version, service, context)
+                } catch {
+                    // Only log the error. The next poll tries again.
+                    log.notice(
+                        "a shard was not told what queues promise",
+                        metadata: ["error": "\(error)"]
+                    )
+                }
+            }
+            do { try await Task.sleep(for: Self.look) } catch { return }
+        }
+    }
+
+    /// Sends each queue's team and service levels to a shard. If a queue has a new team, its cases
+    /// must be updated too, so the command is repeated until none are left.
+    private static func tell(
+        _ shard: GroupRoute<ShardMachine>,
+        _ version: UInt64,
+        _ service: [QueueID: QueueService],
+        _ context: ServiceContext
+    ) async throws {
+        let command = ShardCommand.setService(version: version, QueueServices(service))
+        while case .swept(_, true, _) = try await context.propose(command, to: shard) {}
+    }
+
+    /// Updates all shards immediately, including those led by other nodes, so that the next case
+    /// gets the current service levels.
+    static func tellAll(_ context: ServiceContext) async {
+        guard await context.system.isCurrent() else { return }
+        let state = context.system.machine.state
+        let (version, service) = (state.directoryVersion, state.service)
+        await withDiscardingTaskGroup { group in
+            for shard in context.shards {
+                group.addTask {
+                    do { try await tell(shard, version, service, context) } catch {
+                        // Ignore the error. The shard's leader also polls for new service levels
+                        // every second.
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Cases/Figures`: daily statistics in the cluster's time zone, summed
+/// over all shards.
+struct StatisticsService: Sendable {
+    /// The maximum number of days per response.
+    static let daysMax: UInt32 = 366
+    /// The maximum number of rows per response, chosen so that the response fits into one message.
+    static let rowsMax = 10_000
+
+    static let tooMany = WireError(
+        RequestError("days", "gives over \(rowsMax) rows: ask for fewer days or fewer groupings")
+    )
+
+    let context: ServiceContext
+
+    func register(in router: inout RPCRouter) {
+        router.unary(CasesMethods.figures, calling: figures)
+    }
+
+    @Sendable
+    private func figures(_ request: PBFiguresRequest, _ reply: MessageReply<PBFiguresResponse>) {
+        context.answering(reply) { actor throws(WireError) in
+            guard [.supervisor, .reviewer, .admin].contains(actor.role) else {
+                throw .forbidden(actor.role, needs: "a supervisor, a reviewer or an admin")
+            }
+            guard request.days <= Self.daysMax else {
+                throw WireError.invalid("days", "must be at most \(Self.daysMax)")
+            }
+            var parts: [FigureQuery.Part] = []
+            for (place, part) in request.by.enumerated() {
+                guard let part = FigureQuery.Part(rawValue: UInt8(clamping: part.rawValue)) else {
+                    throw WireError.invalid("by[\(place)]", "is not known here")
+                }
+                if !parts.contains(part) { parts.append(part) }
+            }
+            let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
+            let days = zone.days(Int(max(1, request.days)), through: context.clock.now())
+            let bounds = days.map { $0.start.rawValue / FigureKey.quarterMilliseconds }
+            let query = FigureQuery(bounds: bounds, parts: parts)
+            context.queryAll(ReadFigures(query), for: reply.context) { result in
+                reply.answer(result) { shards throws(WireError) in
+                    var all: [FigureGroup: CaseFigures] = [:]
+                    for row in shards.joined() {
+                        all[row.group, default: CaseFigures()].add(row.figures)
+                    }
+                    all.countBacklog(periods: bounds.count - 1)
+                    guard all.count <= Self.rowsMax else { throw Self.tooMany }
+                    let rows = all.map { group, figures in
+                        let row = PBFigures(group, figures, day: days[group.period].name)
+                        return (place: row.place, row: row)
+                    }
+                    return .with { $0.rows = rows.sorted { $0.place < $1.place }.map(\.row) }
+                }
+            }
+        }
+    }
+}
+
+extension ReadFigures: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [FigureRow] {
+        guard let found = try shard.figures(query, groupsMax: StatisticsService.rowsMax) else {
+            throw StatisticsService.tooMany
+        }
+        return found.map { FigureRow(group: $0.key, figures: $0.value) }
+    }
+}
+
+extension [FigureGroup: CaseFigures] {
+    /// Converts backlog deltas into absolute sizes. Starts from the current size and works
+    /// backwards to compute the size at the end of each period.
+    fileprivate mutating func countBacklog(periods: Int) {
+        for (now, figures) in self where now.period == periods {
+            self[now] = nil
+            var backlog = figures.backlog
+            for period in (0..<periods).reversed() {
+                var group = now
+                group.period = period
+                let change = self[group]?.backlog
+                guard change != nil || backlog != Backlog() else { continue }
+                self[group, default: CaseFigures()].backlog = backlog
+                backlog.add(change ?? Backlog(), times: -1)
+            }
+        }
+    }
+}
+
+extension PBFigures {
+    fileprivate init(_ group: FigureGroup, _ figures: CaseFigures, day: String) {
+        self.init()
+        self.day = day
+        queue = group.queue?.rawValue ?? ""
+        team = group.team?.rawValue ?? ""
+        agent = group.agent?.rawValue ?? ""
+        channel = group.channel
+        created = UInt64(max(0, figures.created))
+        resolved = figures.resolved
+        closed = figures.closed
+        reopened = figures.reopened
+        solvedAtOnce = figures.solvedAtOnce
+        thanks = figures.thanks
+        surveys = figures.surveys
+        ratings = figures.ratings
+        promised = figures.promised
+        inTime = figures.inTime
+        firstAnswer = PBDurations(figures.firstAnswer)
+        solution = PBDurations(figures.solution)
+        // Clamp the backlog counts to zero. They are summed over shards that are read at different
+        // times, so they can be negative.
+        waiting = UInt64(clamping: figures.backlog.waiting)
+        open = UInt64(clamping: figures.backlog.open)
+        pending = UInt64(clamping: figures.backlog.pending)
+    }
+
+    fileprivate var place: [String] { [day, queue, team, agent, "\(channel?.rawValue ?? 0)"] }
+}
+
+extension PBDurations {
+    fileprivate init(_ sketch: DurationSketch) {
+        self.init()
+        count = sketch.count
+        averageMs = UInt64(sketch.average?.milliseconds ?? 0)
+        medianMs = UInt64(sketch.percentile(50)?.milliseconds ?? 0)
+        p90Ms = UInt64(sketch.percentile(90)?.milliseconds ?? 0)
+    }
+}
+
+extension [String] {
+    fileprivate static func < (left: [String], right: [String]) -> Bool {
+        left.lexicographicallyPrecedes(right)
+    }
+}

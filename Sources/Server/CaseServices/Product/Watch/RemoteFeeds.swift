@@ -1,0 +1,97 @@
+import CaseProtocol
+import CaseStore
+import NIOCore
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// Polls the feeds of shards that have no replica on this node, while the node has watchers.
+///
+/// A push subscription would have to be renewed after every change of leader, membership or
+/// connection. Polling costs one small query per shard, regardless of the number of watchers.
+final class RemoteFeeds: Sendable {
+    /// The polling interval, short enough that users notice no delay.
+    static let milliseconds: Int64 = 200
+
+    typealias PageReply = @Sendable (Result<FeedPage, WireError>) -> Void
+
+    private struct Place: Hashable {
+        let shard: ShardID
+        let position: UInt64
+    }
+
+    private struct State {
+        var isLooking = false
+        /// The end position of each feed at the last poll.
+        var ends: [ShardID: UInt64] = [:]
+        /// The callbacks waiting for each page. Concurrent requests for the same page share one
+        /// query.
+        var waiting: [Place: [PageReply]] = [:]
+    }
+
+    private let context: ServiceContext
+    private let state = Mutex(State())
+
+    init(context: ServiceContext) { self.context = context }
+
+    /// Reads the page after `position` from a node that has the shard.
+    func page(
+        of shard: GroupRoute<ShardMachine>,
+        after position: UInt64,
+        _ reply: @escaping PageReply
+    ) {
+        let place = Place(shard: shard.shard, position: position)
+        let isFirst = state.withLock { state in
+            defer { state.waiting[place, default: []].append(reply) }
+            return state.waiting[place] == nil
+        }
+        guard isFirst else { return }
+        context.ask(ReadFeed(after: position), shard) { [self] result in
+            let waiting = state.withLock { $0.waiting.removeValue(forKey: place) } ?? []
+            for reply in waiting { reply(result) }
+        }
+    }
+
+    /// Polls for as long as `isWatched` returns true, and calls `changed` for each feed that grew.
+    func look(
+        while isWatched: @escaping @Sendable () -> Bool,
+        changed: @escaping @Sendable (ShardID) -> Void
+    ) {
+        let isFirst = state.withLock { state in
+            defer { state.isLooking = true }
+            return !state.isLooking
+        }
+        if isFirst { next(isWatched, changed) }
+    }
+
+    private func next(
+        _ isWatched: @escaping @Sendable () -> Bool,
+        _ changed: @escaping @Sendable (ShardID) -> Void
+    ) {
+        let goesOn = state.withLock { state in
+            state.isLooking = isWatched()
+            return state.isLooking
+        }
+        guard goesOn else { return }
+        for shard in context.shards where !shard.readsHere { look(at: shard, changed) }
+        let eventLoop = context.system.replica.eventLoop
+        eventLoop.scheduleTask(in: .milliseconds(Self.milliseconds)) { [weak self] in
+            self?.next(isWatched, changed)
+        }
+    }
+
+    private func look(
+        at shard: GroupRoute<ShardMachine>,
+        _ changed: @escaping @Sendable (ShardID) -> Void
+    ) {
+        context.ask(ReadFeedBounds(), shard, within: Self.milliseconds) { [self] result in
+            // Ignore failures, because the next poll retries.
+            guard case .success(let bounds) = result else { return }
+            let hasGrown = state.withLock { state in
+                defer { state.ends[shard.shard] = bounds.last }
+                return state.ends[shard.shard] != bounds.last
+            }
+            if hasGrown { changed(shard.shard) }
+        }
+    }
+}

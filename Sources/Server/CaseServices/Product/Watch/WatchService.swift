@@ -1,0 +1,233 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import NIOCore
+import Primitives
+import RPC
+import ShardRuntime
+import Synchronization
+
+/// Implements `casecluster.v1.Cases/Watch`, which merges the shards' change feeds into one
+/// resumable stream.
+///
+/// A stream sends more events when a shard has new changes or when its send buffer has drained.
+/// Permissions are rechecked for each batch and twice a second, so a stream ends within a second
+/// after its token is revoked or expires.
+final class WatchService: ShardListener {
+    /// The maximum number of feed items per read from one shard.
+    static let batchMax = 256
+    /// The interval between heartbeats, which also carry the latest resume token.
+    static let heartbeatSeconds: Int64 = 15
+    /// The interval between checks that all watchers are still authorised.
+    static let rightsMilliseconds: Int64 = 500
+    /// The maximum delay for batching changes. Users would notice a longer one.
+    static let gatherMillisecondsMax: UInt32 = 1_000
+
+    private let context: ServiceContext
+    private let streams = Mutex<[UInt64: WatchStream]>([:])
+    /// The user of each stream that the agents' web UI has opened, keyed by stream ID.
+    private let desks = Mutex<[UInt64: PrincipalID]>([:])
+    private let places = Mutex(WatchPlaces())
+    private let isStopped = Mutex(false)
+    private let looksAtRights = Mutex(false)
+    private let elsewhere: RemoteFeeds
+    private let feeds: FeedWindows
+
+    init(context: ServiceContext) {
+        self.context = context
+        elsewhere = RemoteFeeds(context: context)
+        feeds = FeedWindows(shardCount: context.shards.count)
+    }
+
+    func register(in router: inout RPCRouter) {
+        router.serverStream(CasesMethods.watch.path) { [self] call in start(call) }
+    }
+
+    func feedRewritten(_ shard: ShardID) { feeds.forget(Int(shard.rawValue)) }
+
+    func shardChanged(_ shard: ShardID) {
+        feeds.changed(Int(shard.rawValue))
+        for stream in streams.withLock({ Array($0.values) }) { stream.shardChanged(shard) }
+    }
+
+    var isWatching: Bool { count > 0 }
+
+    /// The number of open streams.
+    var count: Int { streams.withLock { $0.count } }
+
+    /// Ends all streams at shutdown. Clients resume on another node from their last token.
+    func stop() {
+        isStopped.withLock { $0 = true }
+        for stream in streams.withLock({ Array($0.values) }) { stream.stop() }
+    }
+
+    private func start(_ call: ServerStreamCall) {
+        context.attempt(call.context) { [self] actor throws(WireError) in
+            try begin(call, actor)
+        } orElse: { error in
+            call.writer.finish(RPCStatus(error))
+        }
+    }
+
+    private func begin(_ call: ServerStreamCall, _ actor: Actor) throws(WireError) {
+        let request = try decode(call.message)
+        guard request.gatherMs <= Self.gatherMillisecondsMax else {
+            throw WireError.invalid("gather_ms", "must be at most \(Self.gatherMillisecondsMax)")
+        }
+        let wish = WatchFilter(
+            only: try only(request.caseID),
+            list: try request.list.map { filter throws(WireError) in try list(filter, actor) },
+            gatherMilliseconds: Int64(request.gatherMs),
+            isDesk: request.desk && (actor.role == .agent || actor.role == .supervisor)
+        )
+        guard request.resumeToken.isEmpty || !request.fromStart else {
+            throw WireError.invalid("from_start", "requires an empty resume_token")
+        }
+        let incarnation = context.system.machine.state.cluster?.incarnation ?? 0
+        guard request.resumeToken.isEmpty else {
+            let position = try FeedPosition(
+                token: request.resumeToken,
+                shardCount: context.shards.count,
+                seal: context.seal
+            )
+            guard position.incarnation == incarnation else { throw WireError.feedTooOld }
+            return follow(call, of: actor, from: position, wish)
+        }
+        let fromStart = request.fromStart
+        context.queryAll(ReadFeedBounds()) { [self] result in
+            switch result {
+            case .success(let bounds):
+                let positions = bounds.map { fromStart ? $0.floor : $0.last }
+                let position = FeedPosition(incarnation: incarnation, positions: positions)
+                follow(call, of: actor, from: position, wish)
+            case .failure(let error): call.writer.finish(RPCStatus(error))
+            }
+        }
+    }
+
+    private func forget(_ id: UInt64) {
+        streams.withLock { $0[id] = nil }
+        if let person = desks.withLock({ $0.removeValue(forKey: id) }) {
+            context.presence.closed(person)
+        }
+        places.withLock { $0.end(id) }
+    }
+
+    /// Rechecks the watchers' permissions periodically, for as long as any stream is open.
+    private func scheduleLookAtRights() {
+        let time = TimeAmount.milliseconds(Self.rightsMilliseconds)
+        context.system.replica.eventLoop.scheduleTask(in: time) { [weak self] in
+            guard let self else { return }
+            let watching = looksAtRights.withLock { looks in
+                let watching = streams.withLock { Array($0.values) }
+                looks = !watching.isEmpty
+                return watching
+            }
+            guard !watching.isEmpty else { return }
+            for stream in watching { stream.requireRights() }
+            scheduleLookAtRights()
+        }
+    }
+
+    private func only(_ text: String) throws(WireError) -> CaseID? {
+        guard !text.isEmpty else { return nil }
+        do throws(RequestError) {
+            return try CaseID(field: "case_id", text)
+        } catch { throw WireError(error) }
+    }
+
+    private func list(_ request: PBListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
+        let query = try context.query(request, actor)
+        guard query.isByColumns, query.updatedSince == nil, request.order == nil,
+            request.pageSize == 0, request.pageToken.isEmpty
+        else {
+            let reason = "takes no order, page, tag, words or time"
+            throw WireError.invalid("list", reason)
+        }
+        return query
+    }
+
+    private func decode(_ bytes: [UInt8]) throws(WireError) -> PBWatchRequest {
+        do {
+            return try PBWatchRequest(request: bytes)
+        } catch {
+            throw WireError.invalid("request", error.message)
+        }
+    }
+
+    private func follow(
+        _ call: ServerStreamCall,
+        of actor: Actor,
+        from position: FeedPosition,
+        _ wish: WatchFilter
+    ) {
+        let stream = WatchStream(
+            context: context,
+            feeds: feeds,
+            elsewhere: elsewhere,
+            call: call,
+            position: position,
+            wish: wish
+        )
+        let (id, leaver) = places.withLock {
+            $0.begin(actor.id, isCustomer: actor.role == .requester)
+        }
+        streams.withLock { $0[id] = stream }
+        if wish.isDesk {
+            desks.withLock { $0[id] = actor.id }
+            context.presence.opened(actor.id)
+        }
+        call.context.onCancel { [self] in
+            forget(id)
+            stream.end()
+        }
+        stream.begin { [self] in forget(id) }
+        if let leaver { streams.withLock { $0[leaver] }?.giveWay() }
+        if isStopped.withLock({ $0 }) { stream.stop() }
+        let isFirst = looksAtRights.withLock { looks in
+            defer { looks = true }
+            return !looks
+        }
+        if isFirst { scheduleLookAtRights() }
+        elsewhere.look(
+            while: { [self] in streams.withLock { !$0.isEmpty } },
+            changed: { [self] shard in shardChanged(shard) }
+        )
+    }
+}
+
+extension WireError {
+    /// The stream was evicted in favour of a newer one.
+    static let watchReplaced = WireError(
+        code: Code.resourceExhausted,
+        kind: .watchReplaced,
+        message:
+            """
+            a newer watch has replaced this one: a caller can have \(WatchPlaces.callerMax) at a \
+            time
+            """
+    )
+
+    /// The changes after the resume token's position are no longer stored.
+    static let feedTooOld = WireError(
+        code: Code.outOfRange,
+        kind: .feedTooOld,
+        field: "resume_token",
+        message: "changes after this token are no longer kept: list the cases, then watch again"
+    )
+}
+
+extension FeedPage {
+    /// Returns the feed items that can be sent to a watching client now.
+    ///
+    /// The client may be ahead of this replica, if it previously read from another one. It then
+    /// gets no items rather than an error, and its stream continues once this replica has caught
+    /// up.
+    func deliverable() throws(WireError) -> [FeedItem] {
+        switch self {
+        case .items(let items): items
+        case .ahead: []
+        case .tooOld: throw WireError.feedTooOld
+        }
+    }
+}

@@ -1,0 +1,371 @@
+import CaseModel
+import CaseProtocol
+import CaseStore
+import CoordinatorCore
+import NIOCore
+import Primitives
+import RPC
+import ShardRuntime
+import Synchronization
+
+/// A watch's filter and options.
+struct WatchFilter {
+    let only: CaseID?
+    let list: CaseQuery?
+    /// How long to batch changes. Zero sends each change immediately.
+    let gatherMilliseconds: Int64
+    /// True if the stream updates the web UI of an agent or supervisor.
+    let isDesk: Bool
+
+    /// Decides how to report a change to `actor`. Returns `.gone` if the case no longer matches the
+    /// watch's filter, or if the actor may no longer see it.
+    func view(of item: FeedItem, for actor: Actor) -> FeedView {
+        guard only == nil || item.caseID == only else { return .hidden }
+        let view = item.view(for: actor)
+        guard view == .changed, let list, !list.admits(item.after) else { return view }
+        return item.before.map { list.admits($0) } ?? false ? .gone : .hidden
+    }
+}
+
+/// One client's watch stream.
+final class WatchStream: Sendable {
+    private struct State {
+        var position: FeedPosition
+        var dirty: Set<Int>
+        /// The next shard to read. Shards take turns, so that a busy one does not starve the
+        /// others.
+        var cursor = 0
+        var isPumping = false
+        /// True while waiting for the writer to drain.
+        var isWaiting = false
+        /// True while the batching timer is running.
+        var isGathering = false
+        /// True if events were sent without a resume token, so a token must follow.
+        var owesToken = false
+        var isOver = false
+        var onEnd: (@Sendable () -> Void)?
+
+        /// Marks the send loop as running and returns true, if there is work and the loop is idle.
+        mutating func mayPump() -> Bool {
+            // Run the send loop even if only a resume token is left to send. Backpressure may have
+            // stopped the previous run before it sent that token.
+            guard !isPumping, !isWaiting, !isOver, !dirty.isEmpty || owesToken else { return false }
+            isPumping = true
+            return true
+        }
+
+        /// Removes and returns the next shard with new items.
+        mutating func takeDirty() -> Int? {
+            guard let shard = dirty.filter({ $0 >= cursor }).min() ?? dirty.min() else {
+                return nil
+            }
+            dirty.remove(shard)
+            cursor = shard + 1
+            return shard
+        }
+    }
+
+    private let context: ServiceContext
+    private let feeds: FeedWindows
+    private let elsewhere: RemoteFeeds
+    private let call: ServerStreamCall
+    private let wish: WatchFilter
+    private let state: Mutex<State>
+
+    init(
+        context: ServiceContext,
+        feeds: FeedWindows,
+        elsewhere: RemoteFeeds,
+        call: ServerStreamCall,
+        position: FeedPosition,
+        wish: WatchFilter
+    ) {
+        self.context = context
+        self.feeds = feeds
+        self.elsewhere = elsewhere
+        self.call = call
+        self.wish = wish
+        state = Mutex(
+            State(position: position, dirty: Set(context.shards.indices))
+        )
+    }
+
+    /// Sends a heartbeat with the starting resume token, then the changes since that position, then
+    /// new changes as they occur.
+    func begin(onEnd: @escaping @Sendable () -> Void) {
+        let isOver = state.withLock { state in
+            if !state.isOver { state.onEnd = onEnd }
+            return state.isOver
+        }
+        guard !isOver else { return }
+        heartbeat()
+        scheduleHeartbeat()
+        pump()
+    }
+
+    func end() {
+        state.withLock { state in
+            state.isOver = true
+            state.onEnd = nil
+        }
+    }
+
+    /// Ends the stream if this node can no longer authenticate the caller.
+    func requireRights() {
+        do throws(WireError) {
+            _ = try context.authenticate(call.context)
+        } catch {
+            finish(RPCStatus(error))
+        }
+    }
+
+    /// Ends the stream after the events already sent. The client resumes from its last token.
+    func stop() { finish(RPCStatus(WireError(.stopping))) }
+
+    /// Ends the stream because a newer watch has evicted it.
+    func giveWay() { finish(RPCStatus(WireError.watchReplaced)) }
+
+    func shardChanged(_ shard: ShardID) {
+        let gathers = wish.gatherMilliseconds > 0
+        let isFirst = state.withLock { state in
+            state.dirty.insert(Int(shard.rawValue))
+            defer { state.isGathering = gathers }
+            return !state.isGathering && !state.isOver
+        }
+        guard gathers else { return pump() }
+        guard isFirst else { return }
+        let time = TimeAmount.milliseconds(wish.gatherMilliseconds)
+        call.context.eventLoop.scheduleTask(in: time) { [weak self] in
+            guard let self else { return }
+            self.state.withLock { $0.isGathering = false }
+            self.pump()
+        }
+    }
+
+    private func finish(_ status: RPCStatus) {
+        retire()
+        call.writer.finish(status)
+    }
+
+    /// Stops sending and removes the stream from the service, once the call has ended.
+    private func retire() {
+        let onEnd = state.withLock { state in
+            defer { state.onEnd = nil }
+            state.isOver = true
+            return state.onEnd
+        }
+        onEnd?()
+    }
+
+    private func scheduleHeartbeat() {
+        call.context.eventLoop.scheduleTask(in: .seconds(WatchService.heartbeatSeconds)) {
+            [weak self] in
+            guard let self, !self.state.withLock({ $0.isOver }) else { return }
+            self.heartbeat()
+            self.scheduleHeartbeat()
+        }
+    }
+
+    /// Sends a heartbeat with the current resume token. This is safe while the send loop runs,
+    /// because the token never points past an unsent event.
+    private func heartbeat() {
+        let token = state.withLock { $0.position }.token(context.seal)
+        send(
+            PBWatchEvent.with {
+                $0.resumeToken = token
+                $0.heartbeat = true
+                if wish.isDesk { $0.problems = context.problems }
+            }
+        )
+    }
+
+    /// Starts the send loop on a database reader thread, unless it is already running. After each
+    /// full page of events, the loop lets other reads use the thread.
+    private func pump() {
+        guard state.withLock({ $0.mayPump() }) else { return }
+        submit()
+    }
+
+    private func submit() {
+        context.readers.submit { [self] jobState in
+            guard jobState == .active else { return finish(RPCStatus(WireError(.stopping))) }
+            run()
+        }
+    }
+
+    private func run() {
+        while call.writer.isWritable {
+            guard let next = takeNext() else { return }
+            let (shard, position) = (context.shards[next.shard], next.after.positions[next.shard])
+            guard shard.readsHere, let machine = shard.local?.machine else {
+                return askElsewhere(shard, next)
+            }
+            let rest = pass(next) {
+                try feeds.page(of: next.shard, after: position) { position in
+                    try machine.read { reader throws(StoreError) in
+                        try reader.feed(after: position, limit: WatchService.batchMax)
+                    }
+                }
+            }
+            guard rest == .none else { return goOn(after: rest) }
+        }
+        waitForRoom()
+    }
+
+    /// Returns the next shard with new items. If there is none, ends the send loop and returns nil.
+    private func takeNext() -> (shard: Int, after: FeedPosition)? {
+        var owesToken = false
+        let next: (shard: Int, after: FeedPosition)? = state.withLock { state in
+            if !state.isOver, let shard = state.takeDirty() { return (shard, state.position) }
+            owesToken = state.owesToken && !state.isOver
+            state.owesToken = false
+            state.isPumping = false
+            return nil
+        }
+        if owesToken { heartbeat() }
+        return next
+    }
+
+    private func askElsewhere(
+        _ shard: GroupRoute<ShardMachine>,
+        _ next: (shard: Int, after: FeedPosition)
+    ) {
+        elsewhere.page(of: shard, after: next.after.positions[next.shard]) { [self] result in
+            context.readers.submit { [self] jobState in
+                guard jobState == .active else { return finish(RPCStatus(WireError(.stopping))) }
+                goOn(after: pass(next) { try result.get() })
+            }
+        }
+    }
+
+    private func goOn(after rest: Rest) {
+        switch rest {
+        case .over: break
+        case .more: submit()
+        case .none: run()
+        }
+    }
+
+    /// Whether a shard's feed may have more items after a page.
+    private enum Rest {
+        case none, more
+        /// The stream has ended.
+        case over
+    }
+
+    private func pass(
+        _ next: (shard: Int, after: FeedPosition),
+        _ page: () throws -> FeedPage
+    ) -> Rest {
+        do {
+            let actor = try context.authenticate(call.context)
+            return deliver(try page().deliverable(), of: next.shard, after: next.after, to: actor)
+        } catch let error as WireError {
+            finish(RPCStatus(error))
+        } catch {
+            finish(RPCStatus(WireError.storage))
+        }
+        return .over
+    }
+
+    private func waitForRoom() {
+        state.withLock { state in
+            state.isPumping = false
+            state.isWaiting = true
+        }
+        call.writer.onDrained { [weak self] in
+            guard let self else { return }
+            self.state.withLock { $0.isWaiting = false }
+            // If the writer has drained but is still not writable, the call has ended.
+            guard self.call.writer.isWritable else { return self.retire() }
+            self.pump()
+        }
+    }
+
+    private func deliver(
+        _ items: [FeedItem],
+        of shard: Int,
+        after position: FeedPosition,
+        to actor: Actor
+    ) -> Rest {
+        var position = position
+        let gathers = wish.gatherMilliseconds > 0
+        for item in items {
+            position.positions[shard] = item.position
+            let view = wish.view(of: item, for: actor)
+            if view != .hidden {
+                var event = PBWatchEvent(item, view, for: actor)
+                event.noteHelp(item, for: actor, context.system.machine.state)
+                if !gathers { event.resumeToken = position.token(context.seal) }
+                send(event)
+            }
+            // Advance the position only after sending the event. Otherwise a concurrent heartbeat
+            // could send a resume token that skips the event.
+            let isOver = state.withLock { state in
+                state.position = position
+                state.owesToken = state.owesToken || gathers && view != .hidden
+                return state.isOver
+            }
+            if isOver { return .over }
+        }
+        guard items.count == WatchService.batchMax else { return .none }
+        state.withLock { _ = $0.dirty.insert(shard) }
+        return .more
+    }
+
+    private func send(_ event: PBWatchEvent) {
+        // If the client reads too slowly, the send queue overflows and the writer ends the call
+        // itself. Only the cleanup is left to do here.
+        if case .closed = call.writer.write(event.encodedBytes) { retire() }
+    }
+}
+
+extension PBWatchEvent {
+    /// Builds the event that `actor` receives for a change, without the resume token.
+    fileprivate init(_ item: FeedItem, _ view: FeedView, for actor: Actor) {
+        self.init()
+        caseID = item.caseID.description
+        let isCustomer = actor.role == .requester
+        if !isCustomer { setPlaceBefore(item, for: actor) }
+        guard view == .changed else {
+            gone = true
+            return
+        }
+        version = item.version
+        at = item.at.rawValue
+        action = item.action.label
+        status = item.after.status
+        owner = item.after.owner?.rawValue ?? ""
+        self.actor = item.by.rawValue
+        guard !isCustomer else { return }
+        queue = item.after.queue.rawValue
+        team = item.after.team.rawValue
+    }
+
+    /// Sets whether the case needs this supervisor's help, both before and after the change.
+    fileprivate mutating func noteHelp(
+        _ item: FeedItem,
+        for actor: Actor,
+        _ state: SystemState
+    ) {
+        let outlines = [item.after, item.before ?? item.after]
+        guard actor.role == .supervisor, outlines.contains(where: { $0.needsHelpSince != nil })
+        else { return }
+        let queues = state.queuesCalling(actor.id)
+        let calls = outlines.map { $0.needsHelpSince != nil && queues.contains($0.queue) }
+        needsYourHelp = calls[0]
+        if before != nil { before?.needsYourHelp = calls[1] }
+    }
+
+    /// Sets the case's previous status, owner, queue and team. They are empty if the case is new or
+    /// was not visible to the caller.
+    private mutating func setPlaceBefore(_ item: FeedItem, for actor: Actor) {
+        guard item.before != nil || item.version == 1 else { return }
+        before = PBWatchPlace()
+        guard let known = item.before, known.isVisible(to: actor, as: item.caseID) else { return }
+        before?.status = known.status
+        before?.owner = known.owner?.rawValue ?? ""
+        before?.queue = known.queue.rawValue
+        before?.team = known.team.rawValue
+    }
+}

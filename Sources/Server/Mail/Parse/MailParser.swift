@@ -1,0 +1,255 @@
+import CaseModel
+import Primitives
+
+/// Parses a raw mail (RFC 5322, including nonconforming mail) into an `IncomingContact`.
+///
+/// Any mail with a readable sender is accepted, and malformed content is parsed as far as possible.
+/// Parsing is pure and thread-safe.
+package enum MailParser {
+    /// Parses one mail.
+    ///
+    /// - Parameters:
+    ///   - bytes: the raw mail with LF or CRLF line endings, at most `IntakeLimits.mailBytesMax`.
+    ///   - centre: the trusted mail servers, and the forms that send on behalf of others.
+    /// - Returns: the contact. The same input always gives the same result.
+    /// - Throws: `.tooLarge` or `.noSender`. Retrying the same bytes fails again.
+    package static func parse(
+        _ bytes: [UInt8],
+        centre: MailCentre = MailCentre()
+    ) throws(IntakeError) -> IncomingContact {
+        try parseAndBlank(bytes, centre: centre).contact
+    }
+
+    /// Returns the contact, and the mail with our tokens overwritten. Everything in the contact
+    /// except its key and digest comes from those bytes.
+    private static func parseAndBlank(
+        _ bytes: [UInt8],
+        centre: MailCentre
+    ) throws(IntakeError) -> (contact: IncomingContact, blanked: [UInt8]) {
+        guard bytes.count <= IntakeLimits.mailBytesMax else {
+            throw .tooLarge(bytes: bytes.count, limit: IntakeLimits.mailBytesMax)
+        }
+        let (blanked, digest) = (LinkSecrets.overwritten(bytes), SHA256Digest(hashing: bytes))
+        let units = IntakeLimits.workMax + IntakeLimits.workPerByte * bytes.count
+        var (contact, isSpent) = WorkBudget.limiting(to: units) {
+            (
+                Self.contact(of: blanked, digest: digest, centre: centre, readsBody: true),
+                WorkBudget.isSpent
+            )
+        }
+        let fileBytes = contact?.files.values.reduce(0) { $0 + $1.count } ?? 0
+        if isSpent || fileBytes > IntakeLimits.fileBytesMax(ofMail: bytes.count) {
+            contact = WorkBudget.limiting(to: IntakeLimits.workMax / 8) {
+                Self.contact(of: blanked, digest: digest, centre: centre, readsBody: false)
+            }
+        }
+        guard let contact else { throw .noSender }
+        return (contact, blanked)
+    }
+
+    /// Returns nil if the mail has no sender. Without `readsBody`, the raw text becomes an
+    /// attachment. Any step may have been skipped once the budget is spent.
+    private static func contact(
+        of bytes: [UInt8],
+        digest: SHA256Digest,
+        centre: MailCentre,
+        readsBody: Bool
+    ) -> IncomingContact? {
+        let headers = HeaderBlock(parsing: bytes)
+        let content = bytes[headers.bodyStart...]
+        let charset = charset(headers, content)
+        let sender = SenderReader(headers, charset: charset, centre: centre)
+        var structure =
+            readsBody
+            ? MIMEReader.read(headers: headers, body: content, charset: charset)
+            : MIMEStructure(root: .leaf(.plain([])), isOpaque: true)
+        let subject = headers.first("subject").map {
+            EncodedWords.decode(Array($0.prefix(IntakeLimits.headerWordBytesMax)), charset: charset)
+        }
+        let recipients = recipients(in: headers)
+        let returned = recipients.compactMap { SentMail.messageID(in: $0.value) }
+        if structure.isOpaque { structure.root = unread(bytes, body: content) }
+        // An unread mail has little to read, and must be shown even if its header spent the budget.
+        var body =
+            structure.isOpaque
+            ? WorkBudget.limiting(to: .max) { BodyText(structure.root) } : BodyText(structure.root)
+        let report = MailReport(
+            headers,
+            structure.root,
+            text: body.text,
+            body: content,
+            returned: returned
+        )
+        // Require a sender, except for delivery reports, which sometimes have none.
+        guard let from = sender ?? report.map({ _ in .mailSystem }) else { return nil }
+        // The mail inside a delivery report is our own.
+        if report == nil { body.openAttachedMails() }
+        let automatic =
+            report == nil ? AutomaticMail.kind(of: headers, body: structure.root) : .bounce
+
+        let ownID = headers.all("message-id").compactMap(MailThreading.messageID).first
+        let key = ownID ?? MailThreading.digestPrefix + digest.description
+        let title = TextHygiene.line(
+            LinkSecrets.blanked(subject ?? ""),
+            bytesMax: IntakeLimits.titleBytesMax
+        )
+        let references = MailThreading.references(
+            of: headers,
+            further: (report?.thread ?? []) + (report?.mails ?? []) + returned,
+            excluding: key
+        )
+        let fullText = TextHygiene.truncated(body.text, bytesMax: IntakeLimits.textBytesMax)
+        let isReply = !references.isEmpty || MailWords.isReplySubject(title)
+        let reply = ReplyText.newPart(
+            of: fullText,
+            isReply: isReply,
+            // Treat mail from a web form as forwarded mail, so that its text is kept whole.
+            // Otherwise the form's fields could be mistaken for quoted headers and removed.
+            isForward: !isReply && from.isOnBehalf
+                || MailWords.isForwardSubject(title, text: fullText)
+        )
+        func withAttachedMails(_ text: String) -> String {
+            let texts = [text, body.attachedText].filter { !TextHygiene.isBlank($0) }
+            return TextHygiene.truncated(
+                texts.joined(separator: "\n\n"),
+                bytesMax: IntakeLimits.textBytesMax
+            )
+        }
+        let shown = withAttachedMails(reply)
+        let contact = IncomingContact(
+            channel: .email,
+            externalKey: key,
+            sender: from.sender,
+            origin: from.origin,
+            recipients: recipients,
+            copies: MailCopies.addresses(
+                in: headers,
+                sender: from.sender.address.value,
+                centre: centre
+            ),
+            title: IncomingContact.title(
+                title,
+                text: reply,
+                name: body.attachments.first?.fileName ?? from.sender.displayName
+            ),
+            text: shown.isEmpty ? IncomingContact.defaultText : shown,
+            fullText: withAttachedMails(fullText),
+            sentAt: headers.first("date").flatMap {
+                InstantReader.mailDate(String(decoding: $0, as: UTF8.self))
+            },
+            references: references,
+            caseIDHint: MailThreading.caseID(in: title),
+            automatic: automatic,
+            report: report,
+            allowsAutomaticAnswer: automatic == .none && AutomaticMail.isAnswerable(headers),
+            attachments: body.attachments,
+            language: language(headers, text: reply),
+            details: details(headers, structure),
+            rawByteCount: bytes.count,
+            rawDigest: digest,
+            html: body.html(newText: reply) ?? "",
+            files: body.files
+        )
+        assert(contact.externalKey.utf8.count <= IntakeLimits.keyBytesMax)
+        assert(contact.text.utf8.count <= IntakeLimits.textBytesMax)
+        return contact
+    }
+
+    /// Returns what is shown of a mail that is too expensive to read: a notice, the beginning of its
+    /// body, and all of it as a file.
+    private static func unread(_ mail: [UInt8], body: ArraySlice<UInt8>) -> MIMENode {
+        let notice = "[This email is too complex to show. Its raw text is attached.]\n\n"
+        var file = MIMELeaf.plain(Array(mail.prefix(CaseLimits.fileBytesMax)))
+        (file.fileName, file.disposition) = ("original-email.txt", "attachment")
+        let text = MIMELeaf.plain(Array(notice.utf8) + body.prefix(IntakeLimits.unreadTextBytesMax))
+        return .multipart(subtype: "mixed", reportType: nil, [.leaf(text), .leaf(file)])
+    }
+
+    /// Parses one mail and prepares it for storage: our tokens are overwritten, and if the mail is
+    /// too large, the contents of its largest attachments are dropped. The contact has all of them
+    /// in `files`, and its `left-out` detail names those that the raw mail lacks.
+    ///
+    /// - Parameters:
+    ///   - bytes: see `parse(_:centre:)`.
+    ///   - centre: see `parse(_:centre:)`.
+    ///   - keptBytesMax: the maximum size of `kept`.
+    /// - Returns: the contact parsed from the complete mail, and the bytes to store.
+    /// - Throws: the same errors as `parse(_:centre:)`.
+    package static func parse(
+        _ bytes: [UInt8],
+        centre: MailCentre,
+        keptBytesMax: Int
+    ) throws(IntakeError) -> (contact: IncomingContact, kept: [UInt8]) {
+        var (contact, blanked) = try parseAndBlank(bytes, centre: centre)
+        guard bytes.count > keptBytesMax else { return (contact, blanked) }
+        let (kept, smallestBytes) = LargeMail.reduced(blanked, bytesMax: keptBytesMax)
+        blanked = []
+        // Base64 and its line breaks make a file up to 38% larger.
+        let names = contact.attachments.filter { $0.byteCount * 7 / 5 >= smallestBytes }.map(
+            \.fileName
+        )
+        contact.details.append(
+            ContactDetail(
+                name: "left-out",
+                value: TextHygiene.line(
+                    names.isEmpty ? "the end of the mail" : names.joined(separator: ", "),
+                    bytesMax: IntakeLimits.titleBytesMax
+                )
+            )
+        )
+        return (contact, kept)
+    }
+
+    /// Returns the first ASCII-compatible charset that the body declares. It is the best guess for
+    /// headers that declare no charset.
+    private static func charset(_ headers: HeaderBlock, _ body: ArraySlice<UInt8>) -> String? {
+        let named =
+            HTMLText.declaredCharsets(in: headers.first("content-type") ?? [])
+            + HTMLText.declaredCharsets(in: Array(body.prefix(HTMLText.headBytesMax)))
+        return named.first(where: CharsetDecoder.tellsOfOtherText)
+    }
+
+    /// Returns the recipients. Headers such as Delivered-To are read first, because To and Cc do
+    /// not show Bcc recipients or forwarding targets.
+    private static func recipients(in headers: HeaderBlock) -> [ContactAddress] {
+        var seen: Set<String> = []
+        var recipients: [ContactAddress] = []
+        let fields = ["x-original-to", "delivered-to", "envelope-to", "to", "cc"]
+        for mailbox in MailAddresses.mailboxes(of: fields, in: headers) {
+            guard recipients.count < IntakeLimits.recipientsMax else { return recipients }
+            guard let address = MailAddresses.normalised(mailbox.address, needsDomain: true),
+                seen.insert(address).inserted
+            else { continue }
+            recipients.append(ContactAddress(kind: .email, value: address))
+        }
+        return recipients
+    }
+
+    /// Describes any content that was skipped because of a limit. The raw mail stored with the case
+    /// still contains it.
+    private static func details(
+        _ headers: HeaderBlock,
+        _ structure: MIMEStructure
+    ) -> [ContactDetail] {
+        var details: [ContactDetail] = []
+        if headers.omittedCount > 0 {
+            details.append(
+                ContactDetail(name: "omittedHeaderFields", value: String(headers.omittedCount))
+            )
+        }
+        if structure.omittedParts > 0 {
+            details.append(
+                ContactDetail(name: "omittedParts", value: String(structure.omittedParts))
+            )
+        }
+        if structure.isOpaque {
+            details.append(ContactDetail(name: "structure", value: "not read"))
+        }
+        return details
+    }
+
+    private static func language(_ headers: HeaderBlock, text: String) -> String? {
+        LanguageHint.code(ofText: text)
+            ?? headers.keyword("content-language").flatMap(LanguageHint.code(ofTag:))
+    }
+}

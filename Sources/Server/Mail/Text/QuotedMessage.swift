@@ -1,0 +1,125 @@
+import Foundation
+import Primitives
+
+/// An earlier message that an outgoing email carries along, with its author and date.
+package struct QuotedMessage: Sendable {
+    /// The lines above the quotation, such as `From: Ann <ann@example.net>`.
+    package var heading: [String]
+    package var text: String
+    /// The message's sanitized HTML, or empty. Its pictures name attachments by index.
+    package var html: String
+
+    package init(heading: [String], text: String, html: String = "") {
+        (self.heading, self.text, self.html) = (heading, text, html)
+    }
+}
+
+extension OutgoingMail {
+    static func contentID(ofFile index: Int) -> String { "file-\(index)@casecluster" }
+
+    /// Adds quotations and the case's tag below the text. The tag stays out of the subject, because
+    /// Gmail begins a new conversation when the subject changes.
+    ///
+    /// The caller adds the files. Those of the quoted message begin at the index `firstFile`.
+    package mutating func finish(
+        quoting quotes: [QuotedMessage],
+        firstFile: Int = 0,
+        caseID: CaseID
+    ) {
+        let tag = "[Case \(caseID)]"
+        if html != nil || quotes.contains(where: { !$0.html.isEmpty }) {
+            var whole = html ?? AnswerFormat.html(text) ?? Self.lines(text)
+            for quote in quotes {
+                let content =
+                    quote.html.isEmpty ? Self.lines(quote.text) : embedded(quote.html, firstFile)
+                whole += "<br>\(Self.lines(quote.heading.joined(separator: "\n")))"
+                whole += "<blockquote type=\"cite\">\(content)</blockquote>"
+            }
+            html = "\(whole)<br><div>\(tag)</div>"
+        }
+        for quote in quotes {
+            text += "\n\(quote.heading.joined(separator: "\n"))\n"
+            for line in quote.text.split(separator: "\n", omittingEmptySubsequences: false) {
+                text += "\n> \(line)"
+            }
+            text += "\n"
+        }
+        text += "\n\(tag)\n"
+    }
+
+    /// Returns the email without the secrets of sign-in links, for readers other than the customer.
+    package func withoutLinkSecrets() -> OutgoingMail {
+        var mail = self
+        mail.subject = LinkSecrets.blanked(subject)
+        mail.text = LinkSecrets.blanked(text)
+        mail.html = html.map(LinkSecrets.blanked)
+        mail.files = files.map { file in
+            guard Self.mayHoldLink(file) else { return file }
+            return MailFile(name: file.name, content: LinkSecrets.overwritten(file.content))
+        }
+        return mail
+    }
+
+    /// Pictures, PDFs and archives are compressed, so a search would find nothing in them.
+    private static func mayHoldLink(_ file: MailFile) -> Bool {
+        MailFile.viewableType(of: file.content) == nil && !file.content.starts(with: "PK".utf8)
+            && !file.mediaType.hasPrefix("video/") && !file.mediaType.hasPrefix("audio/")
+    }
+
+    private static func lines(_ text: String) -> String {
+        text.split(separator: "\n", omittingEmptySubsequences: false)
+            .map { "<div>\($0.isEmpty ? "<br>" : CleanHTML.escaped($0))</div>" }.joined()
+    }
+
+    /// Turns the desk's form of sanitized HTML into that of an email. The searches match only real
+    /// attributes, because the sanitizer has escaped every quotation mark in the text.
+    private mutating func embedded(_ clean: String, _ firstFile: Int) -> String {
+        let pieces = clean.replacingOccurrences(of: " data-src=\"", with: " src=\"")
+            .replacingOccurrences(of: "<details><summary>…</summary>", with: "<div>")
+            .replacingOccurrences(of: "</details>", with: "</div>")
+            .replacingOccurrences(of: "<div data-p", with: "<div style=\"margin:1em 0\" data-p")
+            .components(separatedBy: " data-file=\"")
+        var html = pieces[0]
+        for piece in pieces.dropFirst() {
+            let digits = piece.prefix(while: \.isNumber)
+            let index = firstFile + Int(UInt16(digits) ?? 0)
+            pictures.insert(index)
+            html += " src=\"cid:\(Self.contentID(ofFile: index))\(piece.dropFirst(digits.count))"
+        }
+        return html
+    }
+}
+
+extension IncomingContact {
+    /// The most tags that are looked up for one email.
+    private static let quotedTagsMax = 4
+    /// A line that is longer than this is not the last line of one of our emails.
+    private static let tagLineBytesMax = 80
+
+    /// The cases whose tags a reply quotes, newest email first. They find the case if the sender's
+    /// mail program drops the References header. Like `caseIDHint`, they prove nothing.
+    package var quotedCaseIDs: [CaseID] {
+        guard channel == .email, MailWords.isReplySubject(title) else { return [] }
+        var found: [CaseID] = []
+        for line in fullText.utf8.split(separator: 10)
+        where line.count <= Self.tagLineBytesMax && line.contains(UInt8(ascii: "[")) {
+            guard let id = MailThreading.caseID(in: String(decoding: line, as: UTF8.self)),
+                !found.contains(id)
+            else { continue }
+            found.append(id)
+            if found.count == Self.quotedTagsMax { break }
+        }
+        return found
+    }
+}
+
+extension OutgoingMail {
+    /// Our own header, with all that mail servers add to it, is shorter than this.
+    private static let originalHeaderBytesMax = 64 << 10
+
+    /// Returns the Message-ID that we gave a raw email, which survives a relay's replacing it.
+    package static func originalID(of raw: [UInt8]) -> String? {
+        HeaderBlock(parsing: Array(raw.prefix(originalHeaderBytesMax)))
+            .first(nameField.lowercased()).flatMap(MailThreading.messageID)
+    }
+}

@@ -1,0 +1,109 @@
+import CaseClient
+import Primitives
+import ProcessSupport
+
+/// Creates cases with unique titles. Requests with an unknown outcome are either retried or
+/// abandoned. Old requests are sometimes resent with the same idempotency key and must get their
+/// original response.
+final class CreateLoad: Workload {
+    static let workers = 2
+    /// The chance, in percent, that a request with an unknown outcome is abandoned instead of
+    /// retried.
+    static let leftPercent = 50
+    /// On average, one in this many calls resends an old request.
+    static let againEvery = 4
+    /// The tag by which the final check finds this workload's cases.
+    static let tag = "of-the-set"
+
+    private let book = Locked(SetHistory())
+
+    func prepare(_ stage: Stage) async throws {}
+
+    func run(_ stage: Stage) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
+        }
+    }
+
+    private func work(_ stage: Stage, _ worker: Int) async throws {
+        var random = stage.random("creator \(worker)")
+        var own: [SetHistory.Creation] = []
+        let client = try stage.client(People.supervisor, first: worker)
+        while !stage.isOver {
+            if !own.isEmpty, Int.random(in: 0..<Self.againEvery, using: &random) == 0 {
+                let place = Int.random(in: own.indices, using: &random)
+                if !own[place].answers.isEmpty {
+                    let before = own[place].answers.count
+                    await tell(stage, client, &own[place])
+                    if own[place].answers.count > before { stage.journal.count(.toldAgain) }
+                }
+            } else {
+                var creation = SetHistory.Creation(
+                    name: "c\(worker)-\(own.count)",
+                    from: stage.journal.now
+                )
+                var isLeft = await tell(stage, client, &creation)
+                while creation.answers.isEmpty, !isLeft, !stage.isOver {
+                    isLeft = Int.random(in: 0..<100, using: &random) < Self.leftPercent
+                    if !isLeft { isLeft = await tell(stage, client, &creation) }
+                }
+                own.append(creation)
+            }
+            await stage.rest()
+        }
+        book.withLock { [own] in $0.creations += own }
+    }
+
+    /// Sends the create request and records any response in `creation`. Returns true if the worker
+    /// should give up: this attempt definitely failed, and no earlier one got a response.
+    @discardableResult
+    private func tell(
+        _ stage: Stage,
+        _ client: CaseClient,
+        _ creation: inout SetHistory.Creation
+    ) async -> Bool {
+        let name = creation.name
+        var draft = CaseDraft.entered(name)
+        draft.tags = [Self.tag]
+        let key = CaseCallOptions(idempotencyKey: name)
+        let outcome = await stage.write { try await client.create(draft, options: key) }
+        switch outcome {
+        case .done(let receipt):
+            creation.answers.append(receipt.caseID)
+            reportChange(stage, creation)
+        case .refused(let error): creation.answers.append("refused: \(error.kind)")
+        case .unknown: break
+        case .failed: return creation.answers.isEmpty
+        }
+        return false
+    }
+
+    /// Reports a violation if a repeated request got a different response than the first time. It
+    /// is reported immediately, so that a run with `stopsAtViolation` can end early.
+    private func reportChange(_ stage: Stage, _ creation: SetHistory.Creation) {
+        guard let first = creation.answers.first, creation.answers.last != first else { return }
+        stage.journal.violated(
+            Violation(
+                check: "exactly once",
+                subject: "creation \(creation.name)",
+                message: "told again under its key it is answered otherwise",
+                operations: creation.answers
+            )
+        )
+    }
+
+    func check(_ stage: Stage) async throws -> [Violation] {
+        var final: [String: [String]] = [:]
+        for found in try await stage.allCases(tag: Self.tag) {
+            final[found.title, default: []].append(found.id)
+        }
+        return book.withLock { $0 }.violations(final: final)
+    }
+
+    var summary: String {
+        book.withLock { book in
+            let unknown = book.creations.count { $0.answers.isEmpty }
+            return "\(book.creations.count) creations, \(unknown) of them never answered"
+        }
+    }
+}

@@ -1,0 +1,264 @@
+"""From a new node to answered mail with files, by the desk alone; then forwards, rights, and hostile HTML.
+
+usage: mailboxes.py [--megabytes N] [--pictures FOLDER]      N is the size of the large picture: 5, at most 26
+"""
+import argparse
+import itertools
+import pathlib
+import shutil
+import sys
+import time
+
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import expect, sync_playwright
+
+sys.path.append(f"{sys.path[0]}/../../Support/Python")
+from cluster import until
+from mailsystem import CLIENT_SECRET, IMAP, PASSWORD, PORT, PROVIDER, SMTP, MailSystem, Provider, letter, picture
+from stage import Screen, lone_node
+
+TRAP = f"http://127.0.0.1:{PORT + 3}/trap"
+RUN = f"fetch('{TRAP}')"
+PAYLOADS = [
+    f"<script>{RUN}</script><script src={TRAP}>", f'<img src=x onerror="{RUN}">', f"<img src={TRAP} srcset={TRAP}>",
+    f'<svg onload="{RUN}"><image href={TRAP}>', f'<a href=" jAva&#9;script:{RUN}" ping={TRAP}>a</a>',
+    f"<iframe src={TRAP}></iframe><object data={TRAP}><embed src={TRAP}>", f"<link rel=stylesheet href={TRAP}><base href={TRAP}>",
+    f"<style>@import '{TRAP}';</style><p style=background:url({TRAP})>", f'<meta http-equiv=refresh content="0;url={TRAP}">',
+    f"<form id=composer action={TRAP}><button form=composer>a", f"<video poster={TRAP} autoplay><source src={TRAP}>",
+    f"<table background={TRAP}><ol><table></table></ol></li>", f'<a href="https://a/&quot; autofocus onfocus=&quot;{RUN}">a',
+    f'<img alt="&quot;&gt;&lt;img src={TRAP}&gt;" src=https://a.invalid>', f"<details open data-source={TRAP} ontoggle={RUN}>",
+    '</section></li></ol></main><li class="entry us">', f'&lt;img data-file="0" src={TRAP}&gt;<img data-file="../../../events">',
+    f"<scr<script>ipt>{RUN}<\0img src={TRAP}>", f'<a href="data:text/html,<script>{RUN}</script>">a<img src="cid:&quot;x">',
+    "<li><div><li></div><td><a href=http://a><p><a href=http://b>" * 40,
+]
+WRAPPERS = ["{}", "<table><tr>{}", '<noscript><p title="</noscript>{}">', "<math><mtext><mglyph><style><!--</style>{}", "<!--><textarea></textarea>{}"]
+
+
+def look(screen, name):
+    if wish.pictures:
+        screen.page.screenshot(path=wish.pictures / f"{name}.png")
+    found = Axe().run(screen.page)
+    assert not found.violations_count, found.generate_report()
+
+
+def fill(admin, title, **values):
+    form = admin.page.locator("details", has=admin.page.get_by_text(title, exact=True))
+    if form.get_attribute("open") is None:
+        form.locator("summary").click()
+    for name, value in values.items():
+        form.locator(f"[name={name}]").fill(value)
+    form.locator("button").click()
+
+
+def test_mail(admin, address, outcome):
+    section = admin.page.locator("section", has=admin.page.get_by_role("heading", name=address))
+    section.locator("[name=me]").fill("mia@kund.example")
+    section.get_by_role("button", name="Send me a test mail").click()
+    admin.see("Became a case", "main", 30)
+    admin.see(outcome, "main")
+
+
+def open_case(screen, title):
+    until(title, lambda: title in screen.page.goto(f"{node.address}/desk/waiting").text())
+    screen.page.locator("#cases li a", has_text=title).click()
+    screen.see(title, "#title")
+    return screen.page.locator("#moves").get_attribute("data-case")
+
+
+def attach(screen, form, name, content):
+    screen.page.locator(f"{form} [type=file]").first.set_input_files({"name": name, "mimeType": "", "buffer": content})
+
+
+def shown(screen, selector):
+    screen.page.locator(selector).last.evaluate("picture => picture.scrollIntoView()")
+    expect(screen.page.locator(selector).last).not_to_have_js_property("naturalWidth", 0, timeout=30_000)
+    expect(screen.page.locator(selector).last).to_have_js_property("complete", True, timeout=30_000)
+
+
+def files(mail):
+    return {part.get_filename(): part.get_payload(decode=True) for part in mail.walk() if part.get_filename()}
+
+
+def screen(link, **options):
+    made = Screen(browser, link, ignore_https_errors=True, **options)
+    made.context.set_default_timeout(30_000)
+    return made
+
+
+def first_answer():
+    began = time.monotonic()
+    admin = screen(f"{node.address}/signin#{node.token}")
+    admin.page.locator("[action='/people/samples'] button").click()
+    eva = screen(admin.page.locator("#links a").first.get_attribute("href"))
+    admin.page.get_by_role("link", name="Mailboxes").click()
+    fill(admin, "Other provider (OAuth)", address="help@example.com", imap=IMAP, smtp=SMTP, provider="local", scopes="mail",
+         authorize=f"{PROVIDER}/authorize", token=f"{PROVIDER}/token", client="desk", secret=CLIENT_SECRET)
+    test_mail(admin, "help@example.com", "Takes name+tag")
+    look(admin, "mailboxes")
+    mail = letter("Leaking roof", '<p>It is <b>urgent</b>:</p><ul><li>the hall</li></ul><table><tr><td>Order</td><td>77</td></tr></table>'
+                  f'<img src="cid:a@b" alt="Stain"><img src="{TRAP}" alt="Logo">', subtype="html")
+    mail.add_related(picture(60), "image", "png", cid="<a@b>", filename="stain.png")
+    mail.add_attachment(b"%PDF-1.4\n", "application", "pdf", filename="bill.pdf")
+    mail.add_attachment(f"<svg onload={RUN}>".encode(), "image", "png", filename="fake.png")
+    post.send(mail)
+    case = open_case(eva, "Leaking roof")
+    eva.see("urgent", "#log .rich b")
+    shown(eva, ".rich img[src]")
+    plan = picture(80)
+    eva.write("We come **today**:\n- see https://example.com/plan")
+    attach(eva, "#composer", "plån.png", plan)
+    look(eva, "composer")
+    eva.press("Send")
+    answer = post.take("ann")
+    assert files(answer) == {"plån.png": plan} and answer["In-Reply-To"] == mail["Message-ID"]
+    assert "<b>today</b>" in answer.get_body("html").get_content() and "**today**" in answer.get_body("plain").get_content()
+    assert answer["Return-Path"].startswith("<help+")
+    print(f"the first answer with a file: {time.monotonic() - began:.0f} s")
+
+    assert "/trap" not in Provider.requests
+    eva.page.get_by_text("Load pictures").click()
+    until("the remote picture", lambda: "/trap" in Provider.requests)
+    eva.page.get_by_role("link", name="stain.png", exact=True).click()
+    expect(eva.page.locator("#viewer img")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/files/0")
+    if wish.pictures:
+        eva.page.screenshot(path=wish.pictures / "viewer.png")
+    eva.page.locator("#viewer button").click()
+    fake = eva.page.request.get(f"{node.address}/cases/{case}/entries/1/files/2").headers
+    assert fake["content-type"] == "application/octet-stream" and fake["content-disposition"].startswith("attachment")
+    return admin, eva, case, answer
+
+
+def large_mail(eva, answer):
+    large = picture(int((wish.megabytes * 1e6 / 3) ** 0.5))
+    mail = letter("Re: Leaking roof", "Here it is.\n\nOn 1 May 2026, Eva wrote:\n> We come soon\n", answers=answer)
+    mail.add_attachment(large, "image", "png", filename="roof.png")
+    post.send(mail)
+    until("the large mail", lambda: post.files("help") or eva.page.get_by_text("roof.png").count())
+    arrived = time.monotonic()
+    shown(eva, ".files li:has-text('roof.png') img")
+    print(f"a picture of {len(large) / 1e6:.0f} MB is on the screen after {time.monotonic() - arrived:.1f} s")
+    eva.page.locator(".quoted summary").last.click()
+    eva.see("We come soon", ".quoted[open]")
+    attach(eva, "#composer", "back.png", large)
+    eva.press("Send")
+    assert files(post.take("ann")) == {"back.png": large}
+
+
+def third_party_and_customer(eva, case):
+    node.ctl("settings", "set", "desk-address", node.address)
+    eva.page.locator(".move.more > summary").click()
+    eva.page.locator("summary[title=Forward]").click()
+    form = eva.page.locator("#do-forward")
+    form.locator("[name=to]").fill("roofer@kund.example")
+    form.locator("[name=entry]").select_option("1")
+    form.locator("[name=text]").fill("Your price?")
+    form.locator("button").click()
+    mail = post.take("roofer")
+    text = mail.get_body("plain").get_content()
+    assert "> It is urgent" in text and "bill.pdf" in files(mail) and node.address not in text and not mail["In-Reply-To"]
+    reply = letter("Re: " + mail["Subject"], "900 crowns.", "roofer", answers=mail)
+    reply.add_attachment(b"secret", "application", "pdf", filename="offer.pdf")
+    post.send(reply)
+    eva.see("900 crowns", seconds=30)
+    node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
+    ann = screen(node.link("ann"), viewport={"width": 390, "height": 800})
+    ann.page.goto(f"{node.address}/my/{case}")
+    assert not any(word in ann.page.content() for word in ("crowns", "roofer", "Your price")) and not post.files("ann")
+    offer = eva.page.get_by_role("link", name="offer.pdf", exact=True).get_attribute("href")
+    assert ann.page.request.get(node.address + offer).status == 404
+    attach(ann, "#answer", "photo.png", picture(50))
+    look(ann, "customer")
+    ann.page.get_by_role("button", name="Send").click()
+    shown(eva, ".files li:has-text('photo.png') img")
+    look(eva, "conversation")
+    ann.page.goto(f"{node.address}/my")
+    ann.page.locator("[name=title]").fill("Another stain")
+    ann.page.locator("textarea").evaluate("""field => {
+        const data = new DataTransfer();
+        data.items.add(new File(["a"], "sketch.txt"));
+        field.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true }));
+        field.dispatchEvent(new DragEvent("drop", { dataTransfer: data, bubbles: true })); }""")
+    ann.page.get_by_role("button", name="Send").click()
+    expect(ann.page.locator(".files li")).to_have_count(2, timeout=30_000)
+
+
+def by_password(admin):
+    fill(admin, "Other mailbox (IMAP)", address="plain@example.com", imap=IMAP, smtp=SMTP, password="wrong")
+    admin.see("refused the user name or the password", "[role=alert]")
+    look(admin, "refused")
+    fill(admin, "Other mailbox (IMAP)", password=PASSWORD)
+    test_mail(admin, "plain@example.com", "Takes no name+tag")
+    assert Provider.requests.count("refresh_token") > 1, "no token was renewed"
+    assert not [path for path in node.work.rglob("*") if path.is_file() and b"-sesame" in path.read_bytes()], "a secret is stored in clear"
+
+
+def hostile_html():
+    """The browser ignores the desk's content security policy here, so the cleaning alone is tested."""
+    first = letter("Hostile", "Here they come.", "eve")
+    mails = [letter("Re: Hostile", f"<b>Mail {number}</b>" + wrapper.format(payload), "eve", answers=first, subtype="html")
+             for number, (wrapper, payload) in enumerate(itertools.product(WRAPPERS, PAYLOADS))]
+    Provider.requests.clear()
+    for number, mail in enumerate([first, *mails]):
+        post.put("help", number, bytes(mail))
+    until("an empty inbox", lambda: not post.files("help"))
+    sam = screen(node.link("sam"), bypass_csp=True)
+    open_case(sam, "Hostile")
+    expect(sam.page.locator("#log > li > .rich")).to_have_count(100)
+    used = sam.page.locator(".rich *").evaluate_all("all => all.flatMap(one => [one.localName, ...one.getAttributeNames(), one.protocol])")
+    allowed = "a b div img ul ol li table tbody tr td href title target rel alt data-src data-p http: https:".split()
+    assert set(used) <= {*allowed, None}, set(used)
+    assert "/trap" not in Provider.requests
+    print("100 hostile mails: nothing ran, nothing was loaded")
+    sam.context.close()
+
+
+def few_calls(case):
+    eva = screen(node.link("eva"))
+    eva.page.goto(f"{node.address}/desk/mine/{case}")
+    eva.page.locator("#composer textarea").fill("It is dry.")
+    eva.page.locator("summary[title=Resolve]").click()
+    # Remove the mailboxes so that no mail is sent. A mail delivery would change the case again and add to the calls
+    # counted below.
+    for address in ("help@example.com", "plain@example.com"):
+        node.ctl("mailbox", "remove", address)
+
+    def calls(action):
+        """Nothing announces the last call, so this waits for a quiet second."""
+        def is_quiet():
+            count = node.calls()
+            return eva.page.wait_for_timeout(1_000) or node.calls() == count and count
+        before = until("quiet", is_quiet)
+        action()
+        return until("quiet", is_quiet) - before
+    page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("#do-propose-solution .primary").click)
+    print(f"calls: {page} for a page, {solve} for Resolve")
+    assert page <= 3 and solve <= 6
+
+
+def backup(admin):
+    admin.page.get_by_role("link", name="Backup").click()
+    admin.see("There is no backup", "main")
+    node.ctl("backup", "create", str(node.work / "backup"))
+    admin.page.reload()
+    admin.see("No drill has passed yet", "main")
+    admin.page.get_by_role("button", name="Run a drill now").click()
+    admin.see("Last passed:", "main", 60)
+    look(admin, "backup")
+
+
+parser = argparse.ArgumentParser(usage=__doc__)
+parser.add_argument("--megabytes", type=int, default=5)
+parser.add_argument("--pictures", type=pathlib.Path)
+wish = parser.parse_args()
+with MailSystem() as post, lone_node() as node, sync_playwright() as playwright:
+    browser = playwright.chromium.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])
+    admin, eva, case, answer = first_answer()
+    large_mail(eva, answer)
+    third_party_and_customer(eva, case)
+    by_password(admin)
+    backup(admin)
+    for context in browser.contexts:
+        context.close()
+    hostile_html()
+    few_calls(case)
+    assert not Screen.faults, Screen.faults

@@ -1,0 +1,280 @@
+"""Staff type a unique marker into every field, in random actions through the desk's forms and casectl. Then everything that
+customers, Cc recipients and third parties can get is searched for markers that were not meant for them.
+
+usage: markers.py [--seed N] [--actions N]
+"""
+import argparse
+import collections
+import contextlib
+import email
+import email.policy
+import html.parser
+import http.client
+import itertools
+import random
+import re
+import socketserver
+import subprocess
+import sys
+import threading
+import urllib.parse
+
+sys.path.append(f"{sys.path[0]}/../../Support/Python")
+from cluster import DESK, Cluster, Refused, until
+
+CUSTOMERS, COPIES, SUPPLIER = ["ann", "ben", "cy"], ["dan", "eli"], "lab"
+# Staff are told that these fields are the customer's own details.
+DETAILS = {"title", "name", "phone"}
+REPLIES = {("comment", "text"), ("request-info", "text"), ("propose-solution", "message")}
+# casectl's verbs. `internal` and `reply` stand for markers, `file` for an attachment with the marker of the last text.
+VERBS = [
+    "note --text internal file", "park --reason internal", "resume", "take", "tag --tag internal", "update --field order=internal",
+    "escalate --to-supervisor --reason internal --summary internal", "wait-external --party internal --reason internal",
+    "transfer-queue --to other --reason internal", "transfer-agent --to eva --reason internal", "reassign --to eva --reason internal",
+    "decline --reason internal", "reopen --reason internal", "comment --text reply file", "request-info --text reply",
+    "resolve --note internal --message reply file", "review --mark 2 --remarks internal", "draft --text internal",
+]
+received = collections.defaultdict(list)  # All that each outsider has got, by name.
+
+
+def address(name):
+    return f"{name}@kund.example"
+
+
+class Relay(socketserver.StreamRequestHandler):
+    """Keeps the headers and the decoded parts of each email for its recipient."""
+
+    def handle(self):
+        self.wfile.write(b"220 relay\r\n")
+        for line in self.rfile:
+            if line.upper().startswith(b"RCPT"):
+                name = re.search(rb"<(\w+)@", line)[1].decode()
+            elif line.upper().startswith(b"DATA"):
+                self.wfile.write(b"354 go on\r\n")
+                mail = email.message_from_bytes(b"".join(iter(self.rfile.readline, b".\r\n")), policy=email.policy.default)
+                received[name] += [f"{part.items()} {(part.get_payload(decode=True) or b'').decode()}" for part in mail.walk()]
+            self.wfile.write(b"221 bye\r\n" if line.upper().startswith(b"QUIT") else b"250 ok\r\n")
+
+
+class Forms(html.parser.HTMLParser):
+    """Finds a page's forms, so that a new form or field is tested without being named here."""
+
+    def __init__(self, page):
+        super().__init__()
+        self.forms = []
+        self.feed(page)
+
+    def handle_starttag(self, tag, attributes):
+        given = dict(attributes)
+        if tag == "form":
+            self.forms.append({"targets": [given["action"]], "fields": []})
+        elif tag == "button" and "formaction" in given and "form" not in given:
+            self.forms[-1]["targets"].append(given["formaction"])
+        elif tag in ("input", "textarea", "select") and "name" in given:
+            self.forms[-1]["fields"].append({"type": tag if tag != "input" else "text", "options": [], **given})
+        elif tag == "option":
+            self.forms[-1]["fields"][-1]["options"].append(given["value"])
+
+
+class Trial:
+    def __init__(self, cluster, seed):
+        self.cluster, self.chance, self.numbers, self.cookies = cluster, random.Random(seed), itertools.count(), {}
+        self.readers = collections.defaultdict(set)  # The outsiders who may read each marker.
+        self.customer, self.said = {}, {}  # For each case: its customer, and the markers of their conversation.
+        self.done = collections.Counter()
+
+    def marker(self):
+        return f"MARK{next(self.numbers)}X"
+
+    def request(self, who, path, body=None):
+        connection = http.client.HTTPConnection(self.cluster.address(1, DESK), timeout=30)
+        if path != "/signin" and who not in self.cookies:
+            token = who if who.startswith("ccl_") else self.cluster.token_file(who).read_text().strip()
+            self.cookies[who] = self.request(who, "/signin", {"token": token}).getheader("Set-Cookie", "").split(";")[0]
+        body = urllib.parse.urlencode(body) if isinstance(body, dict) else body
+        headers = {"Cookie": self.cookies.get(who, ""), "Sec-Fetch-Site": "same-origin"}
+        connection.request("GET" if body is None else "POST", path, body, headers)
+        return connection.getresponse()
+
+    def ctl(self, who, *words, **options):
+        return self.cluster.ctl(who, *words, nodes=[1], **options)
+
+    def page(self, who, case):
+        return self.request(who, f"/desk/mine/{case}?only=case").read().decode()
+
+    def tell(self, case, markers, copies=()):
+        """Records words of the conversation. A recipient who is new in Cc gets the earlier ones too."""
+        self.said[case] += markers
+        for marker in self.said[case]:
+            self.readers[marker] |= {self.customer[case], *copies}
+        for marker in markers:
+            self.readers[marker].add(SUPPLIER)  # Staff may forward any message.
+
+    def begin(self, case, customer):
+        self.customer[case], self.said[case] = customer, []
+
+    def mail(self, case=None):
+        customer, marker = self.customer.get(case) or self.chance.choice(CUSTOMERS), self.marker()
+        copies = ", ".join(map(address, self.chance.sample(COPIES, self.chance.randrange(3))))
+        subject = f"Help [Case {case}]" if case else "Help"
+        text = f"From: {address(customer)}\nTo: help@example.com\nCc: {copies}\nSubject: {subject}\n\n{marker}\n"
+        made = self.ctl("sue", "intake", "mail", "-", text=text)[0]["id"]
+        if made not in self.customer:
+            self.begin(made, customer)
+        self.tell(made, [marker])
+
+    def create(self):
+        customer, marker, sends = self.chance.choice(CUSTOMERS), self.marker(), self.chance.random() < 0.3
+        if self.chance.random() < 0.5:
+            form = {"key": marker, "address": address(customer), "title": "Call", "text": marker, "send": "yes" * sends, "queue": "help"}
+            case = self.request("eva", "/new", form).getheader("Location").rsplit("/", 1)[1]
+        else:
+            case = self.ctl("eva", "case", "create", "--message", marker, "--requester-address", address(customer), *["--send"] * sends,
+                            "--tag", self.marker(), "--channel-info", f"line={self.marker()}", *self.file(marker))[0]["id"]
+        self.begin(case, customer)
+        self.tell(case, [marker] * sends)
+
+    def control(self):
+        """Sends one marker to each kind of reader, so that every seed shows that the search finds them."""
+        self.mail()
+        case, marker = next(iter(self.customer)), self.marker()
+        self.ctl("eva", "case", "comment", case, "--text", marker, *(f"--cc={address(copy)}" for copy in COPIES))
+        self.ctl("eva", "case", "forward", case, "--to", address(SUPPLIER), "--text", "Look", "--entry", "1")
+        self.tell(case, [marker], COPIES)
+
+    def file(self, marker):
+        (self.cluster.work / f"{marker}.txt").write_text(marker)
+        return ["--file", f"{marker}.txt"]
+
+    def at_the_desk(self, case):
+        who = self.chance.choice(["eva", "sue"])
+        forms = [form for form in Forms(self.page(who, case)).forms
+                 if not re.search("/(erase|delete|close)", form["targets"][0]) or self.chance.random() < 0.1]
+        if not forms:
+            return
+        form = self.chance.choice(forms + [form for form in forms if "comment" in form["targets"][0]] * 4)
+        target, values, markers = self.chance.choice(form["targets"]), {}, {}
+        action = target.rsplit("/", 1)[1].split("?")[0]
+        for field in form["fields"]:
+            name, kind = field["name"], field["type"]
+            if kind == "hidden" or kind in ("checkbox", "radio") and self.chance.random() < 0.5:
+                values[name] = field.get("value", "")
+            elif kind == "select":
+                values[name] = self.chance.choice(field["options"])
+            elif kind == "email":
+                values[name] = address(SUPPLIER if name == "to" else self.chance.choice(CUSTOMERS))
+            elif kind not in ("checkbox", "radio"):
+                values[name] = markers[name] = self.marker()
+        if action in ("comment", "request-info", "note"):
+            upload = self.request(who, f"/files?case={case}&name={markers['text']}.txt", markers["text"].encode())
+            values["files"] = upload.read().decode()
+        if self.request(who, target, values).status >= 400:
+            return
+        self.done[action] += 1
+        if action == "update" and values.get("address", "") not in ("", address(self.customer[case])):
+            self.begin(case, values["address"].split("@")[0])
+            self.done["change of customer"] += 1
+        for name, marker in markers.items():
+            if name in DETAILS:
+                self.readers[marker] = {*CUSTOMERS, *COPIES, SUPPLIER}
+            elif action == "forward":
+                self.readers[marker] = {SUPPLIER}
+            elif (action, name) in REPLIES and values.get("kind") != "note":
+                chosen = [copy for copy in COPIES if f"shown-{address(copy)}" in values and f"without-{address(copy)}" not in values]
+                self.tell(case, [marker], chosen)
+
+    def at_the_terminal(self, case):
+        verb, *options = self.chance.choice([*VERBS, f"forward --to {address(SUPPLIER)} --text Look --entry {self.chance.randint(1, 6)}"]).split()
+        words, replies, copies = [], [], re.findall(r'name="shown-(\w+)@', self.page("sue", case))
+        for word in options:
+            if word == "file":
+                words += self.file(words[-1])
+            else:
+                words.append(re.sub("internal|reply", lambda _: self.marker(), word))
+                replies += words[-1:] * (word == "reply")
+        with contextlib.suppress(Refused):  # Many random actions are not allowed.
+            self.ctl({"review": "rita", "draft": "robot"}.get(verb, "sue"), "case", verb, case, *words)
+            self.done[verb] += 1
+            self.tell(case, replies, copies * len(replies))
+
+    def read(self, name, case):
+        """Collects a case's page, and tries the text and the file of every entry."""
+        received[name].append(self.request(name, f"/my/{case['id']}").read().decode())
+        for number, part in itertools.product(range(1, case["entry_count"] + 1), ("text", "files/0")):
+            answer = self.request(name, f"/cases/{case['id']}/entries/{number}/{part}")
+            assert answer.status != 429, "the customer may not read so fast"
+            received[name].append(f"{answer.getheaders()} {answer.read().decode()}")
+
+    def read_all(self):
+        for name in CUSTOMERS:
+            received[name].append(self.request(name, "/my").read().decode())
+            for case in self.ctl(name, "case", "list"):
+                self.read(name, case)
+                received[name] += [str(self.ctl(name, "case", verb, case["id"])) for verb in ("show", "history")] + [str(case)]
+            for link in {*re.findall(r"ccl_[\w-]+", "".join(received[name]))}:
+                home = self.request(link, "/").getheader("Location")
+                received[name].append(self.request(link, home).read().decode())
+
+    def listen(self, name):
+        """Collects a customer's live updates from the desk and from the API, until the node stops."""
+        def collect(stream):
+            with contextlib.suppress(OSError, http.client.HTTPException):
+                for line in stream:
+                    received[name].append(line.decode())
+        watch = subprocess.Popen(self.cluster.command(name, "watch", nodes=[1]), stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+        for stream in (self.request(name, "/events"), watch.stdout):
+            threading.Thread(target=collect, args=[stream], daemon=True).start()
+        return watch
+
+
+def set_up(trial):
+    relay = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Relay)
+    relay.daemon_threads = True
+    threading.Thread(target=relay.serve_forever, daemon=True).start()
+    cluster = trial.cluster
+    cluster.start([1], "--shards", "2")
+    for line in ["team add help", "queue add help --team help --address help@example.com", "queue add other --team help",
+                 "settings set default-queue help", "settings set requester-rate 10000",
+                 f"settings set mail-relay smtp://127.0.0.1:{relay.server_address[1]}",
+                 f"settings set desk-address http://{cluster.address(1, DESK)}",
+                 *(f"requester add {name} --address {address(name)}" for name in CUSTOMERS)]:
+        trial.ctl("admin", *line.split())
+    for name in CUSTOMERS:
+        cluster.issue(name)
+    for line in ["eva --team help --maximum 100", "sue --role supervisor --team help", "rita --role reviewer --team help",
+                 "robot --role ai-agent --queue help"]:
+        cluster.add(*line.split())
+
+
+def main():
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--actions", type=int, default=150)
+    wish = parser.parse_args()
+    with Cluster() as cluster, contextlib.ExitStack() as watches:
+        trial = Trial(cluster, wish.seed)
+        set_up(trial)
+        for name in CUSTOMERS:
+            watches.callback(trial.listen(name).kill)
+        trial.control()
+        for number in range(wish.actions):
+            if number % 50 < 2:
+                trial.create() if number % 2 else trial.mail()
+                continue
+            case = trial.chance.choice(list(trial.customer)[-3:])
+            trial.chance.choices([trial.at_the_desk, trial.at_the_terminal, trial.mail], [12, 5, 1])[0](case)
+        until("all email has left", lambda: not any(trial.ctl("sue", "case", "show", case)[0]["deliveries"] for case in trial.customer))
+        trial.read_all()
+    found = {(marker, name) for name, texts in received.items() for marker in re.findall(r"MARK\d+X", "".join(texts))}
+    leaks = sorted(pair for pair in found if pair[1] not in trial.readers[pair[0]])
+    assert not leaks, f"seed {wish.seed}: " + "\n".join(
+        f"{name} has {marker}: {next(text for text in received[name] if marker in text)[:1500]}" for marker, name in leaks[:3])
+    # The search proves nothing unless it finds the markers that were sent.
+    for group in (CUSTOMERS, COPIES, [SUPPLIER]):
+        assert any(name in group for _, name in found), f"none of {group} got a marker: {trial.done}"
+    assert trial.done["change of customer"], trial.done
+    print(f"{trial.done.total()} actions of {len(trial.done)} kinds, {next(trial.numbers)} markers; "
+          f"{len(found)} were read, each by somebody it was meant for")
+
+
+main()

@@ -1,0 +1,149 @@
+"""One node and a directory: refused targets, small repeats, outages, damage, expiry, a read-only copy, and a restore in place."""
+import datetime
+import os
+import shutil
+import signal
+import sys
+
+sys.path.append(f"{sys.path[0]}/../../Support/Python")
+from cluster import CASENODE, Cluster, Refused, until
+
+KEY = ["--key-file", "backup.key"]
+
+
+def start():
+    # Checkpoint frequently, so that the test fails if log compaction drops entries that are not backed up yet.
+    cluster.start([1], "--shards", "2", "--checkpoint-milliseconds", "200")
+
+
+def backup(*words):
+    return cluster.ctl("admin", "backup", *words)[0]
+
+
+def create(*options):
+    cluster.ctl("sara", "case", "create", "--message", "A secret lamp.", "--requester-name", "Ann", *options)
+    return (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
+
+
+def restored(*options):
+    """Returns the number of cases that a restore brings back, or its error."""
+    try:
+        return sum(shard["cases"] for shard in cluster.offline(9, "restore", "backup", "--replace", *options)["shards"])
+    except Refused as error:
+        return str(error)
+
+
+def cases_in(group):
+    return sum(cluster.ctl("admin", "cluster", "status")[0]["groups"][group]["cases_by_status"])
+
+
+def objects(pattern="**/[!.]*"):
+    return {path for path in place.glob(pattern) if path.is_file()}
+
+
+with Cluster() as cluster:
+    place = cluster.work / "backup"
+    start()
+    cluster.add("sara", "--role", "supervisor")
+    (cluster.work / "file").write_bytes(os.urandom(3_000_000))
+    too_early = create("--file", "file")
+    cluster.refuses("needs an admin", "sara", "backup", "create", "backup")
+    cluster.refuses("holds other files", "admin", "backup", "create", ".")
+    cluster.refuses("run casectl backup create", "admin", "backup", "verify")
+    backup("create", "backup", *KEY)
+    first = objects()
+    two = create()
+    backup("create", "backup", *KEY)
+    assert sum(path.stat().st_size for path in objects() - first) < 50_000, "the file was copied again"
+    assert not any(b"secret lamp" in path.read_bytes() for path in objects())
+    assert "is encrypted" in restored() and "no copy" in restored(*KEY, "--at", too_early)
+    assert "ends before" in restored(*KEY, "--at", "2100-01-01T00:00:00+01:00")
+    assert "is not a time" in restored(*KEY, "--at", "2100-02-30T00:00:00Z")
+
+    # The node crashes while the backup directory is unavailable. Afterwards, every point in time must still be
+    # restorable.
+    place.rename(cluster.work / "away")
+    three, four = create(), create()
+    until("the problem is shown", lambda: backup("status")["problems"])
+    cluster.stop(1, signal.SIGKILL)
+    (cluster.work / "away").rename(place)
+    start()
+    until("the backup catches up", lambda: (now := backup("status"))["restorable_until"] and now["restorable_until"] > four and not now["problems"])
+    assert (counts := [restored(*KEY, "--at", time) for time in (two, three, four)]) == [2, 3, 4], counts
+    newest = max(objects("copies/1/*"))
+    content = newest.read_bytes()
+    newest.write_bytes(content[:-1])
+    assert restored(*KEY) == 4, "the copy before a damaged one was not used"
+    newest.write_bytes(content)
+    copies = {path: path.read_bytes() for path in objects("copies/1/*")}
+    for path, content in copies.items():
+        path.write_bytes(content[:-1])
+    assert restored(*KEY, "--accept-missing-shards") == cases_in(group=2)
+    for path, content in copies.items():
+        path.write_bytes(content)
+
+    # Log entries that are compacted while the backup is stopped leave a gap in the backup. Restoring to a time in the
+    # gap fails, but `backup verify` passes.
+    backup("stop")
+    cluster.stop(1)
+    shutil.copytree(cluster.work / "data-1", cluster.work / "snapshot")
+    start()
+    in_gap = create()
+    until("the log is compacted", lambda: all(
+        group["checkpoint_index"] == group["commit_index"] for group in cluster.ctl("admin", "cluster", "status")[0]["groups"]))
+    backup("create", "backup", *KEY)
+    assert (now := backup("status"))["gap_from"] < in_gap < now["gap_until"]
+    error = restored(*KEY, "--at", in_gap)
+    assert [restored(*KEY, "--at", word) for word in error.split("can use")[1].split() if word.endswith("Z")] == [4, 5], error
+    assert backup("verify")["drill_cases"] == 5
+
+    segment = max(objects("entries/*/*"), key=lambda path: path.stat().st_size)
+    block = max(objects("blocks/*/*"), key=lambda path: path.stat().st_size)
+    for path in (segment, block):
+        content = path.read_bytes()
+        path.write_bytes(content[:-1] + bytes([content[-1] ^ 1]))
+        cluster.refuses(f"{path.name} is damaged", "admin", "backup", "verify")
+    assert f"{block.name} is damaged" in restored(*KEY) and "--accept-missing-shards" in restored(*KEY)
+    assert restored(*KEY, "--accept-missing-shards") == 5 - cases_in(group=int(block.parent.name)) < 5
+    backup("create", "backup", *KEY, "--keep", "10s")
+    assert backup("verify")["drill_cases"] == 5
+
+    cluster.start([2], program=[*CASENODE, "restore", "backup", "--read-only", *KEY])
+    assert len(cluster.ctl("data-2/reader", "case", "list", nodes=[2])) == 5
+    cluster.refuses("read-only", "data-2/reader", "case", "create", "--message", "No", "--requester-name", "Ann", nodes=[2])
+    until("the copy's admin token", (cluster.work / "data-2/admin.token").exists)
+    cluster.refuses("read-only", "data-2/admin", "cluster", "open", nodes=[2])
+    cluster.stop(2)
+    (cluster.work / "data-2/admin.token").unlink()
+
+    until("old copies and blocks expire", lambda: not first & (objects("copies/*/*") | objects("blocks/*/*")))
+    # The folder is older than 10 s. A cluster that has forgotten its --keep must not apply another one to it.
+    backup("create", "other", "--keep", "10s")
+    cluster.refuses("keep: is required", "admin", "backup", "create", "backup", *KEY)
+    with open(cluster.work / "other/manifest", "wb") as manifest:
+        manifest.truncate(1 << 40)
+    until("a huge object is refused", lambda: "is too large" in str(backup("status")["problems"]))
+    backup("create", "backup", *KEY, "--keep", "10s")
+    create()
+    cluster.stop(1)
+    try:
+        cluster.offline(1, "restore", "backup", *KEY)
+        raise AssertionError("a restore overwrote a node's data")
+    except Refused as error:
+        assert "--replace" in str(error)
+    report = cluster.offline(1, "restore", "backup", "--replace", *KEY)
+    assert sum(shard["cases"] for shard in report["shards"]) == 6, "a stopping node did not ship its last entries"
+    assert (cluster.work / "data-1/replaced-1/store/system.sqlite").exists()
+    start()
+    until("a new admin token", (cluster.work / "data-1/admin.token").exists)
+    assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open" and not backup("status")["target"]
+
+    # Revert the node's data to an old disk snapshot. It must refuse to write to the backup, which has changes that the
+    # node has lost.
+    cluster.stop(1)
+    shutil.rmtree(cluster.work / "data-1")
+    (cluster.work / "snapshot").rename(cluster.work / "data-1")
+    start()
+    cluster.refuses("has changes that this cluster has lost", "admin", "backup", "create", "backup", *KEY)
+    assert restored(*KEY) == 6
+    print("the backup survived an outage and a crash, refused a gap and a fork, found damage and expired")

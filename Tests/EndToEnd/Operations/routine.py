@@ -1,0 +1,68 @@
+"""Checks the alerts and the dashboard against a real node's metrics, drains a node, and lets a case's retention period end."""
+import json
+import re
+import signal
+import sys
+
+sys.path.append(f"{sys.path[0]}/../../Support/Python")
+from cluster import NODES, ROOT, until
+from rig import MONITORING, Rig
+
+
+def check_monitoring():
+    rig.run("promtool", "check", "config", MONITORING / "prometheus.yml")
+    rig.run("promtool", "test", "rules", ROOT / "Tests/EndToEnd/Operations/slow-alerts.yml")
+    rules, dashboard = (MONITORING / "alerts.yml").read_text(), json.loads((MONITORING / "dashboard.json").read_text())
+    named = set(re.findall(r"\b(?:casecluster|process)_\w+", f"{rules} {dashboard}"))
+    exported = {name for node in NODES for name in re.findall(r"^(?:# TYPE )?(\w+)", rig.probe(node, "metrics"), re.M)}
+    assert named <= exported, named - exported
+    runbooks = re.findall(r"runbook: ([^#\s]+)#?(.*)", rules)
+    assert len(runbooks) == rules.count("- alert:"), "an alert has no runbook"
+    for page, heading in runbooks:
+        assert f"# {heading.replace('-', ' ')}" in (ROOT / page).read_text().lower(), (page, heading)
+    print(f"{len(runbooks)} alerts and the dashboard name {len(named)} metrics, which all exist")
+
+
+def check_drain():
+    node = rig.ctl("admin", "cluster", "status")[0]["coordinator"]
+    other = node % 3 + 1
+    rig.ctl("admin", "node", "drain", str(node))
+    status = rig.ctl("admin", "cluster", "status", nodes=[node])[0]
+    assert node not in [group["leader"] for group in status["groups"]], status
+    assert [one["node_id"] for one in status["nodes"] if one["drained"]] == [node]
+    assert not rig.probe(node, "readyz") and rig.probe(node, "livez")
+    changes = rig.ctl("admin", "audit", "list")
+    assert "drained" in str(changes[0]) and "'after': 'supervisor'" in str(changes), changes
+    rig.refuses(f"node {node} is drained", "admin", "node", "drain", str(other))
+    rig.ctl("admin", "node", "undrain", str(node))
+    rig.await_ready()
+    rig.stop(node, signal.SIGKILL)
+    rig.refuses("no quorum without it", "admin", "node", "drain", str(other))
+    print("the coordinator was drained; a second drain and a drain without a quorum were refused")
+
+
+def check_retention():
+    old, live = rig.create(), rig.create()
+    rig.case("close", old, "--notes", "done")
+    rig.refuses("whole years", "admin", "settings", "set", "erase-after", "7d")
+    rig.set("erase-after", "1y")
+    rig.set("night", "every 1s")
+    for node in list(rig.processes):
+        rig.stop(node, signal.SIGKILL)
+    rig.restart(*NODES, under=rig.shifted(367))
+    young = rig.create()
+    rig.case("close", young, "--notes", "done")
+    until("the old case is erased", lambda: rig.case("show", old)["status"] == "deleted")
+    assert rig.ctl("admin", "cluster", "nights")[0]["number"] > 7
+    history = str(rig.ctl("sara", "case", "history", old))
+    assert "retention period" in history and "It is dark" not in history, history
+    assert rig.case("verify", old)["valid"]
+    assert [rig.case("show", id)["status"] for id in (young, live)] == ["archived", "new"]
+    print("a year later the closed case is erased, with a valid chain; a younger and a live one are kept")
+
+
+with Rig() as rig:
+    rig.found()
+    check_monitoring()
+    check_drain()
+    check_retention()

@@ -1,0 +1,90 @@
+"""Three nodes: every node lists another's disk, certificate, backup and death, and /readyz notices hung readers. Needs root."""
+import contextlib
+import ctypes
+import os
+import pathlib
+import signal
+import sys
+
+sys.path.append(f"{sys.path[0]}/../../Support/Python")
+from cluster import until
+from rig import Rig
+
+PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_ALL = 17, 0x4206, 0x4207, 0x4000_0000
+
+
+def expect(*wanted):
+    """Waits until node 1 lists exactly these kinds and nodes."""
+    def listed():
+        return [(problem["kind"], problem["node"]) for problem in rig.ctl("sara", "cluster", "status", nodes=[1])[0]["problems"]]
+    until(f"the problems are {wanted}", lambda: listed() == list(wanted))
+
+
+def a_nearly_full_disk_refuses_customers_files_first():
+    rig.ctl("admin", "requester", "add", "ann", "--address", "ann@kund.example")
+    rig.issue("ann")
+    (rig.work / "photo").write_bytes(b"photo")
+    case = rig.ctl("ann", "case", "create", "--message", "It leaks.")[0]["id"]
+    with open(filler := rig.work / "data-3/filler", "wb") as file:
+        disk = os.statvfs(filler)
+        os.posix_fallocate(file.fileno(), 0, disk.f_bavail * disk.f_frsize - (80 << 20))
+    expect(("disk", 3))
+    comment = ("case", "comment", case, "--text", "See.")
+    rig.refuses("no files can be accepted", "ann", *comment, "--file", "photo", nodes=[1])
+    rig.ctl("ann", *comment)
+    rig.case("note", case, "--text", "See.", "--file", "photo")
+    filler.unlink()
+    expect()
+    rig.ctl("ann", *comment, "--file", "photo", nodes=[1])
+
+
+def an_unusable_certificate_is_listed():
+    file = rig.work / "tls/node-2.pem"
+    good = file.read_bytes()
+    file.write_text("damaged")
+    expect(("certificate", 2))
+    file.write_bytes(good)
+    expect()
+
+
+def a_lost_backup_target_is_listed_once():
+    rig.ctl("admin", "backup", "create", str(rig.work / "backup"))
+    (rig.work / "backup").rename(rig.work / "away")
+    rig.create()
+    expect(("backup", None))
+    rig.ctl("admin", "backup", "stop")
+    expect()
+
+
+def hung_readers_make_a_node_unready():
+    ptrace = ctypes.CDLL(None).ptrace
+    tasks = pathlib.Path(f"/proc/{rig.processes[2].pid}/task")
+    threads = [int(task.name) for task in tasks.iterdir() if (task / "comm").read_text().startswith("TP-")]
+    assert threads
+    for thread in threads:
+        assert ptrace(PTRACE_SEIZE, thread, None, None) == 0 and ptrace(PTRACE_INTERRUPT, thread, None, None) == 0
+        os.waitpid(thread, WAIT_ALL)
+    try:
+        until("node 2 is not ready", lambda: not rig.probe(2, "readyz"))
+        assert rig.probe(2, "livez")
+    finally:
+        for thread in threads:
+            ptrace(PTRACE_DETACH, thread, None, None)
+    rig.await_ready()
+
+
+with Rig() as rig, contextlib.ExitStack() as mounts:
+    (rig.work / "data-3").mkdir()
+    rig.run("mount", "-t", "tmpfs", "-o", "size=400m,mode=0700", "small", "data-3")
+    mounts.callback(rig.run, "umount", "--lazy", "data-3")
+    rig.found()
+    expect()
+    a_nearly_full_disk_refuses_customers_files_first()
+    an_unusable_certificate_is_listed()
+    a_lost_backup_target_is_listed_once()
+    hung_readers_make_a_node_unready()
+    rig.stop(2, signal.SIGKILL)
+    expect(("node-down", 2))
+    rig.restart(2)
+    expect()
+print("troubles: a disk, a certificate, a backup and a node were listed and cleared; hung readers made a node unready")

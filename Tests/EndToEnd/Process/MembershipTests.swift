@@ -1,0 +1,239 @@
+import CaseClient
+import Foundation
+import Primitives
+import ProcessSupport
+import Testing
+
+/// Tests joining and replacing real nodes under client load.
+@Suite(.serialized, .timeLimit(.minutes(5)))
+struct MembershipTests {
+    /// The number of attempts per call. A client with three attempts must see no errors during a
+    /// join.
+    private static let attempts = 3
+    private static let workers = 32
+
+    private func load(_ cluster: LocalCluster) async throws -> CommentLoad {
+        let token = try await cluster.admin().add("load", .agent)
+        let client = try cluster.client(token: token) { $0.retry.attemptsMax = Self.attempts }
+        return try await CommentLoad(client, workers: Self.workers)
+    }
+
+    @Test func oneNodeWithDataBecomesThreeUnderLoad() async throws {
+        let cluster = try await LocalCluster(of: 1, KillTests.smallArguments)
+        let load = try await load(cluster)
+        await load.advance(by: 500)
+        try await cluster.join(2)
+        let second = try await cluster.waitUntilDone(2)
+        // With two nodes, only one is a voter, so losing the other causes no outage.
+        #expect(second.waitsForThird)
+        #expect(second.groups.allSatisfy { $0.role == .learner })
+        try await cluster.join(3)
+        for id in UInt64(2)...3 {
+            let done = try await cluster.waitUntilDone(id)
+            #expect(done.groups.count == 17)
+            #expect(done.groups.allSatisfy { $0.role == .voter })
+        }
+        await load.advance(by: 500)
+        await load.stop()
+        #expect(load.total.retried == 0, "an error reached a client that tries three times")
+        try await load.expectIntact()
+        for id in UInt64(1)...3 {
+            let status = try await cluster.status(at: id)
+            #expect(status.nodes.map(\.nodeID) == [1, 2, 3])
+            #expect(status.groups.allSatisfy { $0.voters == [1, 2, 3] && $0.learners.isEmpty })
+        }
+        try await cluster.expectEqualReplicas()
+        // The cluster now also survives the loss of the first node.
+        try await cluster.kill(1)
+        let writer = try await cluster.enrol("sam", .supervisor, at: [2, 3])
+        let shards = try await cluster.status(at: 2).shardCount
+        var written: Set<ShardID> = []
+        while written.count < shards {
+            let receipt = try await writer.create(.entered("written without node 1"))
+            written.insert(try CaseID(parsing: receipt.caseID).shard)
+        }
+        try await cluster.start(1)
+        try await cluster.stopAll()
+    }
+
+    /// Goal: a cluster keeps its identity and its cases when all nodes get new addresses, and it
+    /// remembers those addresses.
+    @Test func nodesComeBackAtNewAddresses() async throws {
+        let cluster = try await LocalCluster(of: 5, ["--shards", "4"])
+        let before = try await cluster.enrol("sam", .supervisor)
+        let made = try await before.create(.entered("made before the move"))
+        try await cluster.move()
+        let after = try cluster.client(token: before.token)
+        #expect(try await after.get(made.caseID).version == 1)
+        _ = try await after.execute(.comment("read after it"), on: made.caseID)
+        // Wait until the cluster has recorded the new addresses. A node whose options still list
+        // the old addresses relies on that record to find its peers.
+        var addresses: Set<String> = []
+        while addresses.count < 5 {
+            addresses = Set(try await cluster.status().nodes.filter(\.alive).map(\.address))
+        }
+        try await cluster.stopAll()
+    }
+
+    /// A join resumes after the joining node or the coordinator is killed.
+    @Test(arguments: [UInt64(1)])
+    func aJoinSurvivesKills(seed: UInt64) async throws {
+        var random = SeededGenerator(seed: seed)
+        let cluster = try await LocalCluster(of: 1, KillTests.smallArguments)
+        let load = try await load(cluster)
+        await load.advance(by: 300)
+        try await cluster.join(2, 3)
+        for victim in [UInt64(2), 1, 3, 1] {
+            await load.advance(by: Int.random(in: 1...60, using: &random))
+            try await cluster.kill(victim)
+            try await cluster.start(victim)
+        }
+        for id in UInt64(2)...3 { _ = try await cluster.waitUntilDone(id) }
+        await load.advance(by: 300)
+        try await cluster.finish(load)
+    }
+
+    /// Goal: a node that lost its disk is replaced under load. It cannot return with its old ID,
+    /// either with the old disk or with an empty one.
+    @Test func aLostNodeIsReplacedUnderLoad() async throws {
+        let cluster = try await LocalCluster(of: 1, KillTests.smallArguments)
+        try await cluster.join(2, 3)
+        for id in UInt64(2)...3 { _ = try await cluster.waitUntilDone(id) }
+        let load = try await load(cluster)
+        await load.advance(by: 300)
+        try await cluster.kill(2)
+        let disk = try cluster.options(2).dataDirectory
+        try FileManager.default.moveItem(atPath: disk, toPath: disk + ".kept")
+        await load.advance(by: 300)
+        try await cluster.admit(4, replacing: 2)
+        // The node lost its record of Raft votes with its disk. It must not restart under the same
+        // ID, because it could vote twice in one term.
+        let wiped = try await #require(throws: NodeProcess.DidNotStart.self) {
+            try await cluster.start(2)
+        }
+        #expect(wiped.errors.contains("node 2 has taken part in this cluster"), "\(wiped)")
+        try await cluster.start(4)
+        // One node is already down, so killing the coordinator leaves no quorum. Replacing the lost
+        // node must continue once the coordinator has restarted.
+        let coordinator = try await cluster.status().coordinator
+        try await cluster.kill(coordinator)
+        try await cluster.start(coordinator)
+        let progress = try await cluster.waitUntilDone(4)
+        #expect(progress.replacing == 0)
+        #expect(progress.groups.allSatisfy { $0.role == .voter })
+        await load.advance(by: 300)
+        try await load.expectIntact()
+        let status = try await cluster.status()
+        #expect(status.nodes.map(\.nodeID) == [1, 3, 4])
+        #expect(status.groups.allSatisfy { $0.voters == [1, 3, 4] && $0.learners.isEmpty })
+        try await cluster.expectEqualReplicas()
+        // With its old disk, the node learns that it was removed, reports this and exits.
+        try FileManager.default.removeItem(atPath: disk)
+        try FileManager.default.moveItem(atPath: disk + ".kept", toPath: disk)
+        let refused = await thrown(NodeProcess.DidNotStart.self) { try await cluster.start(2) }
+        if let refused {
+            #expect(refused.status == 77, "\(refused)")
+        } else {
+            #expect(try await cluster.exit(2) == 77)
+        }
+        let gone = await refusal { try await cluster.admin().nodeProgress(2) }
+        #expect(gone?.code == .notFound)
+        try await cluster.stopAll()
+    }
+
+    /// With five nodes and three replicas per shard, every node handles every call, even for shards
+    /// that it does not hold.
+    @Test func eachOfFiveNodesServesAllShardsWithThreeReplicas() async throws {
+        let cluster = try await LocalCluster(
+            of: 5,
+            ["--shards", "2", "--log-segment-bytes", "262144"]
+        )
+        let load = try await load(cluster)
+        await load.advance(by: 300)
+        for id in UInt64(1)...5 { _ = try await cluster.waitUntilDone(id) }
+        let map = try await cluster.status().groups.map(\.voters)
+        #expect(map[0] == [1, 2, 3, 4, 5])
+        #expect(map.dropFirst().allSatisfy { $0.count == 3 })
+        for id in UInt64(1)...5 {
+            let status = try await cluster.status(at: id)
+            #expect(status.groups.map(\.voters) == map)
+            let held = status.groups.filter(\.held).map(\.group)
+            #expect(
+                held == [0, 1, 2].filter { $0 == 0 || status.groups[Int($0)].voters.contains(id) }
+            )
+            // Poll until the node has deleted the files of shards that it no longer holds.
+            for group in status.groups.dropFirst() where !group.voters.contains(id) {
+                let store = try cluster.options(id).dataDirectory + "/store"
+                let stems = ["shard", "leaving"].map { "\($0)-000\(group.group - 1)" }
+                try await eventually {
+                    let names = try FileManager.default.contentsOfDirectory(atPath: store)
+                    return !names.contains { stems.contains(where: $0.hasPrefix) }
+                }
+            }
+            try await everythingIsAnswered(by: id, cluster)
+        }
+        // Kill two nodes such that no shard loses more than one of its three replicas.
+        let victims = try #require(Self.apart(map.dropFirst()))
+        for id in victims { try await cluster.kill(id) }
+        await load.advance(by: 300)
+        for id in UInt64(1)...5 where !victims.contains(id) {
+            try await everythingIsAnswered(by: id, cluster)
+        }
+        for id in victims { try await cluster.start(id) }
+        await load.advance(by: 300)
+        try await cluster.finish(load)
+    }
+
+    /// Returns two nodes that have no shard in common.
+    private static func apart(_ shards: ArraySlice<[UInt64]>) -> [UInt64]? {
+        for first in UInt64(1)...4 {
+            for second in (first + 1)...5
+            where !shards.contains(where: { $0.contains(first) && $0.contains(second) }) {
+                return [first, second]
+            }
+        }
+        return nil
+    }
+
+    /// Makes every kind of call through one node, on cases of both shards.
+    private func everythingIsAnswered(by id: UInt64, _ cluster: LocalCluster) async throws {
+        let client = try await cluster.enrol("sam-\(id)", .supervisor, at: [id])
+        var events = try client.watch(includesHeartbeats: true).makeAsyncIterator()
+        // The first heartbeat marks the start of the stream. All later changes are delivered.
+        #expect(try await events.next()?.heartbeat == true)
+        var ids: Set<String> = []
+        for number in 0..<8 {
+            let receipt = try await client.create(.entered("case \(number) through node \(id)"))
+            ids.insert(receipt.caseID)
+            _ = try await client.execute(.comment("more of \(number)"), on: receipt.caseID)
+            #expect(try await client.get(receipt.caseID).version == 2)
+            let history = try await client.history(receipt.caseID)
+            #expect(history.entries.contains { $0.text == "more of \(number)" })
+            #expect(try await client.verify(receipt.caseID).valid)
+        }
+        var listed: Set<String> = []
+        for try await record in client.cases() { listed.insert(record.id) }
+        #expect(ids.isSubset(of: listed))
+        var seen: Set<String> = []
+        while !ids.isSubset(of: seen), let event = try await events.next() {
+            seen.insert(event.caseID)
+        }
+        #expect(ids.isSubset(of: seen))
+        await client.shutdown()
+        let channel = try await cluster.enrol("mail-\(id)", .intake, at: [id])
+        for number in 0..<4 {
+            let text = """
+                From: anna@example.com\r
+                To: support@example.com\r
+                Message-ID: <\(id)-\(number)@example.com>\r
+                Subject: node \(id)\r
+                \r
+                The door is stuck.\r
+
+                """
+            let first = try await channel.submit(.mail(Array(text.utf8)))
+            let again = try await channel.submit(.mail(Array(text.utf8)))
+            #expect(first.caseID == again.caseID && again.duplicate)
+        }
+    }
+}

@@ -1,0 +1,156 @@
+"""Opens the data directories that earlier versions made, on the day on which they were made, and carries them on.
+
+usage: old_data.py                     tries each version-N.tar.gz beside this file
+       old_data.py --make VERSION      makes one; never make a released version's again
+"""
+import importlib
+import json
+import pathlib
+import subprocess
+import sys
+import tarfile
+import time
+
+import grpc_tools.protoc
+from google.protobuf import symbol_database
+
+sys.path.append(f"{sys.path[0]}/../../Support/Python")
+from cluster import CASENODE, PEER, ROOT, Cluster, until
+
+HERE = pathlib.Path(__file__).resolve().parent
+PORT = 7860  # The saved data directories refer to this port.
+OPTIONS = ["--shards", "1", "--log-segment-bytes", "65536"]
+MAIL = "From: Ann <ann@example.net>\nTo: help@example.com\nCc: ben@example.net\nSubject: Mörkt\nMessage-ID: <1@example.net>\n\nIt is dark.\n"
+CREATE = ["case", "create", "--message", "No light.", "--requester-name", "Åsa", "--tag", "lamp", "--field", "order=7", "--as-owner"]
+LIVES = [
+    ["park --reason stock"],
+    ["request-info --text Which?"],
+    ["note --text odd", "propose-solution --note fuse --message Done."],
+    ["escalate --reason angry --to-supervisor"],
+    ["close --notes twice"],
+    ["delete --reason spam"],
+]
+MESSAGES = {
+    "shard-????.sqlite": [("cases", "record", "CaseRecord"), ("changes", "head", "AuditEntry"), ("changes", "salt", "SaltedActor"),
+                          ("changes", "public", "ChangeContents"), ("changes", "staff", "ChangeContents"),
+                          ("keys", "result", "ShardResult"), ("figures", "figures", "CaseFigures"), ("service", "queues", "QueueServices")],
+    "system.sqlite": [("records", "value", "SystemRecord")],
+}
+
+
+def program(version):
+    return [*CASENODE, "--cluster-version-max", str(version)]
+
+
+def answers(cluster, ids):
+    """The answers that every later program must give too, repeated commands among them."""
+    found = [cluster.ctl("sara", "case", verb, id) for id in ids for verb in ("history", "verify")]
+    return found + [
+        cluster.ctl("sara", "case", "list"), cluster.ctl("sara", *CREATE, "--key", "life-0"),
+        cluster.ctl("sara", "intake", "mail", "-", text=MAIL)[0]["id"],
+        cluster.ctl("admin", "queue", "list"), cluster.ctl("admin", "audit", "verify"),
+    ]
+
+
+def assert_kept(old, new, place=""):
+    """A later program may add fields, and change none."""
+    if isinstance(old, dict):
+        for name in old:
+            assert name in new, f"{place}/{name} is gone"
+            assert_kept(old[name], new[name], f"{place}/{name}")
+    elif isinstance(old, list):
+        for pair in zip(old, new, strict=True):
+            assert_kept(*pair, place)
+    else:
+        assert old == new, f"{place}: {old!r} has become {new!r}"
+
+
+def schema(cluster):
+    """Loads the .proto files into Google's library, and returns the numbers and types that must never change."""
+    common, files = pathlib.Path(grpc_tools.__file__).parent / "_proto", sorted(ROOT.glob("Protocol/casecluster/*/*.proto"))
+    assert not grpc_tools.protoc.main(["protoc", f"-I{ROOT}/Protocol", f"-I{common}", f"--python_out={cluster.work}", *map(str, files)])
+    sys.path.append(str(cluster.work))
+    found = {}
+
+    def collect(enumerations, messages):
+        for enumeration in enumerations.values():
+            found[enumeration.full_name] = {value.name: value.number for value in enumeration.values}
+        for message in messages.values():
+            found[message.full_name] = {field.name: [field.number, field.type, field.has_presence] for field in message.fields}
+            collect(message.enum_types_by_name, message.nested_types_by_name)
+    for file in files:
+        described = importlib.import_module(f"casecluster.{file.parent.name}.{file.stem}_pb2").DESCRIPTOR
+        collect(described.enum_types_by_name, described.message_types_by_name)
+    return found
+
+
+def assert_googles_bytes(cluster):
+    """Google's library knows every stored field, and writes the same bytes."""
+    for pattern, columns in MESSAGES.items():
+        for file in cluster.files(1, pattern):
+            for table, column, name in columns:
+                rows = file.execute(f"SELECT {column} FROM {table}").fetchall()
+                assert rows, table
+                for stored, in rows:
+                    message = symbol_database.Default().GetSymbol(f"casecluster.node.{name}").FromString(stored)
+                    message.DiscardUnknownFields()
+                    assert message.SerializeToString(deterministic=True) == stored, f"{table}.{column}"
+
+
+def make(cluster, version):
+    cluster.start([1], *OPTIONS, program=program(version))
+    cluster.add("sara", "--role", "supervisor")
+    cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com", "--hours", "mon-fri 08:00-17:00")
+    ids = [cluster.ctl("sara", "intake", "mail", "-", text=MAIL)[0]["id"]]
+    cluster.ctl("sara", "case", "take", ids[0])
+    for number, life in enumerate(LIVES):
+        ids.append(cluster.ctl("sara", *CREATE, "--key", f"life-{number}")[0]["id"])
+        for step in life:
+            cluster.ctl("sara", "case", *step.split(), ids[-1])
+    made = {"ids": ids, "answers": answers(cluster, ids), "schema": schema(cluster), "at": int(time.time()) + 10}
+    (cluster.work / "made.json").write_text(json.dumps(made))
+    cluster.stop(1)
+    with tarfile.open(HERE / f"version-{version}.tar.gz", "x:gz") as archive:
+        for name in ("data-1", "sara.token", "made.json"):
+            archive.add(cluster.work / name, name)
+
+
+def carry_on(cluster, archive, version):
+    subprocess.run(["tar", "-xf", archive, "--no-same-owner"], cwd=cluster.work, check=True)
+    made = json.loads((cluster.work / "made.json").read_text())
+    assert_kept(made["schema"], schema(cluster))
+    then = cluster.shifted(seconds=made["at"] - int(time.time()))
+    new = [*then, *CASENODE]
+
+    def write(followed):
+        id = made["ids"][0]
+        cluster.ctl("sara", "case", "comment", id, "--text", "Still here.")
+        cluster.ctl("sara", *CREATE)
+        assert cluster.ctl("sara", "case", "verify", id)[0]["valid"]
+        cluster.await_equal_replicas(followed)
+
+    cluster.start([1], *OPTIONS, program=new)
+    assert_kept(made["answers"], answers(cluster, made["ids"]))
+    write(version)
+    join = ["--join", cluster.members(), "--cluster-id", cluster.ctl("admin", "cluster", "status")[0]["cluster_id"]]
+    for node in (2, 3):
+        cluster.launch(node, *join, program=[*then, *program(version)])
+        cluster.ctl("admin", "node", "join", "--id", str(node), "--peer-address", cluster.address(node, PEER), nodes=[1])
+    write(version)
+    for node in (2, 3):
+        cluster.stop(node)
+        cluster.start([node], *join, program=new)
+    until("all nodes have reported", lambda: len(set(cluster.versions()[1])) == 1)
+    newest = cluster.ctl("admin", "cluster", "upgrade")[0]["version"]
+    write(newest)
+    assert_googles_bytes(cluster)
+    print(f"{archive.name}: read as it was; written alone, beside nodes of version {version}, and in version {newest}")
+
+
+if sys.argv[1:2] == ["--make"]:
+    with Cluster(PORT) as cluster:
+        make(cluster, int(sys.argv[2]))
+else:
+    for archive in sorted(HERE.glob("version-*.tar.gz")) or sys.exit("there is no old data"):
+        with Cluster(PORT) as cluster:
+            carry_on(cluster, archive, int(archive.name.removeprefix("version-").removesuffix(".tar.gz")))

@@ -1,0 +1,84 @@
+"""Takes three nodes under load to a new program, back again, and forward for good. No client may see an error.
+
+usage: rolling.py [OLD_CASENODE]      without it, the old program is the new one, told to know only the first version
+"""
+import concurrent.futures
+import contextlib
+import sys
+import threading
+
+sys.path.append(f"{sys.path[0]}/../../Support/Python")
+from cluster import CASENODE, NODES, PATIENCE_SECONDS, Cluster, Refused, until
+
+NEW = CASENODE
+OLD = sys.argv[1:] or [*NEW, "--cluster-version-max", "1"]
+EXIT_CONFIGURATION = 78
+solved = []
+
+
+def work(nodes, done):
+    while not done.is_set():
+        def case(*words):
+            return cluster.ctl("sara", "case", *words, nodes=nodes)[0]
+        id = case("create", "--message", "It is dark.", "--requester-name", "Ann", "--priority", "urgent", "--as-owner")["id"]
+        case("comment", id, "--text", "Which lamp?")
+        case("list")
+        case("propose-solution", id, "--note", "fuse", "--message", "Change the fuse.")
+        solved.append(id)
+
+
+@contextlib.contextmanager
+def load():
+    """Two clients solve cases before, during and after the block. A client's error is raised at its end."""
+    def await_progress():
+        goal = len(solved) + 2
+        until("cases are solved", lambda: len(solved) >= goal or any(client.done() for client in clients))
+    done = threading.Event()
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        clients = [pool.submit(work, nodes, done) for nodes in (NODES, NODES[::-1])]
+        try:
+            await_progress()
+            yield
+            await_progress()
+        finally:
+            done.set()
+    for client in clients:
+        client.result()
+
+
+def restart(node, program, version):
+    with load():
+        cluster.stop(node)
+        cluster.start([node], *options, program=program)
+    cluster.await_equal_replicas(version)
+    print(f"node {node} runs the {'old' if program is OLD else 'new'} program; versions {cluster.versions()}", flush=True)
+
+
+with Cluster() as cluster:
+    options = ["--shards", "3", "--initial-members", cluster.members()]
+    cluster.start(NODES, *options, program=OLD)
+    cluster.add("sara", "--role", "supervisor")
+    old, _ = cluster.versions()
+    for program in (NEW, OLD):
+        for node in NODES:
+            restart(node, program, old)
+    restart(1, NEW, old)
+    new = cluster.versions()[1][0]
+    assert new > old or sys.argv[1:], "the node has not reported its version"
+    with contextlib.suppress(Refused):
+        cluster.ctl("admin", "cluster", "upgrade")
+        assert new == old, "an upgrade was not refused while two nodes were old"
+    for node in NODES[1:]:
+        restart(node, NEW, old)
+    until("all nodes have reported", lambda: cluster.versions() == (old, [new] * 3))
+    with load():
+        assert cluster.ctl("admin", "cluster", "upgrade")[0]["version"] == new
+    cluster.await_equal_replicas(new)
+    for id in solved:
+        assert cluster.ctl("sara", "case", "verify", id)[0]["valid"]
+    if new > old:
+        cluster.stop(3)
+        cluster.launch(3, *options, program=OLD)
+        assert cluster.processes[3].wait(PATIENCE_SECONDS) == EXIT_CONFIGURATION
+        assert f"the cluster has version {new}" in cluster.log(3)
+    print(f"version {old} to {new}: {len(solved)} cases solved meanwhile, no client saw an error")

@@ -1,0 +1,222 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests how customer replies to a solution are handled and counted in the statistics.
+@Suite struct AfterSolutionTests {
+    private var now = Fixture.now
+    private var record: CaseRecord?
+    private var figures = CaseFigures()
+    private var facts = ShardFacts()
+
+    /// Advances the clock by `seconds`, then performs the action.
+    private mutating func act(
+        _ action: CaseAction,
+        by actor: Actor,
+        after seconds: Int64 = 60,
+        mail: MailFacts? = nil
+    ) throws {
+        now = now + .seconds(seconds)
+        var command = Fixture.command(action, by: actor)
+        command.mail = mail
+        let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
+            .get()
+        for more in step.figures(after: record, by: actor).values { figures.add(more) }
+        record = step.record
+    }
+
+    private mutating func act(
+        _ action: CaseAction,
+        by who: Fixture.Who,
+        after seconds: Int64 = 60
+    ) throws {
+        try act(action, by: who.actor, after: seconds)
+    }
+
+    private mutating func solve(_ message: String = "Change the fuse.") throws {
+        try act(.proposeSolution(note: "fuse", message: message), by: .owner)
+    }
+
+    private mutating func askAndSolve() throws {
+        record = nil
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        try solve()
+    }
+
+    private func says(_ text: String) -> CaseAction { .comment(CaseMessage(text: text)) }
+
+    private func refusal(_ action: CaseAction, by who: Fixture.Who) -> CaseRefusal? {
+        Fixture.result(record, action, by: who, at: now).refusal
+    }
+
+    @Test mutating func noReplyNeededRestartsTheReopenWindow() throws {
+        try askAndSolve()
+        try act(says("Thank you!"), by: .requester, after: 6 * 86_400)
+        try act(.thanks, by: .owner)
+        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+        #expect(figures.resolved == 1 && figures.reopened == 0 && figures.thanks == 1)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func noReplyNeededNeverClosesAFollowUp(isTaken: Bool) throws {
+        var new = Fixture.newCase()
+        new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
+        try act(.create(new), by: .requester)
+        if isTaken { try act(.assignToMe, by: .agent) }
+        try act(.thanks, by: .agent)
+        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+        #expect(record?.owner == Fixture.Who.agent.actor.id)
+    }
+
+    @Test mutating func answeredCaseIsResolvedWithoutAnyText() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(says("Change the fuse."), by: .owner)
+        let bare = CaseAction.proposeSolution(note: "", message: "")
+        let step = try Fixture.result(record, bare, by: .owner, at: now).get()
+        #expect(step.record.status == .resolved && step.events.count == 2)
+        facts.version = 4
+        #expect(throws: CaseRefusal.missing(field: "note")) { try act(bare, by: .owner) }
+    }
+
+    @Test mutating func belowVersion5AThankYouKeepsTheAutoCloseDeadline() throws {
+        facts.version = 4
+        try askAndSolve()
+        let closes = now + .days(7)
+        try act(says("Thank you!"), by: .requester, after: 86_400)
+        #expect(record?.status == .open && record?.dueAt == nil && record?.reopenCount == 0)
+        #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
+        try act(.thanks, by: .owner)
+        #expect(record?.status == .resolved && record?.dueAt == closes)
+        #expect(record?.waitsSince == nil && record?.reopenCount == 0)
+        // The customer says thanks again just before the case would close. The case then stays
+        // resolved for at least one more day.
+        try act(says("Thanks again!"), by: .requester, after: 6 * 86_400 - 100)
+        try act(.thanks, by: .owner)
+        #expect(record?.dueAt == now + .days(1))
+        #expect(figures.resolved == 1 && figures.reopened == 0 && figures.thanks == 2)
+    }
+
+    /// Once staff have replied to a message, it can no longer be marked as a mere thank-you.
+    @Test mutating func answeredMessageCannotBeMarkedAsThanks() throws {
+        try askAndSolve()
+        try act(says("And the other lamp?"), by: .requester)
+        try act(says("The same fuse."), by: .owner)
+        #expect(record?.reopenCount == 1)
+        #expect(refusal(.thanks, by: .owner) == .notOwner(action: .thanks))
+        try solve("")
+        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+        #expect(figures.resolved == 2 && figures.reopened == 1)
+    }
+
+    @Test mutating func solutionNeedsNoMessageAfterAReply() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        let silent = CaseAction.proposeSolution(note: "fuse", message: " ")
+        #expect(refusal(silent, by: .owner) == .missing(field: "message"))
+        try act(says("Change the fuse."), by: .owner)
+        try act(silent, by: .owner)
+        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+        try act(.rejectSolution(reason: ""), by: .requester)
+        #expect(refusal(silent, by: .owner) == .missing(field: "message"))
+        try act(says("Oh, now it works."), by: .requester)
+        try act(silent, by: .owner)
+        // A phone call also counts as a reply to the customer.
+        record = nil
+        var call = Fixture.newCase(asOwner: true)
+        call.channel = .call
+        try act(.create(call), by: .owner)
+        try act(silent, by: .owner)
+        #expect(record?.status == .resolved)
+    }
+
+    /// A thank-you message on a closed case creates a follow-up case. Once an agent marks it as a
+    /// thank-you, the statistics no longer count it as a case.
+    @Test mutating func belowVersion5AThankYouFollowUpIsNotCountedAsACase() throws {
+        facts.version = 4
+        var new = Fixture.newCase()
+        new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
+        try act(.create(new), by: .requester)
+        try act(.thanks, by: .agent, after: 90_000)
+        #expect(record?.status == .closed && record?.owner == nil)
+        #expect(figures.created == 0 && figures.closed == 0 && figures.thanks == 1)
+        record = nil
+        try act(.create(Fixture.newCase()), by: .requester)
+        #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
+    }
+
+    /// The auto-close timer restarts only when a message to the customer has been delivered.
+    @Test mutating func autoCloseTimerRestartsOnDelivery() throws {
+        let mail = MailFacts(domain: "example.com", incarnation: 1)
+        func arrived(_ entry: UInt64, isAwaited: Bool = true) -> CaseAction {
+            .delivered(Fixture.report(entry: entry, isAwaited: isAwaited))
+        }
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        try act(
+            .proposeSolution(note: "fuse", message: "Change it."),
+            by: Fixture.Who.owner.actor,
+            mail: mail
+        )
+        #expect(record?.dueAt == nil)
+        let solution = try #require(record?.entryCount) - 2
+        try act(arrived(solution), by: .system, after: 7_200)
+        let closes = now + .days(7)
+        #expect(record?.dueAt == closes)
+        for (action, who) in [
+            (CaseAction.note("He is nice."), Fixture.Who.owner), (.addTag("fuse"), .agent),
+            (.update(FieldUpdate(title: "Lamp")), .requester),
+            (.automaticReply(CaseMessage(text: "On holiday.")), .thirdParty),
+            (arrived(1, isAwaited: false), .system),
+        ] {
+            try act(action, by: who, after: 3_600)
+            #expect(record?.dueAt == closes, "\(action)")
+        }
+        try act(says("And mind the step."), by: Fixture.Who.owner.actor, mail: mail)
+        #expect(record?.dueAt == nil)
+        try act(arrived(try #require(record?.entryCount)), by: .system, after: 60)
+        #expect(record?.dueAt == now + .days(7))
+    }
+
+    /// Compares the statistics of five cases with values counted by hand. Three of the five are
+    /// solved at first contact.
+    @Test mutating func statisticsOfFiveCasesMatchAManualCount() throws {
+        // Case 1: the agent proposes a solution, and the customer does not reply.
+        try askAndSolve()
+        try act(.closeByTimer(asOf: now + .days(7)), by: .system, after: 7 * 86_400)
+        // Case 2: the agent closes the case during a phone call.
+        record = nil
+        var call = Fixture.newCase(asOwner: true)
+        call.channel = .call
+        try act(.create(call), by: .owner)
+        try act(.close(notes: "told her which fuse"), by: .owner)
+        // Case 3: the agent proposes a solution, and the customer says thanks.
+        try askAndSolve()
+        try act(says("Thank you!"), by: .requester)
+        try act(.thanks, by: .owner)
+        try act(.acceptSolution(), by: .requester)
+        // Case 4: an AI agent replies, and another team solves the case.
+        record = nil
+        try act(.create(Fixture.newCase()), by: .requester)
+        var machine = Fixture.Who.ai.actor
+        machine.sendsIn = machine.queues
+        try act(says("Have you tried to switch it on?"), by: machine, after: 1)
+        try act(.transferToQueue(Fixture.otherQueue, reason: "an invoice"), by: .supervisor)
+        try act(.assignToMe, by: .otherTeam)
+        try act(.proposeSolution(note: "paid", message: "It is paid."), by: .otherTeam)
+        try act(.acceptSolution(), by: .requester)
+        // Case 5: the first solution does not help.
+        try askAndSolve()
+        try act(says("It is still dark."), by: .requester)
+        try solve("Then change the lamp.")
+        try act(.acceptSolution(), by: .requester)
+
+        #expect(figures.created == 5 && figures.closed == 5)
+        #expect(figures.solvedAtOnce == 3)
+        #expect(figures.resolved == 6 && figures.reopened == 1 && figures.thanks == 1)
+        // Only written replies by people count as first replies, so the phone call and the AI
+        // agent's reply are excluded.
+        #expect(figures.firstAnswer.count == 4 && figures.firstAnswer.percentile(1) != .seconds(1))
+        #expect(figures.backlog == Backlog())
+    }
+}

@@ -1,0 +1,66 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests where the customer's part of a case begins. `Tests/EndToEnd/Mail/markers.py` tests every route
+/// by which they read it.
+@Suite struct CustomerViewTests {
+    private static let mail = MailFacts(domain: "example.com")
+
+    private func created(_ change: (inout NewCase) -> Void) throws(CaseRefusal) -> CaseStep {
+        var new = Fixture.newCase(asOwner: true)
+        (new.title, new.firstMessage.text) = ("", "She is rude.")
+        change(&new)
+        var command = Fixture.command(.create(new), by: .agent)
+        command.mail = Self.mail
+        return try CaseMachine.step(nil, command, at: Fixture.now, newID: Fixture.id).get()
+    }
+
+    @Test func staffsFirstMessageIsInternalAndTheCustomerWaits() throws {
+        let record = try created { $0.channelInfo = [NamedValue("desk", "4")] }.record
+        #expect(record.publicAfter == 1 && record.waitsSince == Fixture.now)
+        #expect(record.title == "She is rude.")
+        let shown = record.redactedForRequester()
+        #expect(shown.title == "Case \(Fixture.id)" && shown.channelInfo.isEmpty)
+        #expect(try created { $0.title = "Lamp" }.record.publicTitle == "Lamp")
+    }
+
+    @Test func sentFirstMessageIsTheFirstResponse() throws {
+        let step = try created { $0.sendsMessage = true }
+        #expect(step.events.compactMap(\.outgoingMail).map(\.text) == ["She is rude."])
+        #expect(step.record.firstResponseAt == Fixture.now && step.record.waitsSince == nil)
+        #expect(throws: CaseRefusal.noWay(action: .comment)) {
+            try created {
+                $0.sendsMessage = true
+                $0.requester = Requester(principal: .unverified("Lou"), name: "Lou")
+            }
+        }
+    }
+
+    @Test func newCustomerBeginsWithNothing() throws {
+        var record = Fixture.record(.open)
+        (record.entryCount, record.copies) = (9, ["friend@example.com"])
+        func updated(_ update: FieldUpdate) throws -> CaseStep {
+            try Fixture.result(record, .update(update), by: .owner).get()
+        }
+        let changed = try updated(FieldUpdate(requesterAddress: "ben@example.com")).record
+        #expect(changed.publicAfter == 9 && changed.copies.isEmpty && changed.isTitleInternal)
+        #expect(try updated(FieldUpdate(requesterAddress: "")).record.publicAfter == 9)
+        #expect(try updated(FieldUpdate(requesterName: "Anna Berg")).record.publicAfter == 0)
+        let named = try updated(
+            FieldUpdate(title: "Ben's lamp", requesterAddress: "ben@example.com")
+        )
+        #expect(named.record.publicTitle == "Ben's lamp")
+        #expect(named.events.contains(.fieldChanged(name: "title", from: "", to: "Ben's lamp")))
+    }
+
+    @Test func exactCopiesLeaveOutWhoeverArrivedMeanwhile() throws {
+        var record = Fixture.record(.open)
+        record.copies = ["ben@example.com", "late@example.com"]
+        var command = Fixture.command(.comment(CaseMessage(text: "Yes.")), by: .owner)
+        command.mail = Self.mail
+        command.copies = CopyChoice(added: ["ben@example.com"], isExact: true)
+        let step = try CaseMachine.step(record, command, at: Fixture.now).get()
+        #expect(step.events.first?.outgoingMail?.mail.copies == ["ben@example.com"])
+    }
+}

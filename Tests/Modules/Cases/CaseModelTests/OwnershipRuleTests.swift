@@ -1,0 +1,175 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Goal: a case is assigned only to eligible agents, and returns to its queue position if they
+/// don't accept it.
+extension RuleTests {
+    @Test func offerRequiresASuitableAgent() {
+        let record = Fixture.record(.new)
+        func offer(_ agent: AgentFacts, by who: Fixture.Who = .system) -> CaseRefusal? {
+            Fixture.result(record, .assign(agent), by: who).refusal
+        }
+        var agent = Fixture.freeAgent
+        #expect(offer(agent) == nil)
+        agent.isAvailable = false
+        #expect(offer(agent) == .unsuitableAgent(id: agent.id, reason: "not available"))
+        agent = AgentFacts(id: agent.id, role: .agent, teams: [Fixture.billing])
+        #expect(offer(agent) == .unsuitableAgent(id: agent.id, reason: "not in the case's team"))
+        agent = AgentFacts(id: PrincipalID("ai-1"), role: .aiAgent, teams: [Fixture.support])
+        #expect(
+            offer(agent, by: .supervisor)
+                == .unsuitableAgent(id: agent.id, reason: "neither an agent nor a supervisor")
+        )
+    }
+
+    @Test func declinedCaseKeepsItsQueuePosition() {
+        for origin in [CaseStatus.new, .escalated] {
+            var record = Fixture.record(origin)
+            let place = record.queuedAt
+            record =
+                Fixture.result(record, .assign(Fixture.freeAgent), by: .system).value?.record
+                ?? record
+            #expect(record.assignedFrom == origin)
+            let decline = CaseAction.decline(reason: "")
+            let later = Fixture.now + .seconds(60)
+            let back = Fixture.result(record, decline, by: .system, at: later).value?.record
+            #expect(back?.status == origin && back?.queuedAt == place)
+            #expect(back?.declinedBy == Fixture.freeAgent.id)
+            #expect((back?.escalation != nil) == (origin == .escalated))
+            let again = CaseAction.assign(Fixture.freeAgent)
+            // The same agent may be offered the case again. Choosing the next agent is the
+            // dispatcher's job.
+            #expect(Fixture.result(back, again, by: .system, at: later).value != nil)
+            #expect(Fixture.result(back, again, by: .supervisor, at: later).value != nil)
+        }
+    }
+
+    @Test func anEscalationToASupervisorIsForSupervisors() {
+        var record = Fixture.record(.escalated)
+        record.escalation?.target = .supervisor
+        #expect(Fixture.result(record, .assignToMe, by: .agent).refusal == .needsSupervisor)
+        #expect(
+            Fixture.result(record, .assign(Fixture.freeAgent), by: .system).refusal
+                == .needsSupervisor
+        )
+        #expect(Fixture.result(record, .assignToMe, by: .supervisor).value?.record.status == .open)
+        let boss = AgentFacts(id: PrincipalID("bea"), role: .supervisor, teams: [])
+        let offered = Fixture.result(record, .assign(boss), by: .system).value?.record
+        #expect(offered?.status == .assigned && offered?.escalation?.target == .supervisor)
+    }
+
+    @Test func anEscalationToATeamIsForThatTeam() {
+        var record = Fixture.record(.escalated)
+        record.escalation?.target = .team(Fixture.billing)
+        #expect(
+            Fixture.result(record, .assignToMe, by: .agent).refusal
+                == .wrongTeam(team: Fixture.billing)
+        )
+        let agent = AgentFacts(id: PrincipalID("xerxes"), role: .agent, teams: [Fixture.billing])
+        let offered = Fixture.result(record, .assign(agent), by: .system).value?.record
+        #expect(offered?.status == .assigned && offered?.team == Fixture.support)
+        // The case was escalated to the billing team, and each of these actions makes a billing
+        // agent its owner. The case then belongs to billing, but stays in the same queue.
+        let answer = CaseAction.comment(CaseMessage(text: "We look into it."))
+        for (before, action) in [
+            (record, CaseAction.assignToMe), (record, answer), (offered, .accept),
+            (offered, answer),
+        ] {
+            let taken = Fixture.result(before, action, by: .otherTeam).value?.record
+            #expect(taken?.status == .open && taken?.owner == agent.id, "\(action.name)")
+            #expect(taken?.team == Fixture.billing && taken?.queue == Fixture.queue.id)
+        }
+        // If a supervisor who belongs to no team takes the case, the case's team does not change.
+        let boss = Fixture.result(record, .assignToMe, by: .supervisor).value?.record
+        #expect(boss?.owner != nil && boss?.team == Fixture.support)
+    }
+
+    @Test func replyingToAQueuedCaseTakesOwnership() {
+        let answer = CaseMessage(text: "We look into it.")
+        var command = Fixture.command(.comment(answer), by: .agent)
+        // An agent who replies to a waiting case becomes its owner, even if they are at their case
+        // limit. The customer should keep talking to the same agent.
+        #expect(!command.needsRoom)
+        command.assignment = AssignmentFacts(room: .full(maximum: 1))
+        let taken = CaseMachine.step(Fixture.record(.new), command, at: Fixture.now).value?.record
+        #expect(taken?.status == .open && taken?.owner == Fixture.Who.agent.actor.id)
+    }
+
+    @Test func answerWithoutTakingIsWithdrawn() {
+        let command = Fixture.command(.answerWithoutTaking("We look into it."), by: .supervisor)
+        func result(under version: ClusterVersion) -> Result<CaseStep, CaseRefusal> {
+            let facts = ShardFacts(version: version)
+            return CaseMachine.step(Fixture.record(.new), command, at: Fixture.now, facts: facts)
+        }
+        let waits = result(under: 4).value?.record
+        #expect(waits?.status == .new && waits?.firstResponseAt == Fixture.now)
+        #expect(waits?.waitsSince == nil)
+        #expect(result(under: 5).refusal == .invalid(field: "action", reason: "was withdrawn"))
+    }
+
+    @Test func anEscalationToAQueueMovesThere() {
+        let action = CaseAction.escalate(
+            reason: "an invoice",
+            target: .queue(Fixture.otherQueue.id),
+            summary: ""
+        )
+        var command = Fixture.command(action, by: .owner)
+        let open = Fixture.record(.open)
+        #expect(
+            CaseMachine.decide(open, command, at: Fixture.now).refusal
+                == .missing(field: "escalationQueue")
+        )
+        command.escalationQueue = Fixture.otherQueue
+        let moved = CaseMachine.step(open, command, at: Fixture.now).value?.record
+        #expect(moved?.queue == Fixture.otherQueue.id && moved?.team == Fixture.billing)
+        #expect(moved?.owner == nil && moved?.queuedAt == Fixture.now)
+    }
+
+    @Test func reassignmentAllowsAnyAgentExceptAI() {
+        var agent = AgentFacts(
+            id: PrincipalID("xerxes"),
+            role: .agent,
+            teams: [Fixture.billing],
+            isAvailable: false
+        )
+        let open = Fixture.record(.open)
+        let moved = Fixture.result(open, .reassign(agent, reason: ""), by: .supervisor).value?
+            .record
+        #expect(
+            moved?.owner == agent.id && moved?.status == .assigned && moved?.assignedFrom == .new
+        )
+        agent.role = .aiAgent
+        #expect(Fixture.result(open, .reassign(agent, reason: ""), by: .supervisor).refusal != nil)
+        #expect(
+            Fixture.result(open, .transferToAgent(agent, reason: ""), by: .owner).refusal != nil
+        )
+        agent = AgentFacts(id: PrincipalID("olle"), role: .agent, teams: [Fixture.support])
+        #expect(
+            Fixture.result(open, .reassign(agent, reason: ""), by: .supervisor).refusal
+                == .unsuitableAgent(id: agent.id, reason: "owns it already")
+        )
+    }
+
+    @Test func transferOfAQueuedCaseToTheSameQueueIsRefused() {
+        let action = CaseAction.transferToQueue(Fixture.queue, reason: "")
+        #expect(
+            Fixture.result(Fixture.record(.new), action, by: .agent).refusal
+                == .invalid(field: "queue", reason: "waits there already")
+        )
+        #expect(
+            Fixture.result(Fixture.record(.open), action, by: .owner).value?.record.status == .new
+        )
+    }
+
+    @Test func reopeningTakesOwnershipExceptForSupervisors() {
+        let record = Fixture.record(.resolved)
+        let reopen = CaseAction.reopen(reason: "dark again")
+        func owner(_ who: Fixture.Who) -> PrincipalID? {
+            Fixture.result(record, reopen, by: who).value?.record.owner
+        }
+        #expect(owner(.owner) == PrincipalID("olle"))
+        #expect(owner(.supervisor) == PrincipalID("olle"))
+        #expect(owner(.agent) == PrincipalID("anders"))
+    }
+}

@@ -1,0 +1,517 @@
+import CaseModel
+import Primitives
+
+/// Random values of every stored type, from a seed.
+struct RandomValues {
+    var random: SeededGenerator
+
+    init(seed: UInt64) { random = SeededGenerator(seed: seed) }
+
+    mutating func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
+    mutating func flag() -> Bool { random.next() & 1 == 1 }
+
+    /// Returns a number of random magnitude, so that every varint length is covered.
+    mutating func number() -> UInt64 { random.next() >> UInt64(below(64)) }
+
+    mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
+
+    mutating func maybe<Value>(_ body: (inout Self) -> Value) -> Value? {
+        flag() ? body(&self) : nil
+    }
+
+    mutating func list<Value>(_ body: (inout Self) -> Value) -> [Value] {
+        (0..<below(4)).map { _ in body(&self) }
+    }
+
+    mutating func text() -> String {
+        let pieces = [
+            "", "a", "å", "lamp", "\u{0}", "東京", "e\u{301}", "é", "🙂", " ", "\r\n", "x-y",
+        ]
+        return (0..<below(5)).map { _ in pick(pieces) }.joined()
+    }
+
+    mutating func bytes(_ count: Int) -> [UInt8] {
+        (0..<count).map { _ in UInt8(truncatingIfNeeded: random.next()) }
+    }
+
+    mutating func digest() -> SHA256Digest { SHA256Digest(hashing: bytes(4)) }
+    mutating func time() -> Timestamp { Timestamp(rawValue: Int64(bitPattern: random.next())) }
+    mutating func principal() -> PrincipalID { PrincipalID(text()) }
+    mutating func queue() -> QueueID { QueueID(text()) }
+    mutating func team() -> TeamID { TeamID(text()) }
+    mutating func role() -> Role { pick(Role.allCases) }
+    mutating func status() -> CaseStatus { pick(CaseStatus.allCases) }
+    mutating func action() -> ActionName { pick(ActionName.allCases) }
+    mutating func priority() -> Priority { pick(Priority.allCases) }
+    mutating func channel() -> Channel { pick(Channel.allCases) }
+    mutating func pair() -> NamedValue { NamedValue(text(), text()) }
+    mutating func survey() -> Survey { Survey(rating: bytes(1)[0], text: text()) }
+    mutating func epoch() -> Epoch { Epoch(incarnation: number(), term: Term(number())) }
+    mutating func limit() -> UInt32 { UInt32(truncatingIfNeeded: number()) }
+
+    mutating func caseID() -> CaseID {
+        CaseID(
+            tick: random.next() >> 24,
+            shard: ShardID(UInt16(below(1024))),
+            sequence: UInt64(below(1024))
+        )
+    }
+
+    mutating func link() -> CaseLink { CaseLink(kind: pick(LinkKind.allCases), other: caseID()) }
+
+    mutating func requester() -> Requester {
+        Requester(principal: principal(), name: text(), address: text(), phone: text())
+    }
+
+    mutating func target() -> EscalationTarget {
+        pick([.queue(queue()), .team(team()), .supervisor])
+    }
+
+    mutating func escalation() -> Escalation {
+        Escalation(by: principal(), reason: text(), target: target())
+    }
+
+    mutating func pendingReason() -> PendingReason {
+        pick([.requester, .external(party: text(), reason: text())])
+    }
+
+    mutating func queueFacts() -> QueueFacts { QueueFacts(id: queue(), team: team()) }
+
+    mutating func agentFacts() -> AgentFacts {
+        AgentFacts(id: principal(), role: role(), teams: list { $0.team() }, isAvailable: flag())
+    }
+
+    mutating func actor() -> Actor {
+        Actor(
+            id: principal(),
+            role: role(),
+            teams: list { $0.team() },
+            queues: list { $0.queue() },
+            sendsIn: list { $0.queue() },
+            aliases: list { $0.principal() },
+            directoryVersion: number(),
+            origin: text()
+        )
+    }
+
+    mutating func attachment() -> Attachment {
+        Attachment(fileName: text(), mediaType: text(), byteCount: number(), sha256: digest())
+    }
+
+    mutating func interaction() -> Interaction {
+        let length = below(9)
+        return Interaction(
+            channel: channel(),
+            externalKey: text(),
+            sentAt: time(),
+            info: list { $0.pair() },
+            attachments: list { $0.attachment() },
+            raw: bytes(length),
+            sentTo: text()
+        )
+    }
+
+    mutating func message() -> CaseMessage {
+        CaseMessage(text: text(), interaction: maybe { $0.interaction() }, from: text())
+    }
+
+    mutating func newCase() -> NewCase {
+        NewCase(
+            title: text(),
+            requester: requester(),
+            channel: channel(),
+            channelInfo: list { $0.pair() },
+            firstMessage: message(),
+            queue: queueFacts(),
+            priority: priority(),
+            tags: list { $0.text() },
+            fields: list { $0.pair() },
+            links: list { $0.link() },
+            asOwner: flag(),
+            alsoFor: list { $0.queueFacts() },
+            acknowledgement: text()
+        )
+    }
+
+    mutating func mailFacts() -> MailFacts { MailFacts(domain: text(), incarnation: number()) }
+
+    mutating func report() -> DeliveryReport {
+        DeliveryReport(
+            entry: number(),
+            recipient: text(),
+            failure: text(),
+            isAwaited: flag(),
+            isAnswer: flag()
+        )
+    }
+
+    mutating func deliveryResult() -> DeliveryResult {
+        DeliveryResult(
+            caseID: caseID(),
+            entry: number(),
+            copy: limit(),
+            attempt: limit(),
+            recipient: text(),
+            outcome: pick([
+                .arrived, .refused(text()),
+                .postponed(text(), pause: TimeSpan(milliseconds: Int64(below(1_000_000)))),
+            ]),
+            salt: bytes(16)
+        )
+    }
+
+    mutating func update() -> FieldUpdate {
+        FieldUpdate(
+            title: maybe { $0.text() },
+            requesterName: maybe { $0.text() },
+            requesterAddress: maybe { $0.text() },
+            requesterPhone: maybe { $0.text() },
+            priority: maybe { $0.priority() },
+            fields: list { $0.pair() }
+        )
+    }
+
+    mutating func record() -> CaseRecord {
+        var record = CaseRecord(
+            id: caseID(),
+            requester: requester(),
+            queue: queue(),
+            team: team(),
+            at: time()
+        )
+        record.version = number()
+        record.changeVersion = number()
+        record.status = status()
+        record.title = text()
+        record.channel = channel()
+        record.channelInfo = list { $0.pair() }
+        record.updatedAt = time()
+        record.owner = maybe { $0.principal() }
+        record.ownerRole = maybe { $0.role() }
+        record.ownershipVersion = number()
+        record.priority = priority()
+        record.tags = list { $0.text() }
+        record.fields = list { $0.pair() }
+        record.links = list { $0.link() }
+        record.escalation = maybe { $0.escalation() }
+        record.assignedFrom = maybe { $0.status() }
+        record.declinedBy = maybe { $0.principal() }
+        record.queuedAt = time()
+        record.returnedFrom = maybe { $0.role() }
+        record.backSince = maybe { $0.time() }
+        record.parkedReason = maybe { $0.text() }
+        record.pendingReason = maybe { $0.pendingReason() }
+        record.resolvedAt = maybe { $0.time() }
+        record.reopenWindow = maybe { TimeSpan(milliseconds: $0.time().rawValue) }
+        record.lastWordAt = maybe { $0.time() }
+        record.undelivered = limit()
+        record.solutionAfter = number()
+        record.answeredSolution = maybe {
+            AnsweredSolution(at: $0.time(), reopenWindow: .days(7), after: $0.number())
+        }
+        record.isRejected = flag()
+        record.silence = maybe {
+            Silence(
+                since: $0.time(),
+                solvedFor: .days(7),
+                remindAt: $0.time(),
+                mailDomain: $0.text()
+            )
+        }
+        record.isForged = flag()
+        record.isUnanswered = flag()
+        record.closesNotBefore = maybe { $0.time() }
+        record.answers = limit()
+        record.hasAskedTwice = flag()
+        record.hasSpoken = flag()
+        record.wasHandedOn = flag()
+        record.dueAt = maybe { $0.time() }
+        record.closedAt = maybe { $0.time() }
+        record.archivedAt = maybe { $0.time() }
+        record.reopenCount = limit()
+        record.firstResponseAt = maybe { $0.time() }
+        record.entryCount = number()
+        record.auditHead = digest()
+        record.survey = maybe { $0.survey() }
+        record.alsoFor = list { $0.queueFacts() }
+        record.ownedSince = maybe { $0.time() }
+        record.waitsSince = maybe { $0.time() }
+        record.workedOnSince = maybe { $0.time() }
+        record.workTime = .seconds(Int64(below(100)))
+        record.answerClock = maybe { $0.clock() }
+        record.solutionClock = maybe { $0.clock() }
+        record.draftEntry = number()
+        record.copies = list { $0.text() }
+        record.isUnread = flag()
+        record.helpCalls = list {
+            HelpCall(reason: $0.pick(HelpReason.allCases), since: $0.time(), isOver: $0.flag())
+        }
+        let (mover, instant) = (principal(), time())
+        if flag() { record.moved = QueueMove(of: record, by: mover, at: instant) }
+        return record
+    }
+
+    mutating func clock() -> ServiceClock {
+        ServiceClock(nearAt: time(), dueAt: time(), stage: pick([.running, .near, .late]))
+    }
+
+    mutating func silence() -> SilenceRule {
+        SilenceRule(
+            remindsAfter: maybe { .seconds(Int64($0.below(100))) },
+            reminder: text(),
+            solves: flag(),
+            farewell: text()
+        )
+    }
+
+    mutating func service() -> QueueService {
+        let level = ServiceLevel(
+            pick(ServicePromise.allCases),
+            maybe { $0.priority() },
+            within: .seconds(Int64(below(100)))
+        )
+        let opening = OpeningHours.Opening(from: 480, to: 1_020)
+        let hours = OpeningHours(
+            text: text(),
+            zone: text(),
+            week: flag() ? [] : .init(repeating: .init([opening]), count: 7),
+            holidays: [Int64(below(100))],
+            offsets: [OpeningHours.Offset(from: time(), ahead: .seconds(3_600))]
+        )
+        return QueueService(
+            levels: [level],
+            hours: hours,
+            callsForHelp: flag(),
+            silence: silence(),
+            team: maybe { $0.team() }
+        )
+    }
+
+    mutating func caseAction() -> CaseAction {
+        switch action() {
+        case .create, .createAsOwner: .create(newCase())
+        case .comment: .comment(message())
+        case .automaticReply: .automaticReply(message())
+        case .note: .note(text())
+        case .draft: .draft(text())
+        case .answerWithoutTaking: .answerWithoutTaking(text())
+        case .assign: .assign(agentFacts())
+        case .decline: .decline(reason: text())
+        case .escalate: .escalate(reason: text(), target: target(), summary: text())
+        case .callForHelp: .callForHelp(pick(HelpReason.allCases))
+        case .markSender: .markSender(Sender(address: text(), kind: pick(SenderKind.allCases)))
+        case .forward: .forward(to: text(), text: text(), entry: number())
+        case .split: .split(entry: number(), defaultQueue: Fixture.queue)
+        case .review: .review(Review(mark: limit(), remarks: text()))
+        case .followQueue: .followQueue(team())
+        case .park: .park(reason: text(), until: maybe { $0.time() })
+        case .requestInfo: .requestInfo(question: text(), keepsOpen: flag())
+        case .waitForExternal: .waitForExternal(party: text(), reason: text())
+        case .proposeSolution: .proposeSolution(note: text(), message: text())
+        case .acceptSolution: .acceptSolution(words: text())
+        case .rejectSolution: .rejectSolution(reason: text())
+        case .reopen: .reopen(reason: text())
+        case .close: .close(notes: text())
+        case .transferToQueue: .transferToQueue(queueFacts(), reason: text())
+        case .transferToAgent: .transferToAgent(agentFacts(), reason: text())
+        case .reassign: .reassign(agentFacts(), reason: text())
+        case .release: .release(note: text())
+        case .delete: .delete(reason: text())
+        case .erase: .erase(reason: text())
+        case .update: .update(update())
+        case .addTag: .addTag(text())
+        case .removeTag: .removeTag(text())
+        case .link: .link(link())
+        case .attachInteraction: .attachInteraction(interaction(), text: text())
+        case .submitSurvey: .submitSurvey(survey())
+        case .closeByTimer: .closeByTimer(asOf: time())
+        case .archive: .archive(boundary: time())
+        case .delivered: .delivered(report())
+        case .deliveryFailed: .deliveryFailed(report())
+        case .serviceLevel: .serviceLevel(pick(ServiceGoal.allCases))
+        case let name: Fixture.action(name, by: .owner)
+        }
+    }
+
+    mutating func command() -> CaseCommand {
+        CaseCommand(
+            actor: actor(),
+            target: maybe { $0.caseID() },
+            action: caseAction(),
+            expectedVersion: maybe { $0.number() },
+            salt: bytes(16),
+            reopenWindow: TimeSpan(milliseconds: Int64(bitPattern: random.next())),
+            queuesWhereCommentPends: list { $0.queue() },
+            escalationQueue: maybe { $0.queueFacts() },
+            mail: maybe { $0.mailFacts() },
+            assignment: maybe { $0.assignmentFacts() },
+            copies: CopyChoice(added: list { $0.text() }, removed: list { $0.text() })
+        )
+    }
+
+    mutating func assignmentFacts() -> AssignmentFacts {
+        let room: Room =
+            flag()
+            ? .full(maximum: limit())
+            : .reserved(Reservation(epoch: epoch(), number: number()))
+        return AssignmentFacts(
+            room: maybe { _ in room },
+            owner: maybe { OwnerFacts(id: $0.principal(), isThere: $0.flag()) },
+            offerTime: maybe { .seconds(Int64($0.below(100))) }
+        )
+    }
+
+    mutating func event() -> CaseEvent {
+        switch below(24) {
+        case 0: .created(newCase())
+        case 1: .statusChanged(from: status(), to: status(), action: action(), reason: text())
+        case 2:
+            .ownerChanged(
+                from: maybe { $0.principal() },
+                to: maybe { $0.principal() },
+                role: maybe { $0.role() }
+            )
+        case 3: .queueChanged(from: queue(), to: queueFacts())
+        case 4: .commentAdded(message(), byThirdParty: flag())
+        case 5: .noteAdded(text: text(), interaction: maybe { $0.interaction() })
+        case 6: .escalated(escalation())
+        case 7: .parked(reason: text(), until: maybe { $0.time() })
+        case 8: .waiting(pendingReason(), solvedFor: maybe { _ in .days(7) })
+        case 9: .assignedFrom(status(), until: maybe { $0.time() })
+        case 10: .declined(by: principal())
+        case 11: .resolved(at: time(), dueAt: time())
+        case 12: .reopened
+        case 13: .fieldChanged(name: text(), from: text(), to: text())
+        case 14: .tagChanged(tag: text(), added: flag())
+        case 15: .linked(link())
+        case 16: .interactionAttached(interaction(), text: text())
+        case 17: .surveySubmitted(survey())
+        case 18: .deliveryEnded(report())
+        case 19: .serviceLevel(pick(ServiceGoal.allCases), isLate: flag())
+        case 20: .drafted(text: text())
+        case 21: .calledForHelp(pick(HelpReason.allCases))
+        case 22: .helped
+        default: .erased(reason: text())
+        }
+    }
+
+    mutating func refusal() -> CaseRefusal {
+        switch below(21) {
+        case 0: .notFound
+        case 1: .wrongStatus(action: action(), status: status())
+        case 2: .wrongRole(action: action(), role: role())
+        case 3: .notOwner(action: action())
+        case 4: .notRequester
+        case 5: .wrongTeam(team: team())
+        case 6: .missing(field: text())
+        case 7: .invalid(field: text(), reason: text())
+        case 8: .tooLong(field: text(), limit: limit())
+        case 9: .staleVersion(current: number())
+        case 10: .unsuitableAgent(id: principal(), reason: text())
+        case 11: .needsSupervisor
+        case 12: .overLimit(agent: principal(), maximum: limit())
+        case 13: .notDue(dueAt: time())
+        case 14: .alreadyDone(action: action())
+        case 15: .keyReused
+        case 16: .queueClosed(queue())
+        case 17: .ownerAtWork(principal())
+        case 18: .notByLink(action: action())
+        case 19: .draftsOnly(queue())
+        case 20: .noWay(action: action())
+        default: .staleEpoch
+        }
+    }
+
+    mutating func shardCommand() -> ShardCommand {
+        switch below(17) {
+        case 0:
+            .onCase(
+                command(),
+                IdempotencyScope(
+                    principal: principal(),
+                    method: text(),
+                    key: text(),
+                    requestHash: digest()
+                )
+            )
+        case 1: .claim(key: text(), channel: principal(), contentHash: digest())
+        case 2: .recordClaim(key: text(), channel: principal(), caseID: caseID())
+        case 3: .sweep(epoch: epoch(), asOf: time(), limit: limit())
+        case 4: .beginNight(epoch: epoch(), night: number(), boundary: time())
+        case 5: .archivePage(epoch: epoch(), night: number(), boundary: time(), limit: limit())
+        case 6: .ownerGone(epoch: epoch(), principal: principal(), limit: limit())
+        case 7: .ownerBack(epoch: epoch(), principal: principal())
+        case 8: .closeQueue(queue(), until: maybe { $0.time() })
+        case 9:
+            .beginDelivery(
+                caseID(),
+                entry: number(),
+                copy: limit(),
+                attempt: limit(),
+                lasting: .seconds(Int64(below(100)))
+            )
+        case 10: .endDelivery(deliveryResult())
+        case 11:
+            .offer(
+                epoch: epoch(),
+                caseID(),
+                to: agentFacts(),
+                reservation: number(),
+                lasting: maybe { .seconds(Int64($0.below(100))) }
+            )
+        case 12: .endReservations(epoch: epoch(), through: number())
+        case 13: .setService(version: number(), QueueServices([queue(): service()]))
+        case 14: .retryDeliveries(of: maybe { $0.caseID() }, limit: limit())
+        case 15: .refuseMail(key: text(), RefusedMail(from: text(), reason: text()))
+        default: .allowAutomatic(address: text(), perHour: limit())
+        }
+    }
+
+    mutating func stamped() -> StampedShardCommand {
+        StampedShardCommand(at: time(), command: shardCommand())
+    }
+
+    mutating func shardResult() -> ShardResult {
+        switch below(4) {
+        case 0:
+            .accepted(
+                CaseReceipt(
+                    id: caseID(),
+                    version: number(),
+                    status: status(),
+                    owner: maybe { $0.principal() },
+                    at: time()
+                )
+            )
+        case 1: .refused(refusal())
+        case 2: .claimed(caseID: maybe { $0.caseID() })
+        default: .swept(count: limit(), more: flag(), nextDueAt: maybe { $0.time() })
+        }
+    }
+
+    mutating func auditEntry() -> AuditEntry {
+        let outline = CaseOutline(
+            status: status(),
+            queue: queue(),
+            team: TeamID(text()),
+            priority: .high,
+            queuedAt: time()
+        )
+        return AuditEntry(
+            caseID: caseID(),
+            version: number(),
+            at: time(),
+            actor: principal(),
+            role: role(),
+            action: .park,
+            before: flag() ? outline : nil,
+            after: outline,
+            publicDigest: maybe { $0.digest() },
+            previous: digest()
+        )
+    }
+}
+
+extension LinkKind {
+    static let allCases: [LinkKind] = [.followUpOf, .relatedTo, .followedUpBy]
+}

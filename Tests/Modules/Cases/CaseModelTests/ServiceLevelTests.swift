@@ -1,0 +1,180 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests service level deadlines and when a case counts as late.
+@Suite struct ServiceLevelTests {
+    private static let service = QueueService(levels: [
+        ServiceLevel(.firstAnswer, within: .seconds(1_000)),
+        ServiceLevel(.firstAnswer, .urgent, within: .seconds(100)),
+        ServiceLevel(.nextAnswer, within: .seconds(2_000)),
+        ServiceLevel(.solution, within: .seconds(5_000)),
+    ])
+
+    private var now = Fixture.now
+    private var record: CaseRecord?
+
+    /// Advances the clock by `seconds`, then performs the action.
+    private mutating func act(
+        _ action: CaseAction,
+        by who: Fixture.Who,
+        after seconds: Int64 = 10
+    ) throws {
+        now = now + .seconds(seconds)
+        let result = CaseMachine.step(
+            record,
+            Fixture.command(action, by: who),
+            at: now,
+            facts: ShardFacts(service: [Fixture.queue.id: Self.service]),
+            newID: Fixture.id
+        )
+        record = try result.get().record
+    }
+
+    /// Returns the seconds left until the goal's deadline, or nil if there is no deadline.
+    private func left(_ goal: ServiceGoal) -> Int64? {
+        record?.promisedAt(goal).map { ($0 - now).milliseconds / 1_000 }
+    }
+
+    @Test mutating func clocksRunWhileTheCustomerWaits() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        #expect(left(.answer) == 1_000 && left(.solution) == 5_000)
+        // The customer's second message does not postpone the deadline for the staff reply.
+        try act(.comment(CaseMessage(text: "Hello?")), by: .requester)
+        #expect(left(.answer) == 990)
+        try act(.assignToMe, by: .owner)
+        try act(.update(FieldUpdate(priority: .urgent)), by: .owner)
+        #expect(left(.answer) == 70)
+        try act(.comment(CaseMessage(text: "We look.")), by: .owner)
+        #expect(left(.answer) == nil && left(.solution) == 4_960)
+        // The solution clock pauses while the case waits for the customer.
+        try act(.requestInfo(question: "Which lamp?"), by: .owner)
+        #expect(left(.solution) == nil)
+        try act(.comment(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
+        #expect(left(.answer) == 2_000 && left(.solution) == 4_950)
+        try act(.proposeSolution(note: "fuse", message: "A new fuse."), by: .owner)
+        #expect(left(.answer) == nil && left(.solution) == nil)
+        try act(.rejectSolution(reason: ""), by: .requester, after: 70)
+        #expect(left(.answer) == 2_000 && left(.solution) == 4_940)
+        try act(.close(notes: "done"), by: .owner)
+        #expect(record?.timers.isEmpty == true)
+    }
+
+    @Test mutating func deadlineIsMarkedNearThenLateAndNeverEarly() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        for (time, isLate) in [(Int64(800), false), (200, true)] {
+            #expect(throws: CaseRefusal.self) {
+                try act(.serviceLevel(.answer), by: .system, after: time - 1)
+            }
+            let version = record?.changeVersion
+            try act(.serviceLevel(.answer), by: .system, after: 1)
+            #expect(record?.clock(.answer)?.stage == (isLate ? .late : .near))
+            // Marking a deadline as near or missed leaves `changeVersion` unchanged, so agents'
+            // commands get no version conflict.
+            #expect(record?.changeVersion == version)
+        }
+        #expect(throws: CaseRefusal.self) {
+            try act(.serviceLevel(.answer), by: .system, after: 9_000)
+        }
+    }
+
+    /// A deadline that was marked `near` or `late` keeps that mark when its timer is paused. It
+    /// never gets the same mark twice.
+    @Test mutating func pausingKeepsNearAndLateMarks() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        try act(.serviceLevel(.solution), by: .system, after: 3_990)
+        for (worked, stage) in [(Int64(500), ServiceClock.Stage.near), (1_000, .late)] {
+            if stage == .late { try act(.serviceLevel(.solution), by: .system, after: 500) }
+            try act(.requestInfo(question: "Which one?"), by: .owner, after: worked)
+            #expect(left(.solution) == nil && record?.timers.map(\.kind) == [.silence])
+            try act(.comment(CaseMessage(text: "That one.")), by: .requester, after: 90_000)
+            #expect(record?.solutionClock?.stage == stage)
+            #expect(record?.timers.contains { $0.kind == .solution } == (stage == .near))
+        }
+    }
+
+    /// If the deadline has already passed, the case skips the `near` mark and is marked `late`.
+    @Test mutating func missedDeadlineSkipsTheNearMark() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        try act(.requestInfo(question: "Which one?"), by: .owner, after: 6_000)
+        try act(.comment(CaseMessage(text: "That one.")), by: .requester)
+        try act(.serviceLevel(.solution), by: .system, after: 0)
+        #expect(record?.solutionClock?.stage == .late)
+    }
+
+    /// The statistics count each deadline once: when it is met, or when it is marked as late.
+    @Test mutating func statisticsCountEachDeadlineOnce() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        var counts: [[UInt64]] = []
+        for (action, who, seconds) in [
+            (CaseAction.serviceLevel(.answer), Fixture.Who.system, Int64(800)),
+            (.serviceLevel(.answer), .system, 200), (.requestInfo(question: "Which?"), .owner, 10),
+            (.comment(CaseMessage(text: "That.")), .requester, 10),
+            (.proposeSolution(note: "fuse", message: "A fuse."), .owner, 10),
+            (.rejectSolution(reason: "No."), .requester, 10), (.close(notes: "spam"), .owner, 10),
+        ] {
+            let before = record
+            now = now + .seconds(seconds)
+            let command = Fixture.command(action, by: who)
+            let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
+            let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
+            record = step.record
+            let figures = step.figures(after: before, by: command.actor).values
+            counts.append([
+                figures.reduce(0) { $0 + $1.promised }, figures.reduce(0) { $0 + $1.inTime },
+            ])
+        }
+        // Each pair is [deadlines counted, deadlines met] for one action above. The second action
+        // marks the reply deadline as missed. `proposeSolution` meets two deadlines: reply and
+        // solution. `close` meets one more.
+        #expect(counts == [[0, 0], [1, 0], [0, 0], [0, 0], [2, 2], [0, 0], [1, 1]])
+    }
+
+    /// The statistics record which deadlines were met, and by whom.
+    @Test mutating func statisticsCountMetDeadlines() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        for (time, inTime) in [(Int64(10), UInt64(1)), (3_000, 0)] {
+            try act(.comment(CaseMessage(text: "And?")), by: .requester)
+            let before = record
+            now = now + .seconds(time)
+            let command = Fixture.command(.comment(CaseMessage(text: "Soon.")), by: .owner)
+            let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
+            let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
+            record = step.record
+            let figures = step.figures(after: before, by: command.actor)
+            #expect(
+                figures.values.map(\.promised) == [1] && figures.values.map(\.inTime) == [inTime]
+            )
+            #expect(figures.keys.first?.agent == command.actor.id)
+        }
+    }
+
+    @Test func openingTimeSkipsNightsAndHolidays() {
+        // 1970-01-01 was a Thursday. The time zone is UTC+2 at first and UTC+1 from Saturday on.
+        let hours = OpeningHours(
+            week: [OpeningHours.Day](
+                repeating: .init([.init(from: 480, to: 720), .init(from: 780, to: 1_020)]),
+                count: 5
+            ) + [.init(), .init()],
+            holidays: [1],
+            offsets: [
+                .init(from: .zero, ahead: .seconds(7_200)),
+                .init(from: .zero + .days(2), ahead: .seconds(3_600)),
+            ]
+        )
+        func at(_ day: Int64, _ hour: Int64) -> Timestamp {
+            .zero + .seconds((day * 24 + hour) * 3_600)
+        }
+        // Counting starts on Thursday at 09:00 UTC. It skips the lunch break, the Friday holiday
+        // and the weekend.
+        #expect(hours.adding(.seconds(3_600), to: at(0, 9)) == at(0, 10))
+        #expect(hours.adding(.seconds(3 * 3_600), to: at(0, 9)) == at(0, 13))
+        #expect(hours.adding(.seconds(6 * 3_600), to: at(0, 9)) == at(4, 8))
+        #expect(hours.time(from: at(0, 9), to: at(4, 8)) == .seconds(6 * 3_600))
+        #expect(hours.time(from: at(1, 0), to: at(4, 7)) == .seconds(0))
+    }
+}

@@ -1,0 +1,176 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests questions that get no reply. The queue is open from 08:00 to 17:00, Monday to Friday,
+/// except for one Tuesday holiday.
+@Suite struct SilenceTests {
+    private static let mail = MailFacts(domain: "example.com", incarnation: 1)
+    /// A Thursday, at three in the afternoon: day 20,790 since 1970.
+    private static let thursday = Timestamp(rawValue: 20_790 * 86_400_000 + 15 * 3_600_000)
+    private static let hours = OpeningHours(
+        week: (0..<7).map { .init($0 < 5 ? [OpeningHours.Opening(from: 480, to: 1_020)] : []) },
+        holidays: [20_795]
+    )
+
+    private var now = thursday
+    private var record: CaseRecord?
+    private var events: [CaseEvent] = []
+    private var rule = SilenceRule()
+    private var version = ClusterVersion.newest
+
+    private mutating func act(
+        _ action: CaseAction,
+        by who: Fixture.Who,
+        at time: Timestamp? = nil
+    ) throws {
+        now = time ?? now
+        var command = Fixture.command(action, by: who)
+        command.reopenWindow = .days(5)
+        command.mail = Self.mail
+        command.actor.sendsIn = command.actor.queues
+        let service = QueueService(hours: Self.hours, silence: rule)
+        let facts = ShardFacts(service: [Fixture.queue.id: service], version: version)
+        let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
+            .get()
+        (record, events) = (step.record, step.events)
+    }
+
+    private mutating func ask(keepsOpen: Bool = false) throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        try act(.requestInfo(question: "Which lamp?", keepsOpen: keepsOpen), by: .owner)
+        #expect(record?.timers.isEmpty == true, "nobody has read the question yet")
+    }
+
+    private mutating func arrive() throws {
+        let question = events.firstIndex { $0.outgoingMail != nil } ?? 0
+        let entry = (record?.entryCount ?? 0) - UInt64(events.count - question - 1)
+        try act(.delivered(Fixture.report(entry: entry)), by: .system)
+    }
+
+    private func due(_ kind: CaseTimer.Kind) -> Timestamp? {
+        record?.timers.first { $0.kind == kind }?.at
+    }
+
+    @Test mutating func silentCustomerIsRemindedOnceThenTheCaseReopens() throws {
+        try ask()
+        try arrive()
+        // The reminder is due after three working days (Friday, Monday, Wednesday). The wait ends
+        // four working days later, after another weekend.
+        let (reminder, end) = (now + .days(6), now + .days(12))
+        #expect(due(.remind) == reminder && due(.silence) == end)
+        #expect(throws: CaseRefusal.notDue(dueAt: reminder)) {
+            try act(.remind, by: .system, at: reminder + TimeSpan(milliseconds: -1))
+        }
+        rule.reminder = "Are you there?"
+        let version = record?.changeVersion
+        try act(.remind, by: .system, at: reminder)
+        #expect(events.first?.outgoingMail?.text == "Are you there?")
+        #expect(record?.changeVersion == version && record?.status == .pending)
+        // Sending the reminder does not extend the customer's time to reply, and no second reminder
+        // is scheduled.
+        #expect(due(.remind) == nil && due(.silence) == end)
+        try act(.delivered(Fixture.report(isAwaited: false)), by: .system)
+        #expect(due(.silence) == end)
+        try act(.noAnswer, by: .system, at: end)
+        #expect(record?.status == .open && record?.owner == Fixture.Who.owner.actor.id)
+        #expect(record?.isUnanswered == true && record?.mayBeOver == true)
+        #expect(record?.waitsSince == nil)
+    }
+
+    /// This holds also for a question that was asked before the upgrade.
+    @Test mutating func silenceNeverResolvesACase() throws {
+        (rule, version) = (SilenceRule(solves: true), 4)
+        try ask()
+        try arrive()
+        version = 5
+        try act(.noAnswer, by: .system, at: due(.silence))
+        #expect(record?.status == .open && events.allSatisfy { $0.outgoingMail == nil })
+    }
+
+    @Test(arguments: [
+        CaseAction.comment(CaseMessage(text: "Restart it.")), .requestInfo(question: "Better?"),
+    ])
+    mutating func silenceAfterAnAIAgentsAnswerEscalates(answer: CaseAction) throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .ai)
+        #expect(due(.silence) == nil, "the customer still waits")
+        try act(answer, by: .ai)
+        try arrive()
+        let end = try #require(due(.silence))
+        let replied = Fixture.result(
+            record,
+            .comment(CaseMessage(text: "No.")),
+            by: .requester,
+            at: now
+        )
+        #expect(replied.value?.record.timers.isEmpty == true)
+        try act(.noAnswer, by: .system, at: end)
+        #expect(record?.status == .escalated && record?.owner == nil)
+        #expect(record?.escalation?.target == .queue(Fixture.queue.id))
+    }
+
+    @Test mutating func belowVersion5NoReplyResolvesTheCaseIfConfigured() throws {
+        version = 4
+        rule = SilenceRule(remindsAfter: nil, endsAfter: .days(1), solves: true)
+        try ask()
+        try arrive()
+        let friday = now + .days(1)
+        #expect(due(.remind) == nil && due(.silence) == friday)
+        try act(.noAnswer, by: .system, at: friday)
+        #expect(record?.status == .resolved && record?.dueAt == nil)
+        try arrive()
+        #expect(record?.dueAt == now + .days(5))
+        // The customer can still reopen the case by replying.
+        try act(.comment(CaseMessage(text: "I was away.")), by: .requester)
+        #expect(record?.status == .open)
+    }
+
+    /// A case with a forged sender address gets no automatic mail. The mail would reach a person
+    /// who may never have contacted us.
+    @Test mutating func forgedSenderGetsNoAutomaticMail() throws {
+        rule = SilenceRule(solves: true)
+        var new = Fixture.newCase()
+        let forged = NamedValue(Interaction.sender, Interaction.forged)
+        new.firstMessage.interaction = Interaction(channel: .email, info: [forged])
+        try act(.create(new), by: .requester)
+        try act(.assignToMe, by: .owner)
+        try act(.requestInfo(question: "Was it you?"), by: .owner)
+        try arrive()
+        #expect(due(.remind) == nil && due(.silence) != nil)
+        #expect(record?.silence?.mailDomain == "")
+    }
+
+    @Test mutating func keepsOpenPreventsAutomaticResolution() throws {
+        version = 4
+        rule = SilenceRule(endsAfter: .seconds(7_200), solves: true)
+        try ask(keepsOpen: true)
+        try arrive()
+        // The agent's comment restarts the two-hour timeout on Thursday at 16:00. Only one working
+        // hour is left that day, so the timeout ends on Friday.
+        try act(.comment(CaseMessage(text: "The red one?")), by: .owner, at: now + .seconds(3_600))
+        try arrive()
+        #expect(due(.silence) == Self.thursday + .seconds(18 * 3_600))
+        try act(.noAnswer, by: .system, at: due(.silence))
+        #expect(record?.status == .open)
+    }
+
+    /// A case that is parked without an end time, or waits for an external party, eventually
+    /// reopens.
+    @Test mutating func caseParkedWithoutAnEndTimeEventuallyReopens() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        for action in [
+            CaseAction.park(reason: "stock", until: nil),
+            .waitForExternal(party: "help@carrier.example", reason: "parcel"),
+        ] {
+            try act(action, by: .owner)
+            let back = try #require(due(.silence))
+            #expect(record?.timers.map(\.kind) == [.silence] && back > now + .days(7))
+            #expect(throws: CaseRefusal.self) { try act(.resume, by: .system, at: back) }
+            try act(.noAnswer, by: .system, at: back)
+            #expect(record?.status == .open)
+        }
+    }
+}

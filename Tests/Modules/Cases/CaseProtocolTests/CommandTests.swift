@@ -1,0 +1,307 @@
+import CaseModel
+import CaseProtocol
+import Primitives
+import Testing
+
+@Suite struct CommandTests {
+
+    private typealias Action = PBExecuteRequest.Action
+
+    private func action(_ wire: Action?) throws -> CaseAction {
+        try PBExecuteRequest.with { $0.action = wire }.caseAction(directory: TestDirectory())
+    }
+
+    @Test func everyWireActionConvertsToTheModel() throws {
+        let pairs: [(Action, CaseAction)] = [
+            (.comment(.with { $0.text = "t" }), .comment(CaseMessage(text: "t"))),
+            (.note(.with { $0.text = "t" }), .note("t")),
+            (.assign(.with { $0.agent = "anna" }), .assign(TestDirectory.anna)),
+            (
+                .assign(.with { ($0.agent, $0.reason) = ("anna", "r") }),
+                .assign(TestDirectory.anna, reason: "r")
+            ),
+            (.accept(.init()), .accept),
+            (.decline(.with { $0.reason = "r" }), .decline(reason: "r")),
+            (.assignToMe(.init()), .assignToMe),
+            (
+                .escalate(.with { ($0.reason, $0.summary, $0.target) = ("r", "s", .supervisor) }),
+                .escalate(reason: "r", target: .supervisor, summary: "s")
+            ),
+            (
+                .park(.with { ($0.reason, $0.until) = ("r", 5) }),
+                .park(reason: "r", until: Timestamp(rawValue: 5))
+            ),
+            (.park(.with { $0.reason = "r" }), .park(reason: "r", until: nil)),
+            (
+                .requestInfo(.with { ($0.text, $0.keepOpen) = ("q", true) }),
+                .requestInfo(question: "q", keepsOpen: true)
+            ),
+            (.helped(.init()), .helped), (.takeBack(.init()), .takeBack),
+            (.answerWithoutTaking(.with { $0.text = "a" }), .answerWithoutTaking("a")),
+            (
+                .waitForExternal(.with { ($0.party, $0.reason) = ("p", "r") }),
+                .waitForExternal(party: "p", reason: "r")
+            ),
+            (.draft(.with { $0.text = "d" }), .draft("d")), (.resume(.init()), .resume),
+            (
+                .proposeSolution(.with { ($0.note, $0.message) = ("n", "m") }),
+                .proposeSolution(note: "n", message: "m")
+            ),
+            (.acceptSolution(.with { $0.text = "Thanks" }), .acceptSolution(words: "Thanks")),
+            (.rejectSolution(.with { $0.reason = "r" }), .rejectSolution(reason: "r")),
+            (.reopen(.with { $0.reason = "r" }), .reopen(reason: "r")),
+            (.close(.with { $0.text = "n" }), .close(notes: "n")),
+            (
+                .transferToQueue(.with { ($0.queue, $0.reason) = ("billing", "r") }),
+                .transferToQueue(TestDirectory.billing, reason: "r")
+            ),
+            (
+                .transferToAgent(.with { $0.agent = "anna" }),
+                .transferToAgent(TestDirectory.anna, reason: "")
+            ),
+            (.reassign(.with { $0.agent = "anna" }), .reassign(TestDirectory.anna, reason: "")),
+            (.delete(.with { $0.reason = "r" }), .delete(reason: "r")),
+            (.restore(.init()), .restore),
+            (.erase(.with { $0.reason = "r" }), .erase(reason: "r")),
+            (.withdraw(.init()), .withdraw),
+            (.thanks(.init()), .thanks), (.markRead(.init()), .markRead),
+            (.update(.with { $0.title = "t" }), .update(FieldUpdate(title: "t"))),
+            (.addTag(.with { $0.text = "t" }), .addTag("t")),
+            (.removeTag(.with { $0.text = "t" }), .removeTag("t")),
+            (
+                .link(.with { ($0.kind, $0.caseID) = (.relatedTo, "\(Fixture.caseID)") }),
+                .link(CaseLink(kind: .relatedTo, other: Fixture.caseID))
+            ),
+            (
+                .submitSurvey(Survey(rating: 5, text: "t")),
+                .submitSurvey(Survey(rating: 5, text: "t"))
+            ),
+        ]
+        for (wire, expected) in pairs { #expect(try action(wire) == expected) }
+        // `pairs` has one entry per action, except that park and assign have two each.
+        #expect(pairs.count == 36)
+    }
+
+    @Test func anUpdateCarriesWhatIsSetAndNothingElse() throws {
+        let wire = PBUpdateAction.with {
+            $0.requesterName = ""
+            $0.requesterAddress = "a"
+            $0.requesterPhone = "+46"
+            $0.priority = .urgent
+            $0.fields = [NamedValue("n", "")]
+        }
+        let expected = FieldUpdate(
+            requesterName: "",
+            requesterAddress: "a",
+            requesterPhone: "+46",
+            priority: .urgent,
+            fields: [NamedValue("n", "")]
+        )
+        #expect(try action(.update(wire)) == .update(expected))
+    }
+
+    @Test func everyValidationErrorNamesItsField() {
+        let long = Fixture.tooLong
+        let (name, pair) = (Fixture.longName, NamedValue("", ""))
+        let faults: [(Action?, String)] = [
+            (nil, "action"), (.comment(.init()), "comment.text"),
+            (.comment(.with { $0.text = long }), "comment.text"), (.note(.init()), "note.text"),
+            (.assign(.init()), "assign.agent"),
+            (.assign(.with { $0.agent = "nobody" }), "assign.agent"),
+            (.assign(.with { $0.agent = name }), "assign.agent"),
+            (.assign(.with { ($0.agent, $0.reason) = ("anna", long) }), "assign.reason"),
+            (
+                .escalate(.with { ($0.reason, $0.target) = ("r", .team(.init("none"))) }),
+                "escalate.target.team"
+            ),
+            (
+                .escalate(.with { ($0.reason, $0.target) = ("r", .queue(.init("none"))) }),
+                "escalate.target.queue"
+            ),
+            (.decline(.with { $0.reason = long }), "decline.reason"),
+            (.escalate(.init()), "escalate.reason"),
+            (.escalate(.with { $0.reason = "r" }), "escalate.target"),
+            (.park(.init()), "park.reason"),
+            (.park(.with { ($0.reason, $0.until) = ("r", -1) }), "park.until"),
+            (.requestInfo(.init()), "request_info.text"),
+            (.waitForExternal(.init()), "wait_for_external.party"),
+            (.waitForExternal(.with { $0.party = "p" }), "wait_for_external.reason"),
+            (
+                .proposeSolution(.with { ($0.note, $0.message) = ("n", long) }),
+                "propose_solution.message"
+            ),
+            (.rejectSolution(.with { $0.reason = long }), "reject_solution.reason"),
+            (.reopen(.with { $0.reason = long }), "reopen.reason"),
+            (.close(.with { $0.text = long }), "close.text"),
+            (.transferToQueue(.init()), "transfer_to_queue.queue"),
+            (.transferToQueue(.with { $0.queue = "none" }), "transfer_to_queue.queue"),
+            (
+                .transferToQueue(.with { ($0.queue, $0.reason) = ("billing", long) }),
+                "transfer_to_queue.reason"
+            ),
+            (.transferToAgent(.init()), "transfer_to_agent.agent"),
+            (
+                .transferToAgent(.with { ($0.agent, $0.reason) = ("anna", long) }),
+                "transfer_to_agent.reason"
+            ),
+            (.reassign(.init()), "reassign.agent"),
+            (.delete(.with { $0.reason = long }), "delete.reason"),
+            (.erase(.with { $0.reason = long }), "erase.reason"),
+            (.update(.with { $0.title = long }), "update.title"),
+            (.update(.with { $0.requesterName = name }), "update.requester_name"),
+            (.update(.with { $0.requesterAddress = name }), "update.requester_address"),
+            (.update(.with { $0.requesterPhone = name }), "update.requester_phone"),
+            (.update(.with { $0.fields = [pair] }), "update.fields[0].name"),
+            (.update(.with { $0.fields = Array(repeating: pair, count: 65) }), "update.fields"),
+            (.addTag(.init()), "add_tag.text"),
+            (.removeTag(.with { $0.text = name }), "remove_tag.text"),
+            (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
+            (.link(.with { ($0.kind, $0.caseID) = (.relatedTo, "0000000000001") }), "link.case_id"),
+            (.submitSurvey(Survey(rating: 0)), "submit_survey.rating"),
+            (.submitSurvey(Survey(rating: 6)), "submit_survey.rating"),
+            (.submitSurvey(Survey(rating: 1, text: long)), "submit_survey.text"),
+        ]
+        for (wire, expected) in faults {
+            let fault = #expect(throws: RequestError.self) { try action(wire) }
+            #expect(fault?.field == expected)
+        }
+    }
+
+    @Test func textAtTheLimitIsAccepted() throws {
+        let text = String(Fixture.tooLong.dropLast())
+        #expect(try action(.note(.with { $0.text = text })) == .note(text))
+    }
+}
+
+@Suite struct CreateTests {
+    private func new(
+        by actor: Actor = Fixture.staff,
+        _ change: (inout PBCreateRequest) -> Void = { _ in }
+    ) throws(RequestError) -> NewCase {
+        var request = PBCreateRequest.with {
+            $0.message = "hello"
+            $0.requester = Requester(name: "Kim")
+        }
+        change(&request)
+        return try request.newCase(by: actor, directory: TestDirectory())
+    }
+
+    private func field(_ change: (inout PBCreateRequest) -> Void) -> String? {
+        do {
+            _ = try new(change)
+            return nil
+        } catch { return error.field }
+    }
+
+    @Test func minimalRequestGetsTheDefaults() throws {
+        let found = try new()
+        #expect(found.title.isEmpty && found.channel == .api && found.priority == .normal)
+        #expect(found.queue == TestDirectory.fallback && !found.asOwner)
+        #expect(found.firstMessage == CaseMessage(text: "hello"))
+    }
+
+    @Test func everythingIsCarriedOver() throws {
+        let found = try new { request in
+            request.title = "t"
+            request.channel = .call
+            request.channelInfo = [NamedValue("to", "")]
+            request.queue = "billing"
+            request.priority = .high
+            request.tags = ["a"]
+            request.fields = [NamedValue("n", "v")]
+            request.links = [
+                .with {
+                    $0.kind = .followUpOf
+                    $0.caseID = Fixture.caseID.description
+                }
+            ]
+            request.asOwner = true
+        }
+        #expect(found.title == "t" && found.channel == .call && found.asOwner)
+        #expect(found.channelInfo == [NamedValue("to", "")])
+        #expect(found.queue == TestDirectory.billing && found.priority == .high)
+        #expect(found.tags == ["a"] && found.fields == [NamedValue("n", "v")])
+        #expect(found.links == [CaseLink(kind: .followUpOf, other: Fixture.caseID)])
+    }
+
+    @Test func requesterCannotImpersonateAnother() throws {
+        let found = try new(by: Fixture.requester) {
+            $0.requester = Requester(
+                principal: PrincipalID("somebody"),
+                address: "known@example.com"
+            )
+        }
+        #expect(found.requester.principal == Fixture.requester.id)
+    }
+
+    @Test func staffNameTheRequester() throws {
+        func principal(_ change: (inout Requester) -> Void) throws -> String {
+            var requester = Requester()
+            change(&requester)
+            let found = requester
+            return try new { $0.requester = found }.requester.principal.rawValue
+        }
+        #expect(try principal { $0.principal = PrincipalID("rolf") } == "rolf")
+        #expect(try principal { $0.principal = PrincipalID("mailto:Known@Example.com") } == "rolf")
+        #expect(try principal { $0.principal = PrincipalID("visitor:7") } == "visitor:7")
+        let typo = Requester(principal: PrincipalID("rofl"))
+        #expect(field { $0.requester = typo } == "requester.principal")
+        #expect(try principal { $0.address = "known@example.com" } == "rolf")
+        #expect(try principal { $0.address = "x@example.com" } == "mailto:x@example.com")
+        #expect(try principal { $0.phone = "+46" } == "tel:+46")
+        #expect(try principal { $0.name = "Kim" } == "unverified:Kim")
+        #expect(field { $0.requester = Requester() } == "requester")
+    }
+
+    @Test func requesterCannotSetStaffOnlyFields() throws {
+        let link = PBCaseLink.with {
+            $0.kind = .relatedTo
+            $0.caseID = Fixture.caseID.description
+        }
+        let value = NamedValue("n", "")
+        let given: [(String, (inout PBCreateRequest) -> Void)] = [
+            ("links", { $0.links = [link] }), ("queue", { $0.queue = "billing" }),
+            ("priority", { $0.priority = .urgent }), ("tags", { $0.tags = ["vip"] }),
+            ("fields", { $0.fields = [value] }), ("channel", { $0.channel = .call }),
+            ("channel_info", { $0.channelInfo = [value] }),
+        ]
+        for (name, change) in given {
+            let fault = #expect(throws: RequestError.self) {
+                try new(by: Fixture.requester, change)
+            }
+            #expect(fault?.field == name)
+            #expect(field(change) == nil, "staff may")
+        }
+    }
+
+    @Test func aLongNameStillMakesAPrincipal() {
+        for name in [Fixture.longName, String(repeating: "x", count: 320), "👩‍👩‍👧‍👦"] {
+            let found = PrincipalID.unverified(name).rawValue
+            #expect(found.utf8.count <= CaseLimits.nameBytesMax)
+            #expect(found.hasPrefix("unverified:") && found.count > "unverified:".count)
+        }
+    }
+
+    @Test func everyValidationErrorNamesItsField() {
+        let name = Fixture.longName
+        #expect(field { $0.message = "" } == "message")
+        #expect(field { $0.message = Fixture.tooLong } == "message")
+        #expect(field { $0.title = String(repeating: "x", count: 1_025) } == "title")
+        #expect(field { $0.queue = "none" } == "queue")
+        #expect(field { $0.requester?.name = name } == "requester.name")
+        #expect(field { $0.requester?.address = name } == "requester.address")
+        #expect(field { $0.requester?.phone = name } == "requester.phone")
+        #expect(field { $0.requester?.principal = PrincipalID(name) } == "requester.principal")
+        #expect(field { $0.tags = Array(repeating: "t", count: 65) } == "tags")
+        #expect(field { $0.tags = ["a", ""] } == "tags[1]")
+        #expect(field { $0.fields = Array(repeating: NamedValue("", ""), count: 65) } == "fields")
+        #expect(field { $0.fields = [NamedValue("", "v")] } == "fields[0].name")
+        let long = NamedValue("n", String(repeating: "x", count: 4_097))
+        #expect(field { $0.channelInfo = [long] } == "channel_info[0].value")
+        #expect(field { $0.links = Array(repeating: .init(), count: 257) } == "links")
+        #expect(field { $0.links = [.init()] } == "links[0].kind")
+        #expect(
+            field { $0.links = [.with { $0.kind = .relatedTo }] } == "links[0].case_id"
+        )
+    }
+}

@@ -1,0 +1,97 @@
+import CaseClient
+import Testing
+
+@testable import CaseDesk
+
+/// Goal: every message is attributed to its real author.
+@Suite struct ConversationLogTests {
+    private let log = ConversationLog(
+        phrases: .english,
+        record: CaseDetails(),
+        customer: "Ann",
+        name: { $0 == "eva" ? "Eva Lind" : $0 },
+        queues: [.with { $0.addresses = ["mailto:help@example.com"] }]
+    )
+
+    private func markup(
+        _ kind: CaseEntryKind,
+        _ role: PrincipalRole,
+        _ facts: [(String, String)] = []
+    ) -> String {
+        let entry = CaseEntry.with {
+            $0.kind = kind
+            $0.role = role
+            $0.actor = role == .agent ? "eva" : "channel:email:"
+            $0.text = "Words"
+            // Mimic the server, which sets `from` only on messages that the customer did not write.
+            $0.from = kind == .comment ? facts.first { $0.0 == "from" }?.1 ?? "" : ""
+            $0.interaction = facts.map { fact in
+                .init(fact.0, fact.1)
+            }
+        }
+        return log.entries([entry]).map(\.text).joined()
+    }
+
+    @Test func callRecordIsShownAsAStaffEntry() {
+        let call = markup(.created, .requester, [("channel", "call"), ("agent", "eva")])
+        #expect(call.contains(#"class="entry us""#) && call.contains("<b>Eva Lind</b>"))
+        #expect(!call.contains("Ann"))
+    }
+
+    @Test func mailThatClaimsOurAddressIsNotShownAsOurs() {
+        let mail = [("channel", "email"), ("from", "help@example.com"), ("sender", "own-address")]
+        for kind in [CaseEntryKind.created, .comment, .note] {
+            let markup = markup(kind, .intake, mail)
+            #expect(!markup.contains(#"class="entry us""#) && markup.contains("Unverified sender"))
+        }
+        #expect(!markup(.created, .intake, [("sender", "not-proved")]).contains("Unverified"))
+    }
+
+    @Test func entryKeepsItsAuthorWhenTheCustomerChanges() {
+        var log = log
+        log.customerChangedAt = 2
+        let entry = CaseEntry.with {
+            ($0.number, $0.kind, $0.role) = (1, .comment, .requester)
+            $0.actor = "mailto:ben@example.org"
+        }
+        #expect(log.author(entry) == "ben@example.org")
+    }
+
+    @Test func automaticMailIsMarked() {
+        let mail = [("channel", "email"), ("from", "bot@example.com"), ("automatic", "autoReply")]
+        #expect(markup(.note, .intake, mail).contains(#"class="entry machine""#))
+    }
+
+    @Test func customerEntriesHaveTheDefaultStyle() {
+        let mail = [("channel", "email"), ("from", "ann@example.com")]
+        let markup = markup(.created, .requester, mail)
+        #expect(markup.contains(#"class="entry""#) && markup.contains("<b>Ann</b>"))
+    }
+
+    /// If a third party writes to a case, their mail address is shown. Their display name alone
+    /// could impersonate the customer.
+    @Test func thirdPartyIsShownWithTheirAddress() {
+        let mail = [("channel", "email"), ("from", "ben@example.org"), ("from-name", "Ann")]
+        #expect(markup(.comment, .intake, mail).contains("<b>Ann (ben@example.org)</b>"))
+    }
+
+    @Test func caseCreatedByStaffShowsTheirName() {
+        let markup = markup(.created, .agent)
+        #expect(markup.contains("<b>Eva Lind</b>") && markup.contains("Internal note"))
+    }
+
+    @Test func consecutiveFieldChangesAreCollapsed() {
+        let steps = (1...3).map { number in
+            CaseEntry.with {
+                $0.number = UInt64(number)
+                $0.kind = .field
+                $0.field = "tag"
+                $0.to = "tag \(number)"
+                $0.role = .agent
+                $0.actor = "eva"
+            }
+        }
+        let lines = log.entries(steps)
+        #expect(lines.count == 1 && lines[0].text.contains("<details"))
+    }
+}

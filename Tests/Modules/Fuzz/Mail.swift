@@ -1,0 +1,23 @@
+import Mail
+
+/// Parses libFuzzer's input as a mail, a chat, a call and a reply's markup.
+@_cdecl("LLVMFuzzerTestOneInput")
+func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> Int32 {
+    let bytes = Array(UnsafeBufferPointer(start: start, count: count))
+    // A refusal is a correct answer. The fuzzer looks for traps, slow inputs and large allocations.
+    _ = try? ChatParser.parse(bytes)
+    _ = try? CallParser.parse(bytes)
+    _ = AnswerFormat.html(String(decoding: bytes, as: UTF8.self))
+    guard let (contact, _) = try? MailParser.parse(bytes, centre: MailCentre(), keptBytesMax: 2_048)
+    else {
+        return 0
+    }
+    for text in [contact.text, contact.fullText, contact.html] {
+        precondition(text.utf8.count <= IntakeLimits.textBytesMax, "a case can store the text")
+    }
+    precondition(
+        contact.attachments.allSatisfy { contact.files[$0.digest] != nil },
+        "no file is lost"
+    )
+    return 0
+}

@@ -1,0 +1,160 @@
+import Foundation
+import Primitives
+import TestSupport
+import Testing
+
+@testable import CaseServer
+
+@Suite struct DataDirectoryTests {
+    private let temporary: TemporaryDirectory
+
+    init() throws { temporary = try TemporaryDirectory() }
+
+    private func open(
+        _ path: String? = nil,
+        node: UInt64 = 1
+    ) throws(DataDirectoryError) -> DataDirectory {
+        try DataDirectory(
+            path: path ?? temporary.path,
+            newNodeID: NodeID(node),
+            newClusterID: Array(repeating: 7, count: 16)
+        )
+    }
+
+    @Test func identityPersistsAcrossRestarts() throws {
+        let path = temporary.path + "/deep/data"
+        var directory: DataDirectory? = try open(path, node: 5)
+        #expect(directory?.isNew == true)
+        directory = nil
+        let again = try open(path, node: 6)
+        #expect(!again.isNew && again.nodeID == NodeID(5))
+        #expect(again.clusterID == Array(repeating: 7, count: 16))
+    }
+
+    /// Goal: a peer secret is accepted only if it is long enough and only its owner can read the
+    /// file.
+    @Test(arguments: [
+        (name: "good", bytes: 32, mode: 0o600, isTaken: true),
+        (name: "short", bytes: 31, mode: 0o600, isTaken: false),
+        (name: "read by others", bytes: 32, mode: 0o640, isTaken: false),
+        (name: "missing", bytes: 0, mode: 0o600, isTaken: false),
+    ])
+    func peerSecretMustBeLongAndPrivate(
+        secret: (name: String, bytes: Int, mode: Int, isTaken: Bool)
+    ) throws {
+        let directory = try open(temporary.path + "/data")
+        let path = temporary.path + "/peer.secret"
+        if secret.bytes > 0 {
+            try temporary.write(String(repeating: "s", count: secret.bytes), to: "peer.secret")
+            try FileManager.default.setAttributes(
+                [.posixPermissions: secret.mode],
+                ofItemAtPath: path
+            )
+        }
+        var configuration = NodeConfiguration()
+        configuration.peerSecretPath = path
+        do {
+            guard case .secret = try PeerCertificates.find(configuration, directory) else {
+                Issue.record("another protection")
+                return
+            }
+            #expect(secret.isTaken)
+        } catch let error as ConfigurationError {
+            #expect(!secret.isTaken && error.option == "peer-secret-file")
+        }
+    }
+
+    @Test func foreignDirectoryIsRefusedAndUntouched() throws {
+        try temporary.write("mine", to: "thesis.tex")
+        #expect(throws: DataDirectoryError.foreign(path: temporary.path)) { _ = try open() }
+        let names = try FileManager.default.contentsOfDirectory(atPath: temporary.path)
+        #expect(names == ["thesis.tex"])
+    }
+
+    @Test func recoversFromAnInterruptedFirstStart() throws {
+        try temporary.write("casecluster data dir", to: "identity.new")
+        try temporary.write("", to: "lock")
+        let directory = try open()
+        #expect(directory.isNew)
+    }
+
+    /// The exit code lets a process supervisor distinguish a disk failure from a wrong path.
+    @Test func failedSyncExitsWithTheStorageCode() {
+        let sync = DataDirectoryError.failedSync(path: "x", reason: "Input/output error")
+        #expect(NodeExit.code(for: sync) == NodeExit.storage)
+        let path = DataDirectoryError.io(path: "x", reason: "Permission denied")
+        #expect(NodeExit.code(for: path) == NodeExit.configuration)
+    }
+
+    @Test func oneProcessAtATime() throws {
+        let first = try open()
+        #expect(throws: DataDirectoryError.inUse(path: temporary.path)) { _ = try open() }
+        withExtendedLifetime(first) {}
+    }
+
+    @Test(arguments: [
+        ("casecluster data directory\nformat 1\nnode 1\ncluster 07\n", "otherFormat"),
+        ("casecluster data directory\nformat 5\nnode 1\ncluster 07\n", "otherFormat"),
+        ("casecluster data directory\nformat 4\nnode 0\ncluster 07\n", "damaged"),
+        ("casecluster data directory\nnode 1\n", "damaged"),
+        ("casecluster data directory\nformat 4 2\n", "damaged"),
+        ("a diary\n", "foreign"),
+        ("", "foreign"),
+    ])
+    func unreadableIdentityReportsTheReason(text: String, expected: String) throws {
+        try temporary.write(text, to: "identity")
+        let error = #expect(throws: DataDirectoryError.self) { _ = try open() }
+        let found =
+            switch error {
+            case .otherFormat: "otherFormat"
+            case .damaged: "damaged"
+            case .foreign: "foreign"
+            default: "other"
+            }
+        #expect(found == expected)
+        #expect(error?.description.contains(temporary.path) == true)
+        let kept = try String(contentsOfFile: temporary.path + "/identity", encoding: .utf8)
+        #expect(kept == text, "the file is left as it was")
+    }
+
+    @Test func fileWritesAreAtomic() throws {
+        let path = temporary.path + "/token"
+        try DataDirectory.writeDurably([1, 2, 3], to: path, mode: 0o600)
+        let attributes = try FileManager.default.attributesOfItem(atPath: path)
+        #expect(attributes[.posixPermissions] as? Int == 0o600)
+        #expect(FileManager.default.contents(atPath: path) == Data([1, 2, 3]))
+        // Writing over a directory fails and leaves no temporary file behind.
+        try FileManager.default.createDirectory(
+            atPath: temporary.path + "/taken/full",
+            withIntermediateDirectories: true
+        )
+        #expect(throws: DataDirectoryError.self) {
+            try DataDirectory.writeDurably([1], to: temporary.path + "/taken", mode: 0o600)
+        }
+        let names = try FileManager.default.contentsOfDirectory(atPath: temporary.path).sorted()
+        #expect(names == ["taken", "token"])
+    }
+
+    @Test func directoryOfAnotherNodeOrClusterIsRefused() throws {
+        var directory: DataDirectory? = try open(node: 2)
+        directory = nil
+        _ = directory
+        let (path, cluster) = (temporary.path, [UInt8](repeating: 7, count: 16))
+        func claim(_ node: UInt64?, _ cluster: [UInt8]?) throws(DataDirectoryError) {
+            _ = try DataDirectory(
+                path: path,
+                newNodeID: NodeID(9),
+                newClusterID: Array(repeating: 9, count: 16),
+                expectedNode: node.map { NodeID($0) },
+                expectedCluster: cluster
+            )
+        }
+        let mine = DataDirectoryError.otherNode(path: path, found: NodeID(2), expected: NodeID(3))
+        #expect(throws: mine) { try claim(3, cluster) }
+        #expect(throws: DataDirectoryError.otherCluster(path: path)) {
+            try claim(2, Array(repeating: 8, count: 16))
+        }
+        try claim(2, cluster)
+        try claim(nil, nil)
+    }
+}

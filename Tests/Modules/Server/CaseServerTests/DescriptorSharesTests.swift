@@ -1,0 +1,24 @@
+import Testing
+
+@testable import CaseServer
+
+/// The listeners together never get more file descriptors than the node can spare.
+@Suite struct DescriptorSharesTests {
+    @Test(arguments: [512, 1_024, 4_096, 20_000, 524_288], [1, 16, 64, 1_024])
+    func sharesFitTheFileDescriptorLimit(descriptors: Int, shards: Int) {
+        let shares = DescriptorShares(descriptors: descriptors, shards: shards, loops: 8)
+        let listeners = shares.peers + shares.calls + shares.desk + DescriptorShares.probes
+        let stores = (shards + 1) * DescriptorShares.replicaMax
+        #expect(shares.isTight || listeners + stores + DescriptorShares.othersMax <= descriptors)
+        #expect(min(shares.peers, shares.calls, shares.desk) >= DescriptorShares.listenerMin)
+    }
+
+    /// A node must have enough connections with 1,024 file descriptors, the default limit under
+    /// service managers.
+    @Test func defaultLimitOf1024DescriptorsIsEnough() {
+        let shares = DescriptorShares(descriptors: 1_024, shards: 16, loops: 8)
+        #expect(!shares.isTight)
+        #expect(shares.desk >= 250)
+        #expect(shares.calls >= 250)
+    }
+}

@@ -1,0 +1,118 @@
+import CaseModel
+import CaseProtocol
+import RPC
+import Testing
+
+@testable import CaseServer
+@testable import CaseServices
+
+/// Tests the per-caller limits on open watches.
+struct WatchPlacesTests {
+    @Test func oldestWatchIsEvictedAtThePerCallerLimit() {
+        var places = WatchPlaces()
+        let evas = (0..<WatchPlaces.callerMax).map { _ in
+            places.begin(PrincipalID("eva"), isCustomer: false).id
+        }
+        #expect(places.begin(PrincipalID("sam"), isCustomer: false).leaver == nil)
+        #expect(places.begin(PrincipalID("eva"), isCustomer: false).leaver == evas[0])
+        places.end(evas[0])
+        places.end(evas[1])
+        #expect(places.begin(PrincipalID("eva"), isCustomer: false).leaver == nil)
+        for id in evas { places.end(id) }
+        #expect(places.count == 3)
+    }
+
+    @Test func customerWatchesAreEvictedForStaff() {
+        var places = WatchPlaces()
+        func fill(_ role: String, isCustomer: Bool) -> [UInt64] {
+            var ids: [UInt64] = []
+            while places.count < WatchPlaces.nodeMax {
+                let name = PrincipalID("\(role) \(ids.count / WatchPlaces.callerMax)")
+                ids.append(places.begin(name, isCustomer: isCustomer).id)
+            }
+            return ids
+        }
+        let eva = places.begin(PrincipalID("eva"), isCustomer: false).id
+        let customers = fill("customer", isCustomer: true)
+        #expect(places.begin(PrincipalID("sam"), isCustomer: false).leaver == customers[0])
+        places.end(customers[0])
+        let ann = places.begin(PrincipalID("ann"), isCustomer: true)
+        #expect(ann.leaver == customers[1])
+        for id in customers + [ann.id] { places.end(id) }
+        _ = fill("agent", isCustomer: false)
+        let late = places.begin(PrincipalID("late"), isCustomer: true)
+        #expect(late.leaver == late.id, "a customer takes nothing from staff")
+        places.end(late.id)
+        #expect(places.begin(PrincipalID("kim"), isCustomer: false).leaver == eva)
+    }
+}
+
+/// Tests watch streams as the agents' web UI uses them.
+@Suite(.timeLimit(.minutes(2))) struct DeskWatchTests {
+
+    /// When changes are sent in a batch, they carry no resume tokens. One token for the whole batch
+    /// follows in a heartbeat. Each change also includes the case's previous state.
+    @Test func batchedChangesShareOneResumeToken() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        let stream = try node.watch(.with { $0.gatherMs = 300 }, token: boss)
+        var reader = stream.messages.makeAsyncIterator()
+        let first = try #require(try await reader.next())
+        #expect(try PBWatchEvent(decoding: first, from: .response).heartbeat)
+        let one = try await node.create("one", token: boss).caseID
+        let take = PBExecuteRequest.Action.assignToMe(.init())
+        _ = try await node.execute(one, take, token: boss)
+        _ = try await node.execute(one, .note(.with { $0.text = "mine" }), token: boss)
+        var events: [PBWatchEvent] = []
+        var token = ""
+        while events.count < 3 || token.isEmpty, let bytes = try await reader.next() {
+            let event = try PBWatchEvent(decoding: bytes, from: .response)
+            if !event.heartbeat { events.append(event) }
+            token = event.resumeToken
+        }
+        stream.cancel()
+        #expect(events.allSatisfy { $0.resumeToken.isEmpty && $0.caseID == one })
+        #expect(events.map(\.version) == [1, 2, 3])
+        #expect(events.map { $0.before != nil } == [true, true, false], "a note moves nothing")
+        #expect(events[0].before == PBWatchPlace(), "it was nowhere")
+        #expect(events[1].before?.status == .new && events[1].owner == "sanna")
+        #expect(events[1].before?.queue == events[1].queue && !events[1].queue.isEmpty)
+
+        let rest = try node.watch(.with { $0.resumeToken = token }, token: boss)
+        var again = rest.messages.makeAsyncIterator()
+        let two = try await node.create("two", token: boss).caseID
+        while let bytes = try await again.next() {
+            let event = try PBWatchEvent(decoding: bytes, from: .response)
+            guard !event.heartbeat else { continue }
+            #expect(event.caseID == two, "all before it was told under the token")
+            break
+        }
+        rest.cancel()
+        try await node.stop()
+    }
+
+    @Test func tooManyWatchesEndTheCallersOldestStream() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        var streams: [RPCClientStream] = []
+        for _ in 0...WatchPlaces.callerMax {
+            let stream = try node.watch(.init(), token: boss)
+            var reader = stream.messages.makeAsyncIterator()
+            _ = try await reader.next()
+            streams.append(stream)
+        }
+        let status = await #expect(throws: RPCStatus.self) {
+            for try await _ in streams[0].messages {}
+        }
+        let refused = try Refused(try #require(status))
+        #expect(refused.code == .resourceExhausted && refused.detail.kind == "watch-replaced")
+        let case1 = try await node.create("one", token: boss).caseID
+        var reader = streams[1].messages.makeAsyncIterator()
+        while let bytes = try await reader.next() {
+            let event = try PBWatchEvent(decoding: bytes, from: .response)
+            if event.caseID == case1 { break }
+        }
+        for stream in streams { stream.cancel() }
+        try await node.stop()
+    }
+}

@@ -1,0 +1,129 @@
+import CaseProtocol
+import Mail
+import Testing
+
+@testable import CaseServer
+
+/// Goal: a reply has exactly the Cc recipients that the customer chose. A failed delivery to a Cc
+/// recipient does not change the case's status.
+extension MailTests {
+    private static let family = """
+        Cc: Ben <ben@kund.example>, Help <help@example.com>, club@lists.example\r
+        List-Id: Club <club.lists.example>\r\n
+        """
+
+    /// Returns the mails that the relay received, keyed by recipient.
+    private func taken(_ scene: Scene) throws -> [String: IncomingContact] {
+        let recipients = scene.relay.commands.filter { $0.hasPrefix("RCPT") }
+            .map { String($0.dropFirst("RCPT TO:<".count).prefix { $0 != ">" }) }
+        let mails = try scene.mails()
+        return Dictionary(zip(recipients, mails)) { $1 }
+    }
+
+    private func say(
+        _ scene: Scene,
+        _ id: String,
+        _ text: String,
+        to added: [String] = [],
+        without removed: [String] = []
+    ) async throws {
+        try await scene.node.call(CasesMethods.execute, token: scene.agent) {
+            $0.caseID = id
+            $0.action = .comment(.with { $0.text = text })
+            $0.copyTo = added
+            $0.without = removed
+        }
+    }
+
+    @Test func replyIsCopiedToTheOriginalRecipients() async throws {
+        try await withNode { scene in
+            try await scene.node.set("mail-rate", to: "0")
+            let made = try await submit(scene, "1@kund.example", Self.family)
+            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
+            try await say(scene, made.caseID, "Byt glödlampan.")
+            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            var mails = try taken(scene)
+            #expect(mails.keys.sorted() == ["ben@kund.example", "rolf@kund.example"])
+            let (own, copy) = try #require(
+                mails["rolf@kund.example"].flatMap { own in
+                    mails["ben@kund.example"].map { (own, $0) }
+                }
+            )
+            #expect(own.copies == ["rolf@kund.example", "ben@kund.example"])
+            #expect(own.copies == copy.copies && own.externalKey != copy.externalKey)
+            #expect(own.text.contains("/case") && !copy.text.contains("desk.example.com"))
+            // Staff remove Ben from Cc and add Cia. The change also applies to later replies.
+            try await say(
+                scene,
+                made.caseID,
+                "E27.",
+                to: ["cia@kund.example"],
+                without: ["BEN@kund.example"]
+            )
+            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            try await say(scene, made.caseID, "Eller LED.")
+            let found = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            #expect(found.copies == ["cia@kund.example"])
+            mails = try taken(scene)
+            #expect(mails["ben@kund.example"]?.text.hasPrefix("Byt") == true)
+            #expect(mails["cia@kund.example"]?.text.hasPrefix("Eller LED.") == true)
+            // The customer's next mail has no Cc, which clears the case's Cc list.
+            let key = try #require(mails["rolf@kund.example"]).externalKey
+            _ = try await submit(scene, "2@kund.example", "In-Reply-To: <\(key)>\r\n", text: "Tack")
+            #expect(try await awaitCase(scene, made.caseID) { _ in true }.copies.isEmpty)
+            let refused = await refusal {
+                try await say(scene, made.caseID, "?", to: ["help+x@example.com"])
+            }
+            #expect(refused?.detail.field == "copy_to")
+        }
+    }
+
+    /// The relay refuses one Cc recipient. The mail to the other Cc recipient bounces later.
+    @Test func failedCcIsReportedWithoutChangingTheStatus() async throws {
+        let refuses: ScriptedRelay.Script = { $0.contains("<ben@") ? "550 no such user" : nil }
+        try await withNode(refuses) { scene in
+            let headers = "Cc: ben@kund.example, cia@kund.example\r\nPrecedence: list\r\n"
+            let made = try await submit(scene, "1@kund.example", headers)
+            try await solve(scene, made.caseID)
+            let told = try await awaitDeliveries(scene, made.caseID, 2)
+            #expect(told.map(\.to).sorted() == ["ben@kund.example", "rolf@kund.example"])
+            let found = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            #expect(found.status == .resolved && found.dueAt > 0)
+            let copy = try #require(
+                try scene.mails()
+                    .first { !$0.text.contains("desk.example.com") }
+            )
+            let report = "X-Failed-Recipients: x\r\nReferences: <\(copy.externalKey)>\r\n"
+            // The bounce includes the header of the undelivered mail.
+            let returned =
+                "Mailbox full\r\n\r\nX-Case-Mail: <\(copy.externalKey)>\r\nSubject: x\r\n"
+            let bounce = try await submit(scene, "3@kund.example", report, text: returned)
+            #expect(bounce.caseID == made.caseID && bounce.status == .resolved)
+            #expect(try await deliveries(scene, made.caseID).last?.to == "cia@kund.example")
+            // Now submit a bounce without the undelivered mail's header. It names only the mail
+            // thread and the failed recipient.
+            let thread = try #require(copy.references.first)
+            let bare = try await submit(
+                scene,
+                "4@kund.example",
+                "X-Failed-Recipients: cia@kund.example\r\nReferences: <\(thread)>\r\n",
+                from: "MAILER-DAEMON <mailer-daemon@kund.example>",
+                text: "Mailbox full"
+            )
+            #expect(bare.caseID == made.caseID && bare.status == .resolved)
+        }
+    }
+
+    /// A queue with two addresses replies from the address that the customer wrote to.
+    @Test func replyIsSentFromTheAddressTheCustomerUsed() async throws {
+        try await withNode { scene in
+            try await scene.node.putQueue("help") { $0.addresses.append("sales@example.com") }
+            let headers = "X-Original-To: sales+spring@example.com\r\nPrecedence: list\r\n"
+            let made = try await submit(scene, "1@kund.example", headers)
+            try await say(scene, made.caseID, "Hej")
+            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            let mail = try MailParser.parse(Array(try #require(scene.relay.mails.first).utf8))
+            #expect(mail.sender.address.value == "sales@example.com")
+        }
+    }
+}

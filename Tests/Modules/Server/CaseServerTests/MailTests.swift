@@ -1,0 +1,373 @@
+import CaseProtocol
+import Foundation
+import HTTP2Transport
+import Mail
+import TestSupport
+import Testing
+
+@testable import CaseServer
+
+/// Goal: a reply reaches its customer. Otherwise the case shows the reason and returns to its
+/// owner.
+/// Method: run a node with a scripted relay that simulates typical failures. (`Tests/EndToEnd/Mail/soak-mail`
+/// tests whole conversations with Exim and Dovecot.)
+@Suite(.timeLimit(.minutes(2))) struct MailTests {
+    struct Scene {
+        let node: RunningNode
+        let relay: ScriptedRelay
+        let intake: String
+        let agent: String
+
+        /// The mails that the relay has seen, parsed.
+        func mails() throws -> [IncomingContact] {
+            try relay.mails.map { raw in
+                // The parser blanks links, so hide them from it.
+                let hidden = raw.replacing("=\r\n", with: "").replacing("#ccl_", with: "#link_")
+                var mail = try MailParser.parse(Array(hidden.utf8))
+                mail.text.replace("#link_", with: "#ccl_")
+                mail.fullText.replace("#link_", with: "#ccl_")
+                return mail
+            }
+        }
+
+        /// The agent takes a case and asks its customer a question.
+        func ask(_ id: String, _ question: String) async throws {
+            _ = try await node.execute(id, .assignToMe(.init()), token: agent)
+            _ = try await node.execute(id, .requestInfo(.with { $0.text = question }), token: agent)
+        }
+    }
+
+    /// Runs `body` with a node, a relay for outgoing mail, and a queue that has an address and
+    /// sends acknowledgements.
+    func withNode(
+        _ script: @escaping ScriptedRelay.Script = { _ in nil },
+        _ body: (Scene) async throws -> Void
+    ) async throws {
+        let node = try await RunningNode.start()
+        let relay = try await ScriptedRelay.start(script)
+        try await node.putQueue("help") {
+            $0.addresses = ["help@example.com"]
+            $0.displayName = "Hjälpen"
+            $0.signature = "Lampor AB"
+            $0.acknowledges = true
+        }
+        try await node.set("mail-relay", to: "smtp://\(relay.address)")
+        try await node.set("desk-address", to: "https://desk.example.com/")
+        let scene = Scene(
+            node: node,
+            relay: relay,
+            intake: try await node.add("mailbox", .intake),
+            agent: try await node.add("sanna", .supervisor)
+        )
+        try await body(scene)
+        try await node.stop()
+        try await relay.stop()
+    }
+
+    func submit(
+        _ scene: Scene,
+        _ id: String,
+        _ headers: String = "",
+        from: String = "Rolf <rolf@kund.example>",
+        subject: String = "Lampan",
+        text: String = "Lampan lyser inte, och jag vet inte varför"
+    ) async throws -> PBSubmitResponse {
+        let mail =
+            "From: \(from)\r\nTo: help@example.com\r\nSubject: \(subject)\r\nMessage-ID: <\(id)>\r\n"
+            + "Content-Type: text/plain; charset=utf-8\r\n\(headers)\r\n\(text)\r\n"
+        return try await scene.node.call(IntakeMethods.submit, token: scene.intake) {
+            $0.contact = .mail(Array(mail.utf8))
+        }
+    }
+
+    /// Polls the case until `isThere` returns true, because mail is processed asynchronously.
+    func awaitCase(
+        _ scene: Scene,
+        _ id: String,
+        _ isThere: (PBCase) -> Bool
+    ) async throws -> PBCase {
+        while true {
+            let found = try await scene.node.get(id, token: scene.agent)
+            if isThere(found) { return found }
+            try await Task.sleep(for: .milliseconds(20))
+        }
+    }
+
+    func deliveries(_ scene: Scene, _ id: String) async throws -> [PBEntry] {
+        try await history(scene, id).filter { $0.kind == .delivery }
+    }
+
+    /// Waits until the case has `count` delivery results.
+    func awaitDeliveries(
+        _ scene: Scene,
+        _ id: String,
+        _ count: Int
+    ) async throws -> [PBEntry] {
+        try await eventually { try await deliveries(scene, id).count >= count }
+        return try await deliveries(scene, id)
+    }
+
+    @Test func repliesAreSentInTheCustomersThread() async throws {
+        try await withNode { scene in
+            let made = try await submit(scene, "1@kund.example")
+            try await solve(scene, made.caseID)
+            #expect(try await awaitDeliveries(scene, made.caseID, 2).map(\.text) == ["", ""])
+            let mails = try scene.mails()
+            #expect(mails.count == 2)
+            let acknowledgement = try #require(mails.first { $0.automatic == .autoReply })
+            #expect(acknowledgement.text.hasPrefix("Tack för ditt meddelande"))
+            #expect(acknowledgement.title == "Vi har tagit emot ditt meddelande")
+            let answer = try #require(mails.first { $0.automatic == .none })
+            #expect(answer.text.contains("Byt glödlampan.") && answer.text.contains("Lampor AB"))
+            // The mail asks the customer whether the solution works. The case can be reopened for 7
+            // days. The mail names the last full day of that period, 6 days from now.
+            let day = Date(timeIntervalSinceNow: 6 * 86_400).ISO8601Format().prefix(10)
+            for words in [
+                "Vi tror att det här löser det.",
+                "Det fungerar: https://desk.example.com/case/works#ccl_",
+                "Det fungerar inte: https://desk.example.com/case/fails#ccl_",
+                "Svarar du senast \(day)",
+            ] {
+                #expect(answer.text.contains(words), "\(answer.text)")
+                #expect(!acknowledgement.text.contains(words))
+            }
+            #expect(answer.title == "Re: Lampan")
+            #expect(answer.fullText.split(separator: "\n").last == "[Case \(made.caseID)]")
+            #expect(answer.sender.displayName == "Hjälpen")
+            #expect(answer.references.contains("1@kund.example"))
+            #expect(answer.references.contains(acknowledgement.externalKey))
+            // The automatic acknowledgement has an empty envelope sender, so it can't bounce.
+            let senders = scene.relay.commands.filter { $0.hasPrefix("MAIL") }
+                .compactMap { $0.split(separator: " ").dropFirst().first }
+            let id = answer.externalKey.prefix { $0 != "@" }
+            #expect(senders.sorted() == ["FROM:<>", "FROM:<help+\(id)@example.com>"])
+            #expect(scene.relay.commands.contains("EHLO example.com"))
+        }
+    }
+
+    @Test func undeliverableReplyReopensTheCaseForItsOwner() async throws {
+        let refuses: ScriptedRelay.Script = { $0.hasPrefix("RCPT") ? "550 no such user" : nil }
+        try await withNode(refuses) { scene in
+            let made = try await submit(scene, "1@kund.example")
+            try await scene.ask(made.caseID, "Vilken sockel?")
+            let found = try await awaitCase(scene, made.caseID) { $0.status == .open }
+            #expect(found.owner == "sanna")
+            let told = try await awaitDeliveries(scene, made.caseID, 2)
+            #expect(told.allSatisfy { $0.text.contains("550 no such user") }, "\(told)")
+            #expect(scene.relay.mails.isEmpty)
+        }
+    }
+
+    /// A mail is retried if the relay is busy. The case shows the problem in the meantime.
+    @Test func aBusyRelayIsTriedAgain() async throws {
+        let isBusy = Locked(true)
+        let busy: ScriptedRelay.Script = { line in
+            line == "." && isBusy.withLock { $0 } ? "451 later" : nil
+        }
+        try await withNode(busy) { scene in
+            let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
+            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
+            let comment = PBTextAction.with { $0.text = "Vi tittar." }
+            _ = try await scene.node.execute(made.caseID, .comment(comment), token: scene.agent)
+            let waiting = try await awaitCase(scene, made.caseID) {
+                $0.deliveries.contains { !$0.problem.isEmpty }
+            }
+            #expect(waiting.deliveries.first?.problem.contains("451 later") == true)
+            isBusy.withLock { $0 = false }
+            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            let keys = try scene.mails().map(\.externalKey)
+            #expect(keys.count == 2 && Set(keys).count == 1, "the same Message-ID")
+        }
+    }
+
+    /// The relay accepts the mail, but a later report says that it could not be delivered.
+    @Test func bounceIsRecordedOnTheCase() async throws {
+        try await withNode { scene in
+            let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
+            try await scene.ask(made.caseID, "Vilken sockel?")
+            _ = try await awaitCase(scene, made.caseID) {
+                $0.status == .pending && $0.deliveries.isEmpty
+            }
+            let key = try #require(scene.mails().first).externalKey
+            let report =
+                "Return-Path: <>\r\nX-Failed-Recipients: rolf@kund.example\r\nReferences: <\(key)>\r\n"
+            let bounce = try await submit(
+                scene,
+                "2@kund.example",
+                report,
+                from: "MAILER-DAEMON <mailer-daemon@kund.example>",
+                text: "Mailbox full"
+            )
+            #expect(bounce.caseID == made.caseID && bounce.status == .open)
+            let told = try await deliveries(scene, made.caseID)
+            #expect(told.last?.text.contains("Mailbox full") == true, "\(told)")
+        }
+    }
+
+    /// A bounce may name the failed recipient without identifying the original mail. It then
+    /// becomes a note on the case that sent mail to that recipient. If there is no such case, the
+    /// bounce is refused.
+    @Test func bounceWithoutAMessageIDOnlyAddsANote() async throws {
+        try await withNode { scene in
+            let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
+            try await scene.ask(made.caseID, "Vilken sockel?")
+            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            func report(_ id: String, on address: String) async throws -> PBSubmitResponse {
+                try await submit(
+                    scene,
+                    id,
+                    "Return-Path: <>\r\n",
+                    from: "<>",
+                    subject: "Undeliverable",
+                    text: "\(address) has no mailbox"
+                )
+            }
+            let known = try await report("2@kund.example", on: "rolf@kund.example")
+            #expect(known.caseID == made.caseID && known.status == .pending)
+            let note = try await history(scene, made.caseID).last
+            #expect(note?.kind == .note)
+            let answers = note?.interaction.first { $0.name == "answers-our-mail" }?.value
+            #expect(answers == "no")
+            let foreign = try await report("3@kund.example", on: "nobody@kund.example")
+            #expect(foreign.outcome == .refused && foreign.caseID.isEmpty)
+            let again = try await report("3@kund.example", on: "nobody@kund.example")
+            #expect(again.outcome == .refused)
+            let refused = try await scene.node.call(IntakeMethods.refused, token: scene.agent)
+            #expect(refused.mails.count == 1, "listed once")
+        }
+    }
+
+    /// An AI agent's reply is sent only if the queue allows it. The mail then says that a program
+    /// wrote it.
+    @Test func aiReplyNeedsPermissionAndIsLabelled() async throws {
+        try await withNode { scene in
+            let robot = try await scene.node.add("robot", .aiAgent) { $0.queues = ["help"] }
+            let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
+            let words = PBTextAction.with { $0.text = "Byt glödlampan." }
+            await #expect(throws: Refused.self) {
+                _ = try await scene.node.execute(made.caseID, .comment(words), token: robot)
+            }
+            _ = try await scene.node.execute(made.caseID, .draft(words), token: robot)
+            try await scene.node.putQueue("help") { $0.aiSendsUnseen = true }
+            _ = try await scene.node.execute(made.caseID, .comment(words), token: robot)
+            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            #expect(scene.relay.mails.count == 1, "a draft is no mail")
+            let mail = try MailParser.parse(Array(try #require(scene.relay.mails.first).utf8))
+            #expect(mail.automatic == .autoReply)
+            #expect(mail.text.hasPrefix("Byt glödlampan."))
+            #expect(mail.text.contains("skrivet av ett program, inte av en människa"))
+            #expect(mail.text.contains("Det fungerar: https://desk.example.com/case/works#"))
+            // The mail has a return address, so that a bounce reaches the case.
+            #expect(
+                scene.relay.commands.contains { $0.hasPrefix("MAIL FROM:<help+") }
+            )
+        }
+    }
+
+    /// The link in a mail only allows viewing and replying to that mail's case.
+    @Test func mailLinkOpensOnlyItsOwnCase() async throws {
+        try await withNode { scene in
+            let made = try await submit(scene, "1@kund.example")
+            let other = try await submit(scene, "2@kund.example", text: "Something else")
+            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            let mail = try scene.mails()
+                .first { $0.fullText.contains(made.caseID) }
+            let words = try #require(mail).text.split(whereSeparator: \.isWhitespace)
+            let link = try #require(words.last { $0.hasPrefix("https://desk.example.com/case#") })
+            let code = String(link.drop { $0 != "#" }.dropFirst())
+            let opened = try await scene.node.call(DirectoryMethods.signIn, token: code)
+            let token = opened.secret
+            let forged = code.dropLast() + (code.hasSuffix("0") ? "1" : "0")
+            await #expect(throws: Refused.self) {
+                try await scene.node.call(DirectoryMethods.signIn, token: String(forged))
+            }
+            let me = try await scene.node.call(DirectoryMethods.me, token: token)
+            #expect(me.onlyCase == made.caseID && me.role == .requester)
+            let answer = PBTextAction.with { $0.text = "It is E27" }
+            _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
+            let list = try await scene.node.call(CasesMethods.list, token: token)
+            #expect(list.cases.map(\.id) == [made.caseID])
+            let counts = try await scene.node.call(CasesMethods.count, token: token) {
+                $0.lists = [PBListRequest()]
+            }
+            #expect(counts.counts == [1])
+            await #expect(throws: Refused.self) {
+                _ = try await scene.node.execute(other.caseID, .comment(answer), token: token)
+            }
+            await #expect(throws: Refused.self) {
+                _ = try await scene.node.create("One more", token: token)
+            }
+            // The link does not allow changing the address or the title, or deleting the case.
+            let elsewhere = PBUpdateAction.with { $0.requesterAddress = "eve@evil.example" }
+            let forbidden: [PBExecuteRequest.Action] = [
+                .update(elsewhere), .update(.with { $0.title = "Mine" }), .delete(.init()),
+            ]
+            for action in forbidden {
+                let refused = await refusal {
+                    try await scene.node.execute(made.caseID, action, token: token)
+                }
+                #expect(refused?.detail.kind == "not-by-link")
+            }
+            // Staff can see that the comment was made through the mail's link.
+            let entries = try await history(scene, made.caseID)
+            let said = entries.first { $0.text == answer.text }
+            #expect(said?.linkSentTo == "rolf@kund.example")
+            #expect(entries.first?.linkSentTo.isEmpty == true)
+            // Signing out of a browser session does not invalidate the link.
+            let session = try await scene.node.call(DirectoryMethods.signIn, token: token)
+            for _ in 0..<2 {
+                try await scene.node.call(DirectoryMethods.signOut, token: session.secret)
+            }
+            _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
+            // After staff correct the customer's address, the link sent to the old address stops
+            // working.
+            _ = try await scene.node.execute(
+                made.caseID,
+                .update(.with { $0.requesterAddress = "ben@kund.example" }),
+                token: scene.agent
+            )
+            let gone = await refusal {
+                try await scene.node.execute(made.caseID, .comment(answer), token: token)
+            }
+            #expect(gone?.code == .notFound)
+            // Corrupt the middle of the token, because the last Base64 character may contain unused
+            // bits.
+            let middle = token.index(token.startIndex, offsetBy: token.count / 2)
+            let wrong = token[middle] == "A" ? "B" : "A"
+            let damaged = token[..<middle] + wrong + token[token.index(after: middle)...]
+            await #expect(throws: Refused.self) {
+                try await scene.node.call(DirectoryMethods.me, token: String(damaged))
+            }
+        }
+    }
+
+    func history(_ scene: Scene, _ id: String) async throws -> [PBEntry] {
+        try await scene.node.history(id, token: scene.agent)
+    }
+
+    /// Takes a case and solves it, with a message to the customer.
+    func solve(_ scene: Scene, _ id: String) async throws {
+        _ = try await scene.node.execute(id, .assignToMe(.init()), token: scene.agent)
+        let solution = PBSolutionAction.with {
+            $0.note = "bulb"
+            $0.message = "Byt glödlampan."
+        }
+        _ = try await scene.node.execute(
+            id,
+            .proposeSolution(solution),
+            token: scene.agent
+        )
+    }
+
+    /// Creates and resolves a case and waits until the solution is mailed. Returns the case ID and
+    /// the mail.
+    func solved(_ scene: Scene) async throws -> (id: String, mail: IncomingContact) {
+        let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
+        try await solve(scene, made.caseID)
+        _ = try await awaitCase(scene, made.caseID) {
+            $0.status == .resolved && $0.deliveries.isEmpty
+        }
+        let text = try #require(scene.relay.mails.last)
+        return (made.caseID, try MailParser.parse(Array(text.utf8)))
+    }
+}

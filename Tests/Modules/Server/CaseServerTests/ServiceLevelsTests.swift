@@ -1,0 +1,131 @@
+import CaseProtocol
+import CoordinatorCore
+import Foundation
+import TestSupport
+import Testing
+
+@testable import CaseServer
+@testable import CaseServices
+
+/// Tests service levels end to end, from the queue's settings to a late case.
+@Suite(.timeLimit(.minutes(2))) struct ServiceLevelsTests {
+
+    private func make(_ node: RunningNode, _ token: String) async throws -> String {
+        try await node.create("The door is stuck.", token: token) { $0.queue = "quick" }.caseID
+    }
+
+    /// Lists the cases for which the calling supervisor was alerted to help, as casectl and the web
+    /// UI do.
+    private func needHelp(_ node: RunningNode, _ token: String) async throws -> [String] {
+        try await node.call(CasesMethods.list, token: token) { $0.needsHelpFrom = "me" }.cases.map(
+            \.id
+        )
+    }
+
+    /// A case that misses its deadline stays with its owner. The supervisors named by its queue are
+    /// notified once.
+    @Test func missedDeadlineAlertsSupervisors() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        let other = try await node.add("sven", .supervisor, teams: ["default"])
+        let eva = try await node.add("eva", .agent, teams: ["default"])
+        try await node.putQueue("quick") {
+            $0.serviceLevels = ["first-answer 2s", "solution 2d"]
+            $0.callsForHelp = true
+            $0.helpers = ["sanna"]
+        }
+        let id = try await make(node, boss)
+        _ = try await node.execute(id, .assignToMe(PBTakeAction()), token: eva)
+        let made = try await node.get(id, token: eva)
+        #expect(made.answerDue == made.createdAt + 2_000)
+        #expect(made.solutionDue == made.createdAt + 172_800_000)
+        try await eventually { try await !node.get(id, token: eva).helpCalls.isEmpty }
+        let late = try await node.get(id, token: eva)
+        #expect(late.status == .open && late.owner == "eva" && late.helpCalls.count == 1)
+        #expect(late.helpCalls[0].reason == .answerLate)
+        #expect(late.helpCalls[0].since >= made.answerDue)
+        #expect(try await needHelp(node, boss) == [id])
+        #expect(try await needHelp(node, other).isEmpty)
+        let history = try await node.call(CasesMethods.history, token: boss) { $0.caseID = id }
+        let marks = history.entries.filter { $0.field == "service-level" }
+        #expect(marks.map(\.to) == ["nearly late", "late"])
+        let list = try await node.call(CasesMethods.list, token: boss) { $0.order = .due }
+        let times = list.cases.map { $0.answerDue == 0 ? $0.solutionDue : $0.answerDue }
+        #expect(times.count > 0 && times == times.sorted())
+        // The owner's reply clears the alert to supervisors.
+        _ = try await node.execute(id, .comment(.with { $0.text = "We look." }), token: eva)
+        #expect(try await needHelp(node, boss).isEmpty)
+        try await node.stop()
+    }
+
+    /// An urgent case alerts all supervisors of the queue's team if the queue has no `helpers`
+    /// list. An agent can still take the case.
+    @Test func urgentCaseAlertsSupervisorsImmediately() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor, teams: ["default"])
+        let eva = try await node.add("eva", .agent, teams: ["default"])
+        let made = try await node.create("Water everywhere!", token: boss) { $0.priority = .urgent }
+        try await eventually { try await !needHelp(node, boss).isEmpty }
+        _ = try await node.execute(made.caseID, .assignToMe(PBTakeAction()), token: eva)
+        _ = try await node.execute(made.caseID, .helped(PBEmptyAction()), token: boss)
+        let found = try await node.get(made.caseID, token: boss)
+        #expect(found.status == .open && found.owner == "eva" && found.helpCalls.isEmpty)
+        try await node.stop()
+    }
+
+    /// When a queue moves to another team, its waiting cases move too and that team's agents can
+    /// see them.
+    @Test func casesFollowTheirQueue() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        try await node.call(DirectoryMethods.putTeam) { $0.team.name = "other" }
+        let eva = try await node.add("eva", .agent, teams: ["other"])
+        try await node.putQueue("quick")
+        let id = try await make(node, boss)
+        await #expect(throws: Refused.self) { _ = try await node.get(id, token: eva) }
+        try await node.putQueue("quick") { $0.team = "other" }
+        #expect(try await node.get(id, token: eva).team == "other")
+        try await node.stop()
+    }
+
+    /// An absent owner loses a case whose customer is waiting. An owner who is present keeps the
+    /// case.
+    @Test func absentOwnerLosesCasesWithAWaitingCustomer() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        let (eva, bo) = (
+            try await node.add("eva", .agent, teams: ["default"]),
+            try await node.add("bo", .agent, teams: ["default"])
+        )
+        try await node.putQueue("quick") { $0.absentTime = "1s" }
+        let ids = [try await make(node, boss), try await make(node, boss)]
+        for (id, agent, presence) in [(ids[0], eva, Presence.offline), (ids[1], bo, .available)] {
+            _ = try await node.execute(id, .assignToMe(PBTakeAction()), token: agent)
+            try await node.call(DirectoryMethods.setPresence, token: agent) {
+                $0.presence = presence
+            }
+        }
+        // Eva's case goes to Bo, who is present.
+        try await eventually { try await node.get(ids[0], token: boss).owner != "eva" }
+        let history = try await node.call(CasesMethods.history, token: boss) { $0.caseID = ids[0] }
+        #expect(history.entries.contains { $0.text == OverdueCases.note })
+        #expect(try await node.get(ids[1], token: boss).owner == "bo")
+        try await node.stop()
+    }
+
+    @Test func invalidQueueSettingsNameTheField() async throws {
+        let node = try await RunningNode.start()
+        let mistakes: [(field: String, change: (inout PBQueue) -> Void)] = [
+            ("queue.service_levels[1]", { $0.serviceLevels = ["solution 2d", "answer 1h"] }),
+            ("queue.service_levels[1]", { $0.serviceLevels = ["solution 2d", "solution 1h"] }),
+            ("queue.hours", { $0.hours = "weekdays 9-17" }),
+            ("queue.holidays[0]", { $0.holidays = ["Christmas"] }),
+            ("queue.zone", { $0.zone = "Europe/Atlantis" }),
+        ]
+        for (field, change) in mistakes {
+            let refused = await refusal { try await node.putQueue("quick", change) }
+            #expect(refused?.detail.field == field)
+        }
+        try await node.stop()
+    }
+}

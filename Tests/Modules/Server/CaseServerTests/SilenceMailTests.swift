@@ -1,0 +1,30 @@
+import CaseProtocol
+import Mail
+import Testing
+
+@testable import CaseServer
+
+/// Tests the mails sent to customers who don't reply to a question.
+extension MailTests {
+    @Test func silentCustomerGetsAReminderAndTheCaseReturns() async throws {
+        try await withNode { scene in
+            try await scene.node.putQueue("help") {
+                $0.acknowledges = false
+                $0.remindAfter = "1s"
+                $0.silenceAfter = "3s"
+            }
+            let id = try await submit(scene, "silent@kund.example").caseID
+            try await scene.ask(id, "Vilken lampa?")
+            _ = try await awaitCase(scene, id) { $0.noAnswer && $0.deliveries.isEmpty }
+            let mails = try scene.mails()
+            #expect(mails.count == 2)
+            let entries = try await history(scene, id)
+            let said = entries.filter { $0.kind == .comment }.map(\.text)
+            #expect(said.first == "Vilken lampa?" && said.count == 2)
+            for (mail, text) in zip(mails, said) { #expect(mail.text.hasPrefix(text)) }
+            // The reminder is in the customer's language and is marked as automatic.
+            #expect(said[1].hasPrefix("Vi har ställt en fråga"))
+            #expect(mails.map(\.allowsAutomaticAnswer) == [true, false])
+        }
+    }
+}

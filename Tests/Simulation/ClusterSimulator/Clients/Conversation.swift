@@ -1,0 +1,162 @@
+import CaseModel
+import CoordinatorCore
+import Primitives
+
+/// Generates client commands that move a case through its lifecycle. Occasionally the actor lacks
+/// permission for the command.
+enum Conversation {
+    private static let team = TeamID("default")
+    private static let queue = QueueFacts(id: QueueID("default"), team: team)
+    private static let agents = [PrincipalID("anna"), leaver.id].map {
+        Actor(id: $0, role: .agent, teams: [team])
+    }
+    /// The agent whom the simulation may remove from the user directory.
+    static let leaver = DirectoryEntry(
+        id: PrincipalID("bo"),
+        role: .agent,
+        teams: [team],
+        caseMaximum: 5
+    )
+    /// The agents who are offered cases in simulations with automatic assignment.
+    static let staff = ["dina", "emil"].map {
+        DirectoryEntry(id: PrincipalID($0), role: .agent, teams: [team], caseMaximum: 2)
+    }
+    /// The queue that all simulated cases use. Two timeouts are set to their minimum: the time to
+    /// accept an offered case, and the time that an absent agent keeps a case.
+    static let shortOffers = WorkQueue(
+        id: queue.id,
+        team: team,
+        offerTime: SystemLimits.offerTimeBounds.lowerBound,
+        absentTime: SystemLimits.promiseBounds.lowerBound
+    )
+    /// The queue's rule for customers who do not reply. The times are short enough to expire during
+    /// a simulation.
+    static let silence = SilenceRule(
+        remindsAfter: TimeSpan(milliseconds: 300),
+        reminder: "Are you there?",
+        endsAfter: TimeSpan(milliseconds: 1_500),
+        solves: true,
+        farewell: "Then it is solved."
+    )
+    static let service = [queue.id: QueueService(silence: silence)]
+    private static let requester = Actor(
+        id: PrincipalID("mailto:kim@example.org"),
+        role: .requester
+    )
+    private static let supervisor = Actor(id: PrincipalID("boss"), role: .supervisor, teams: [team])
+    private static let robot = Actor(
+        id: PrincipalID("robot"),
+        role: .aiAgent,
+        teams: [team],
+        queues: [queue.id]
+    )
+
+    /// Returns a command that creates a case.
+    static func creation(words: String, _ world: World) -> CaseCommand {
+        let new = NewCase(
+            title: words,
+            requester: Requester(
+                principal: requester.id,
+                name: "Kim",
+                address: world.options.sendsMail ? "kim@example.org" : ""
+            ),
+            channel: world.options.givesCasesOut && world.chance(40) ? .chat : .email,
+            firstMessage: CaseMessage(text: words),
+            queue: queue,
+            priority: world.chance(20) ? .urgent : .normal
+        )
+        return make(requester, nil, .create(new), world)
+    }
+
+    /// Returns a random command for an existing case.
+    static func command(on id: CaseID, words: String, _ world: World) -> CaseCommand {
+        let agent = world.pick(agents)
+        let action: CaseAction
+        var actor = world.chance(60) ? supervisor : agent
+        switch world.draw(0...99) {
+        case 0..<18:
+            actor = requester
+            action = .comment(CaseMessage(text: words))
+        case 18..<26: action = .comment(CaseMessage(text: words))
+        case 26..<32: action = .note(words)
+        case 32..<34:
+            actor = robot
+            action = .draft(words)
+        case 34..<50:
+            actor = agent
+            action = .assignToMe
+        case 50..<64:
+            action = .proposeSolution(note: "n", message: world.chance(75) ? "m" : "")
+        case 64..<68: action = .thanks
+        case 68..<72:
+            actor = requester
+            action = .rejectSolution(reason: "no")
+        case 72..<75: action = .reopen(reason: "again")
+        case 75..<79: action = .close(notes: "done")
+        case 79..<82: action = .update(FieldUpdate(title: words))
+        case 82..<87: action = .requestInfo(question: "q", keepsOpen: world.chance(40))
+        case 87..<94:
+            let later = TimeSpan(milliseconds: world.draw(200...6_000))
+            let until = world.chance(80) ? world.latestTime + later : nil
+            action = .park(reason: "stock", until: until)
+        case 94..<96: action = .resume
+        case 96..<97:
+            actor = supervisor
+            action = .delete(reason: "a mistake")
+        case 97..<98:
+            actor = supervisor
+            action = world.chance(50) ? .restore : .erase(reason: "asked for")
+        default:
+            switch world.draw(0...5) {
+            case 0: action = .transferToQueue(queue, reason: "wrong")
+            case 1: action = .takeBack
+            case 2: action = .update(FieldUpdate(priority: .urgent))
+            case 3: (actor, action) = (supervisor, .helped)
+            case 4: (actor, action) = (supervisor, .answerWithoutTaking(words))
+            default: action = .addTag("tag")
+            }
+        }
+        var command = make(actor, id, action, world)
+        if world.chance(15) { command.expectedVersion = UInt64(world.draw(1...12)) }
+        return command
+    }
+
+    /// Returns a random command by the agent to whom the case was assigned.
+    static func work(on id: CaseID, by owner: PrincipalID, _ world: World) -> CaseCommand {
+        let action: CaseAction =
+            switch world.draw(0...99) {
+            case 0..<50: .accept
+            case 50..<60: .decline(reason: "no time")
+            case 60..<80: .proposeSolution(note: "n", message: "m")
+            default: .close(notes: "done")
+            }
+        return make(Actor(id: owner, role: .agent, teams: [team]), id, action, world)
+    }
+
+    /// Returns a command in which a random agent claims the case.
+    static func claim(_ id: CaseID, _ world: World) -> CaseCommand {
+        make(
+            Actor(id: world.pick(staff).id, role: .agent, teams: [team]),
+            id,
+            .assignToMe,
+            world
+        )
+    }
+
+    private static func make(
+        _ actor: Actor,
+        _ id: CaseID?,
+        _ action: CaseAction,
+        _ world: World
+    ) -> CaseCommand {
+        CaseCommand(
+            actor: actor,
+            target: id,
+            action: action,
+            salt: (0..<CaseLimits.saltBytes).map { _ in UInt8(world.draw(0...255)) },
+            reopenWindow: world.options.reopenWindow,
+            mail: world.options.sendsMail ? MailFacts(domain: "example.com", incarnation: 1) : nil,
+            clusterVersion: world.clusterVersion
+        )
+    }
+}

@@ -1,0 +1,78 @@
+import CaseModel
+import CaseStore
+import Primitives
+import ShardRuntime
+
+/// Records incoming mails and their cases. Each mail must map to one case, however often it is
+/// delivered.
+final class MailBook {
+    /// The maximum number of distinct mails. After that, only duplicates arrive.
+    private static let mailsMax = 12
+
+    static let channel = PrincipalID("channel:email")
+
+    struct Mail {
+        let key: String
+        let command: CaseCommand
+
+        var contentHash: SHA256Digest { SHA256Digest(hashing: Array(key.utf8)) }
+
+        /// The idempotency scope for submitting this mail. It hashes `key` instead of the mail's
+        /// content, because intake has already checked that mails with the same `key` are
+        /// identical.
+        var scope: IdempotencyScope {
+            IdempotencyScope(
+                principal: MailBook.channel,
+                method: "/casecluster.v1.Intake/Submit",
+                key: key,
+                requestHash: contentHash
+            )
+        }
+    }
+
+    private unowned let world: World
+    private var mails: [Mail] = []
+    private var cases: [String: CaseID] = [:]
+
+    init(_ world: World) { self.world = world }
+
+    /// Returns the next incoming mail, which is either new or a duplicate.
+    func next(words: String, _ world: World) -> Mail {
+        if !mails.isEmpty, mails.count >= Self.mailsMax || world.chance(50) {
+            return world.pick(mails)
+        }
+        let mail = Mail(
+            key: "<\(mails.count)@example.org>",
+            command: Conversation.creation(words: words, world)
+        )
+        mails.append(mail)
+        return mail
+    }
+
+    /// Records the case ID that was returned for a mail.
+    func taken(_ mail: Mail, _ id: CaseID) {
+        if let known = cases[mail.key], known != id {
+            world.fail("mail \(mail.key) went to \(known) and to \(id)")
+        }
+        cases[mail.key] = id
+    }
+
+    /// Checks that the case ID stored for each mail equals the ID that was returned to the client.
+    func check() {
+        for mail in mails {
+            guard let id = cases[mail.key] else { continue }
+            let leader = world.leader(of: GroupID(shard: id.shard))
+            guard let replica = leader as? ReplicaHost<CheckedShard> else { continue }
+            do throws(StoreError) {
+                let claim = try replica.machine.machine.store.read { reader throws(StoreError) in
+                    try reader.claim(key: mail.key, channel: Self.channel)
+                }
+                if claim?.caseID != id {
+                    world.fail("mail \(mail.key) went to \(id), and its claim has forgotten it")
+                }
+            } catch {
+                world.fail("the claim of mail \(mail.key) can't be read: \(error)")
+            }
+        }
+    }
+}

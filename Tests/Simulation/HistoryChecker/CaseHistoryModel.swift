@@ -1,0 +1,280 @@
+import CaseModel
+import Primitives
+
+/// An operation on one case.
+package enum CaseInput: Sendable {
+    /// A command with a unique idempotency key.
+    case command(CaseCommand)
+    /// A client reads the case.
+    case read
+    /// The coordinator closes the case because the customer did not reply.
+    case closeByTimer
+    /// The coordinator resumes the parked case.
+    case resumeByTimer
+    /// The coordinator reminds the customer.
+    case reminded
+    /// The time that the customer has to reply runs out.
+    case noAnswer
+    /// The system alerts supervisors because the case is urgent.
+    case calledForHelp
+    /// The coordinator archives the case.
+    case archive
+    /// The coordinator offers the case to an agent.
+    case offered(PrincipalID)
+    /// An agent does not accept an offered case in time.
+    case offerEnded
+    /// The case is released because its owner is absent or was removed from the directory.
+    case released
+    /// A reply was delivered to the customer by mail.
+    case delivered
+    /// The delivery of a mail failed permanently.
+    case deliveryFailed
+    /// An agent was removed from the directory, which releases their cases.
+    case ownerGone(PrincipalID)
+    /// An agent was added to the directory again.
+    case ownerBack(PrincipalID)
+    /// The case's shard begins to follow the rules of the newest cluster version.
+    case upgraded
+}
+
+/// The result of an operation on a case.
+package enum CaseOutput: Hashable, Sendable {
+    /// The command was executed.
+    case accepted(version: UInt64, status: CaseStatus, owner: PrincipalID?)
+    /// A business rule rejected the command.
+    case refused(CaseRefusal)
+    /// The result of a read. Nil means that the case does not exist.
+    case seen(CaseView?)
+}
+
+/// The fields of a case that a read returns.
+package struct CaseView: Hashable, Sendable {
+    /// The number of accepted commands.
+    package var version: UInt64
+    package var status: CaseStatus
+    package var owner: PrincipalID?
+    package var title: String
+    /// The number of entries in the case's history.
+    package var entryCount: UInt64
+
+    package init(
+        version: UInt64,
+        status: CaseStatus,
+        owner: PrincipalID?,
+        title: String,
+        entryCount: UInt64
+    ) {
+        self.version = version
+        self.status = status
+        self.owner = owner
+        self.title = title
+        self.entryCount = entryCount
+    }
+
+    package init(_ record: CaseRecord) {
+        version = record.version
+        status = record.status
+        owner = record.owner
+        title = record.title
+        entryCount = record.entryCount
+    }
+}
+
+/// The sequential model of one case.
+///
+/// It uses the rules of `CaseMachine`, which is tested separately against a hand-written
+/// specification. This model checks that replication preserves those rules. It ignores time: a
+/// timer may fire whenever the case's status allows it. Other checks detect early timers.
+package struct CaseHistoryModel: SequentialModel {
+    /// A case, and its shard's list of the agents who were removed from the directory.
+    package struct State: Hashable, Sendable {
+        /// Nil until the case is created.
+        var record: CaseRecord?
+        /// The principals removed from the directory, sorted.
+        var gone: [PrincipalID] = []
+        /// The cluster version whose rules apply.
+        var rules: ClusterVersion
+    }
+
+    /// The fixed time that the model uses as the current time.
+    private static let now = Timestamp(millisecondsSince1970: 1_750_000_000_000)
+    private static let system = Actor(id: PrincipalID("system"), role: .system)
+    private let id: CaseID
+    private let service: [QueueID: QueueService]
+    /// The state before the case is created.
+    package let initial: State
+
+    private static func report(_ failure: String, isAnswer: Bool = true) -> DeliveryReport {
+        DeliveryReport(
+            entry: .max,
+            recipient: "somebody",
+            failure: failure,
+            isAwaited: true,
+            isAnswer: isAnswer
+        )
+    }
+
+    /// `rules` apply until the input `upgraded`.
+    package init(
+        _ id: CaseID,
+        service: [QueueID: QueueService] = [:],
+        rules: ClusterVersion = .newest
+    ) {
+        self.id = id
+        self.service = service
+        initial = State(rules: rules)
+    }
+
+    /// Returns the state after the operation, or nil if its output is impossible in `state`.
+    package func next(_ state: State, _ input: CaseInput, _ output: CaseOutput?) -> State? {
+        switch input {
+        case .read:
+            guard let output else { return state }
+            return output == .seen(state.record.map { CaseView($0) }) ? state : nil
+        case .command(let command): return step(state, command, output)
+        case .closeByTimer:
+            return byTimer(state, .closeByTimer(asOf: .distantFuture), output)
+        case .resumeByTimer: return byTimer(state, .resume, output)
+        case .reminded: return byTimer(state, .remind, output)
+        case .noAnswer: return byTimer(state, .noAnswer, output)
+        case .calledForHelp: return byTimer(state, .callForHelp(.urgent), output)
+        case .archive:
+            return byTimer(state, .archive(boundary: .distantFuture), output)
+        case .offered(let agent):
+            let teams = state.record.map { [$0.team] } ?? []
+            let facts = AgentFacts(id: agent, role: .agent, teams: teams)
+            return byTimer(state, .assign(facts), output)
+        case .offerEnded: return byTimer(state, .decline(reason: ""), output)
+        case .released: return byTimer(state, .release(note: "gone"), output)
+        case .delivered: return byTimer(state, .delivered(Self.report("")), output)
+        case .deliveryFailed:
+            // The recorded operation does not say whether the undelivered mail was a staff reply,
+            // so try both possibilities.
+            return byTimer(state, .deliveryFailed(Self.report("no")), output)
+                ?? byTimer(state, .deliveryFailed(Self.report("no", isAnswer: false)), output)
+        case .ownerGone(let owner):
+            var next = state
+            if !next.gone.contains(owner) {
+                next.gone = (next.gone + [owner]).sorted { $0.rawValue < $1.rawValue }
+            }
+            guard state.record?.owner == owner else { return next }
+            return byTimer(next, .release(note: "gone"), nil) ?? next
+        case .upgraded: return State(record: state.record, gone: state.gone, rules: .newest)
+        case .ownerBack(let owner):
+            var next = state
+            next.gone.removeAll { $0 == owner }
+            return next
+        }
+    }
+
+    /// Returns the reason why the rules refuse a command in `state`. Returns nil if they accept it
+    /// or `input` is not a command.
+    package func refusal(_ state: State, _ input: CaseInput) -> CaseRefusal? {
+        guard case .command(let command) = input else { return nil }
+        let facts = facts(of: state, command)
+        switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {
+        case .success: return nil
+        case .failure(let refusal): return refusal
+        }
+    }
+
+    /// Returns true for reads and refusals, which change nothing.
+    package func isIdle(_ input: CaseInput, _ output: CaseOutput) -> Bool {
+        if case .accepted = output { false } else { true }
+    }
+
+    private func byTimer(
+        _ state: State,
+        _ action: CaseAction,
+        _ output: CaseOutput?
+    ) -> State? {
+        guard let record = state.record else { return nil }
+        let command = CaseCommand(
+            actor: Self.system,
+            target: id,
+            action: action,
+            salt: [UInt8](repeating: 0, count: CaseLimits.saltBytes),
+            mail: record.silence.flatMap { silence in
+                silence.mailDomain.isEmpty
+                    ? nil : MailFacts(domain: silence.mailDomain, incarnation: 1)
+            },
+            assignment: AssignmentFacts(offerTime: .seconds(1))
+        )
+        let facts = facts(of: state, command)
+        // Apply timer commands at `distantFuture`, so that they are always due. Apply mail delivery
+        // reports at `now` instead. A report starts a new timer, which would never become due if it
+        // started at `distantFuture`.
+        let isReport = [.delivered, .deliveryFailed].contains(action.name)
+        let at = isReport ? Self.now : .distantFuture
+        switch CaseMachine.step(record, command, at: at, facts: facts) {
+        case .success(let step):
+            guard output == nil || output == answer(step.receipt) else { return nil }
+            return State(record: timeless(step.record), gone: state.gone, rules: state.rules)
+        case .failure: return nil
+        }
+    }
+
+    private func answer(_ receipt: CaseReceipt) -> CaseOutput {
+        .accepted(version: receipt.version, status: receipt.status, owner: receipt.owner)
+    }
+
+    private func facts(of state: State, _ command: CaseCommand) -> ShardFacts {
+        let owner = state.record?.owner ?? state.record?.moved?.owner
+        return ShardFacts(
+            ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
+            candidateIsGone: state.gone.contains(command.candidate),
+            service: service,
+            version: state.rules
+        )
+    }
+
+    private func step(_ state: State, _ command: CaseCommand, _ output: CaseOutput?) -> State? {
+        // The server refused the command because its `until` time had already passed. The model
+        // ignores time, so it always allows this refusal.
+        if case .refused(.invalid("until", _)) = output { return state }
+        // A move to another queue can be undone for only ten minutes. The model ignores time, so it
+        // always allows this refusal.
+        if case .refused(.notOwner(.takeBack)) = output { return state }
+        let facts = facts(of: state, command)
+        switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {
+        case .success(let step):
+            guard output == nil || output == answer(step.receipt) else { return nil }
+            return State(record: timeless(step.record), gone: state.gone, rules: state.rules)
+        case .failure(let refusal):
+            return output == nil || output == .refused(refusal) ? state : nil
+        }
+    }
+
+    /// Normalizes timestamps and the audit hash, so that equivalent states compare equal. The hash
+    /// depends on the order of operations, but no rule reads it.
+    private func timeless(_ record: CaseRecord) -> CaseRecord {
+        var record = record
+        record.auditHead = .zero
+        record.createdAt = Self.now
+        record.updatedAt = Self.now
+        record.queuedAt = Self.now
+        if record.resolvedAt != nil { record.resolvedAt = Self.now }
+        if record.dueAt != nil { record.dueAt = Self.now }
+        record.silence?.since = Self.now
+        if record.silence?.remindAt != nil { record.silence?.remindAt = Self.now }
+        record.answeredSolution?.at = Self.now
+        if record.closesNotBefore != nil { record.closesNotBefore = Self.now }
+        record.deletion?.at = Self.now
+        for place in record.helpCalls.indices { record.helpCalls[place].since = Self.now }
+        record.moved?.at = Self.now
+        record.moved?.queuedAt = Self.now
+        if record.moved?.dueAt != nil { record.moved?.dueAt = Self.now }
+        record.moved?.silence?.since = Self.now
+        if record.moved?.silence?.remindAt != nil { record.moved?.silence?.remindAt = Self.now }
+        if record.lastWordAt != nil { record.lastWordAt = Self.now }
+        if record.closedAt != nil { record.closedAt = Self.now }
+        if record.archivedAt != nil { record.archivedAt = Self.now }
+        if record.firstResponseAt != nil { record.firstResponseAt = Self.now }
+        record.ownedSince = nil
+        record.backSince = nil
+        record.waitsSince = nil
+        record.workedOnSince = nil
+        record.workTime = .seconds(0)
+        return record
+    }
+}

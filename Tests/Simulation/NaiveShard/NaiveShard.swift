@@ -1,0 +1,457 @@
+import CaseModel
+import Primitives
+
+/// A reference model of a shard, built from arrays and dictionaries without SQL or caches.
+/// The store must match its results and contents, and the coordinator's simulations run against it.
+/// The model and the store both use `CaseMachine`, which is tested separately.
+struct NaiveShard {
+    /// The store's limits of the same names. By default, keys expire at once and mails do not wait.
+    struct Limits {
+        var keyLifetime = TimeSpan.seconds(0)
+        var keySlack = TimeSpan.seconds(0)
+        var keyPageMax = Int.max
+        var timerPause = TimeSpan.seconds(0)
+        var copyDelay = TimeSpan.seconds(0)
+        var deliveryPatience = TimeSpan.seconds(0)
+    }
+
+    typealias Delivery = (
+        caseID: CaseID, entry: UInt64, copy: UInt32, nextAt: Timestamp, since: Timestamp,
+        tries: UInt32, isAwaited: Bool, problem: String
+    )
+
+    struct Key {
+        var scope: IdempotencyScope
+        var at: Timestamp
+        var isContact: Bool
+        var result: ShardResult
+    }
+
+    struct KnownClaim {
+        var key: String
+        var channel: PrincipalID
+        var contentHash: SHA256Digest
+        var caseID: CaseID?
+    }
+
+    static let system = Actor(id: PrincipalID("system"), role: .system)
+
+    let shard: ShardID
+    var limits = Limits()
+    var now = Timestamp.zero
+    var lastID: CaseID?
+    var epoch = Epoch(incarnation: 0, term: .zero)
+    var reservationsEnded: UInt64 = 0
+    var night: UInt64 = 0
+    var boundary = Timestamp.zero
+    /// The cases, sorted by ID.
+    var cases: [CaseRecord] = []
+    /// The index of each case in `cases`.
+    var places: [CaseID: Int] = [:]
+    var dispatch = DispatchView()
+    var events: [CaseID: [CaseEvent]] = [:]
+    /// The events of erased cases, which still count in the statistics.
+    var erasedEvents: [CaseEvent] = []
+    var keys: [Key] = []
+    var claims: [KnownClaim] = []
+    var gone: Set<PrincipalID> = []
+    var closed: [QueueID: Timestamp] = [:]
+    var service: (version: UInt64, queues: [QueueID: QueueService]) = (0, [:])
+    var timers: [(at: Timestamp, id: CaseID, kind: CaseTimer.Kind)] = []
+    /// The pending deliveries, sorted by case and entry.
+    var deliveries: [Delivery] = []
+    var automatic: [String: (hour: Int64, count: UInt32)] = [:]
+    var refused: Set<String> = []
+    var version = ClusterVersion.first
+
+    subscript(id: CaseID) -> CaseRecord? { places[id].map { cases[$0] } }
+
+    mutating func apply(_ command: ShardCommand, at: Timestamp, index: UInt64) -> ShardResult {
+        now = max(now, at)
+        expire()
+        version = max(version, command.clusterVersion ?? .first)
+        switch command {
+        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail:
+            preconditionFailure("neither the random log nor a simulation sends this")
+        case .raiseVersion: return swept(0, false)
+        case .onCase(let command, let scope): return once(command, scope)
+        case .claim(let key, let channel, let hash): return claim(key, channel, hash)
+        case .recordClaim(let key, let channel, let id):
+            guard let found = claims.firstIndex(where: { $0.key == key && $0.channel == channel })
+            else { return .refused(.notFound) }
+            if claims[found].caseID == nil { claims[found].caseID = id }
+            return .claimed(caseID: claims[found].caseID)
+        case .sweep(let epoch, let asOf, let limit):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            guard asOf <= now else { return .refused(.notDue(dueAt: asOf)) }
+            let count = sweep(asOf, limit, index)
+            return swept(count, timers.contains { $0.at <= asOf })
+        case .beginNight(let epoch, let night, let boundary):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            if night > self.night {
+                self.night = night
+                self.boundary = boundary
+                now = max(now, boundary)
+            }
+            return swept(0, night == self.night && !closedBefore(self.boundary).isEmpty, true)
+        case .archivePage(let epoch, let night, let boundary, let limit):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            guard night == self.night, boundary == self.boundary else {
+                return night < self.night
+                    ? swept(0, false)
+                    : .refused(
+                        .invalid(field: "night", reason: "it has not begun with this boundary")
+                    )
+            }
+            let count = work(closedBefore(boundary), limit, index) { _ in
+                .archive(boundary: boundary)
+            }
+            return swept(count, !closedBefore(boundary).isEmpty)
+        case .ownerGone(let epoch, let principal, let limit):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            gone.insert(principal)
+            let count = work(owned(by: principal), limit, index) { _ in
+                .release(note: "The owner was removed from the directory.")
+            }
+            return swept(count, !owned(by: principal).isEmpty)
+        case .ownerBack(let epoch, let principal):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            gone.remove(principal)
+            return swept(0, false)
+        case .offer(let epoch, let id, let agent, let reservation, let time):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            guard reservation > reservationsEnded, let record = self[id] else {
+                return swept(0, false)
+            }
+            let facts = AssignmentFacts(offerTime: time)
+            let count = work([record], 1, index, assignment: facts) { _ in .assign(agent) }
+            return swept(count, false)
+        case .endReservations(let epoch, let number):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            reservationsEnded = max(reservationsEnded, number)
+            return swept(0, false)
+        case .closeQueue(let queue, let until):
+            closed[queue] = until
+            let ended: [CaseStatus] = [.closed, .archived, .deleted]
+            let live = cases.filter { record in
+                let isBinned = record.status == .deleted && !record.isErased
+                return record.queue == queue && (isBinned || !ended.contains(record.status))
+            }
+            return swept(UInt32(live.count), false)
+        case .setService(let version, let all):
+            let queues = all.byQueue
+            guard version > service.version else { return swept(0, false) }
+            var count: UInt32 = 0
+            for queue in queues.keys.sorted() {
+                guard let old = service.queues[queue]?.team, let new = queues[queue]?.team,
+                    old != new
+                else { continue }
+                let theirs = cases.filter { record in
+                    let isOver = [.closed, .archived].contains(record.status) || record.isErased
+                    return record.queue == queue && record.team == old && !isOver
+                }
+                _ = work(theirs, UInt32(theirs.count), index) { _ in .followQueue(new) }
+                count += UInt32(theirs.count)
+            }
+            service = (version, queues)
+            return swept(count, false)
+        case .beginDelivery(let id, let entry, let copy, let attempt, let time):
+            guard
+                let place = deliveries.firstIndex(where: {
+                    ($0.caseID, $0.entry, $0.copy) == (id, entry, copy)
+                }),
+                deliveries[place].tries + 1 == attempt, deliveries[place].nextAt <= now
+            else { return swept(0, false) }
+            deliveries[place].tries += 1
+            deliveries[place].nextAt = now + time
+            deliveries[place].problem = ""
+            return swept(1, false)
+        case .retryDeliveries(let id, let limit):
+            let failed = deliveries.indices.filter { place in
+                let known = deliveries[place]
+                return (id == nil || known.caseID == id) && !known.problem.isEmpty
+                    && known.nextAt > now
+            }.prefix(Int(limit))
+            for place in failed { deliveries[place].nextAt = now }
+            return swept(UInt32(failed.count), failed.count == Int(limit))
+        case .endDelivery(let result):
+            let count: UInt32 = end(result) ? 1 : 0
+            return swept(count, false)
+        case .allowAutomatic(let address, let limit):
+            let hour = now.rawValue / 3_600_000
+            let known = automatic[address].map { $0.hour == hour ? $0.count : 0 } ?? 0
+            guard known < limit else { return swept(0, false) }
+            automatic[address] = (hour, known + 1)
+            return swept(1, false)
+        case .refuseMail(let key, _): return swept(refused.insert(key).inserted ? 1 : 0, false)
+        }
+    }
+
+    private mutating func sweep(_ asOf: Timestamp, _ limit: UInt32, _ index: UInt64) -> UInt32 {
+        let due = timers.filter { $0.at <= asOf }.sorted { left, right in
+            (left.at, left.id, left.kind.rawValue) < (right.at, right.id, right.kind.rawValue)
+        }
+        var count: UInt32 = 0
+        for timer in due.prefix(Int(limit)) {
+            timers.removeAll { $0 == timer }
+            if [.answer, .solution, .remind, .silence].contains(timer.kind) {
+                renewTimes(of: timer.id)
+            }
+            guard let record = self[timer.id] else { continue }
+            if timer.kind == .settle { amend(timer.id) { [now] in $0.settled(at: now) } }
+            if timer.kind == .forget || timer.kind == .settle {
+                count += 1
+                continue
+            }
+            let action: CaseAction =
+                switch timer.kind {
+                case .erase: .erase(reason: "It has been in the bin for 30 days.")
+                case .forget, .settle, .resume: .resume
+                case .close: .closeByTimer(asOf: asOf)
+                case .remind: .remind
+                case .silence: .noAnswer
+                case .decline: .decline(reason: "")
+                case .answer: .serviceLevel(.answer)
+                case .solution: .serviceLevel(.solution)
+                case .urgent: .callForHelp(.urgent)
+                }
+            if work([record], 1, index, { _ in action }) == 1 {
+                count += 1
+                callForHelp(timer.id, action, index)
+            } else if closed[record.queue].map({ $0 > now }) ?? false {
+                timers.append((now + limits.timerPause, timer.id, timer.kind))
+            }
+        }
+        return count
+    }
+
+    private mutating func renewTimes(of id: CaseID) {
+        let (queues, time) = (service.queues, now)
+        amend(id) { $0.renewed(queues[$0.queue], at: time) }
+    }
+
+    private mutating func amend(_ id: CaseID, _ change: (CaseRecord) -> CaseRecord) {
+        guard let place = places[id] else { return }
+        let old = cases[place]
+        cases[place] = change(old)
+        retime(cases[place], after: old)
+    }
+
+    private mutating func callForHelp(_ id: CaseID, _ action: CaseAction, _ index: UInt64) {
+        guard case .serviceLevel(let goal) = action,
+            let record = self[id], record.clock(goal)?.stage == .late,
+            service.queues[record.queue]?.callsForHelp == true
+        else { return }
+        _ = work([record], 1, index) { _ in .callForHelp(HelpReason(late: goal)) }
+    }
+
+    private mutating func end(_ result: DeliveryResult) -> Bool {
+        guard
+            let place = deliveries.firstIndex(where: {
+                ($0.caseID, $0.entry, $0.copy) == (result.caseID, result.entry, result.copy)
+            })
+        else { return false }
+        let known = deliveries[place]
+        var report = DeliveryReport(
+            entry: known.entry,
+            recipient: result.recipient,
+            isAwaited: known.isAwaited,
+            isAnswer: known.isAwaited
+        )
+        var action = CaseAction.delivered(report)
+        if result.outcome != .arrived {
+            guard known.tries == result.attempt else { return false }
+            switch result.outcome {
+            case .postponed(let problem, let pause)
+            where now + pause < known.since + limits.deliveryPatience:
+                deliveries[place].nextAt = now + pause
+                deliveries[place].problem = problem
+                return true
+            case .postponed(let reason, _), .refused(let reason): report.failure = reason
+            case .arrived: break
+            }
+            action = .deliveryFailed(report)
+        }
+        deliveries.remove(at: place)
+        if known.copy > 0, result.outcome == .arrived { return true }
+        let command = CaseCommand(
+            actor: Self.system,
+            target: result.caseID,
+            action: action,
+            salt: result.salt
+        )
+        guard case .accepted = carryOut(command) else { return false }
+        return true
+    }
+
+    private func closedBefore(_ boundary: Timestamp) -> [CaseRecord] {
+        cases.filter { $0.status == .closed && $0.closedAt.map { $0 < boundary } ?? false }
+            .sorted { ($0.closedAt ?? .zero, $0.id) < ($1.closedAt ?? .zero, $1.id) }
+    }
+
+    private func owned(by principal: PrincipalID) -> [CaseRecord] {
+        cases.filter { record in
+            record.owner == principal
+                && [.assigned, .open, .parked, .pending].contains(record.status)
+        }
+        .sorted { ($0.status.rawValue, $0.id) < ($1.status.rawValue, $1.id) }
+    }
+
+    private func swept(_ count: UInt32, _ more: Bool, _ always: Bool = false) -> ShardResult {
+        let next = timers.map(\.at).min()
+        return .swept(count: count, more: more && (count > 0 || always), nextDueAt: next)
+    }
+
+    private mutating func admit(_ epoch: Epoch) -> Bool {
+        guard epoch >= self.epoch else { return false }
+        if epoch > self.epoch { reservationsEnded = 0 }
+        self.epoch = epoch
+        return true
+    }
+
+    private mutating func work(
+        _ records: [CaseRecord],
+        _ limit: UInt32,
+        _ index: UInt64,
+        assignment: AssignmentFacts? = nil,
+        _ action: (CaseRecord) -> CaseAction
+    ) -> UInt32 {
+        var count: UInt32 = 0
+        for record in records.prefix(Int(limit)) {
+            var writer = ByteWriter()
+            writer.write(index)
+            writer.write(record.id.rawValue)
+            let salt = Array(SHA256Digest(hashing: writer.bytes).bytes.prefix(16))
+            let action = action(record)
+            var command = CaseCommand(
+                actor: Self.system,
+                target: record.id,
+                action: action,
+                salt: salt,
+                assignment: assignment
+            )
+            if [.remind, .noAnswer].contains(action.name),
+                let domain = record.silence?.mailDomain, !domain.isEmpty
+            {
+                command.mail = MailFacts(domain: domain, incarnation: epoch.incarnation)
+            }
+            if case .accepted = carryOut(command) { count += 1 }
+        }
+        return count
+    }
+
+    private mutating func retime(_ record: CaseRecord, after old: CaseRecord?) {
+        guard old?.timers != record.timers else { return }
+        for timer in old?.timers ?? [] {
+            timers.removeAll { $0 == (timer.at, record.id, timer.kind) }
+        }
+        timers += record.timers.map { ($0.at, record.id, $0.kind) }
+    }
+
+    /// Records the timers and outgoing mails that a step produces.
+    private mutating func note(_ step: CaseStep, after old: CaseRecord?, _ command: CaseCommand) {
+        let id = step.record.id
+        retime(step.record, after: old)
+        for (place, event) in step.events.enumerated() {
+            guard let mail = event.outgoingMail?.mail else { continue }
+            deliveries += (0...mail.copies.count).map { copy in
+                Delivery(
+                    caseID: id,
+                    entry: (old?.entryCount ?? 0) + UInt64(place) + 1,
+                    copy: UInt32(copy),
+                    nextAt: copy == 0 ? now : now + limits.copyDelay,
+                    since: now,
+                    tries: 0,
+                    isAwaited: copy == 0
+                        && (command.actor.role.isStaff || command.action == .noAnswer),
+                    problem: ""
+                )
+            }
+        }
+        deliveries.sort { ($0.caseID, $0.entry, $0.copy) < ($1.caseID, $1.entry, $1.copy) }
+    }
+
+    private mutating func expire() {
+        guard let oldest = keys.first(where: { !$0.isContact }),
+            oldest.at + limits.keyLifetime + limits.keySlack <= now
+        else { return }
+        var left = limits.keyPageMax
+        let limit = now.rawValue - limits.keyLifetime.milliseconds
+        keys.removeAll { key in
+            guard !key.isContact, left > 0, key.at.rawValue <= limit else { return false }
+            left -= 1
+            return true
+        }
+    }
+
+    private mutating func once(_ command: CaseCommand, _ scope: IdempotencyScope) -> ShardResult {
+        let isContact = command.actor.role == .intake || scope.isContact
+        let known = keys.first {
+            $0.isContact == isContact && $0.scope.principal == scope.principal
+                && $0.scope.method == scope.method && $0.scope.key == scope.key
+        }
+        if let known {
+            return known.scope.requestHash == scope.requestHash
+                ? known.result : .refused(.keyReused)
+        }
+        if case .reserved(let place) = command.assignment?.room,
+            place.epoch != epoch || place.number <= reservationsEnded
+        {
+            return .refused(.staleEpoch)
+        }
+        let result = carryOut(command)
+        if case .refused(let refusal) = result, !refusal.isRemembered { return result }
+        keys.append(Key(scope: scope, at: now, isContact: isContact, result: result))
+        return result
+    }
+
+    private mutating func claim(
+        _ key: String,
+        _ channel: PrincipalID,
+        _ hash: SHA256Digest
+    ) -> ShardResult {
+        if let known = claims.first(where: { $0.key == key && $0.channel == channel }) {
+            return known.contentHash == hash
+                ? .claimed(caseID: known.caseID) : .refused(.keyReused)
+        }
+        claims.append(KnownClaim(key: key, channel: channel, contentHash: hash))
+        return .claimed(caseID: nil)
+    }
+
+    private mutating func carryOut(_ command: CaseCommand) -> ShardResult {
+        let place = command.target.flatMap { places[$0] }
+        let old = place.map { cases[$0] }
+        let newID = CaseID.next(after: lastID, at: now, in: shard)
+        let facts = ShardFacts(
+            ownerIsGone: (old?.owner ?? old?.moved?.owner).map { gone.contains($0) } ?? false,
+            candidateIsGone: gone.contains(command.candidate),
+            service: service.queues,
+            version: version
+        )
+        switch CaseMachine.step(old, command, at: now, facts: facts, newID: newID) {
+        case .failure(let refusal): return .refused(refusal)
+        case .success(let step)
+        where (old?.queue != step.record.queue || command.action == .restore)
+            && closed[step.record.queue].map { $0 > now } ?? false:
+            return .refused(.queueClosed(step.record.queue))
+        case .success(let step):
+            if let place {
+                cases[place] = step.record
+            } else {
+                places[newID] = cases.count
+                cases.append(step.record)
+                lastID = newID
+            }
+            let erases = step.events.contains { if case .erased = $0 { true } else { false } }
+            if erases {
+                erasedEvents += events[step.record.id] ?? []
+                events[step.record.id] = []
+                deliveries.removeAll { $0.caseID == step.record.id }
+            }
+            note(step, after: old, command)
+            dispatch.note(step)
+            events[step.record.id, default: []] += step.events
+            return .accepted(step.receipt)
+        }
+    }
+}

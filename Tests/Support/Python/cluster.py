@@ -1,0 +1,193 @@
+"""Starts nodes on loopback and runs casectl, for all Python scripts. CASECLUSTER_BIN names the programs."""
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import signal
+import socket
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import time
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+BIN = os.path.abspath(os.environ.get("CASECLUSTER_BIN", ROOT / ".build/debug"))
+CASENODE = [f"{BIN}/casenode"]
+NODES = (1, 2, 3)
+# Node N listens N above these offsets from its cluster's first port. They are casenode's defaults.
+PEER, DESK, OPERATIONS = 10, 80, 90
+PATIENCE_SECONDS = 60
+reservations = []
+
+
+class Refused(Exception):
+    """casectl ended with an error."""
+
+
+def until(what, found, seconds=PATIENCE_SECONDS):
+    """Calls `found` until its result is true, and returns that result."""
+    deadline = time.monotonic() + seconds
+    while not (result := found()):
+        assert time.monotonic() < deadline, f"timed out: {what}"
+        time.sleep(0.05)
+    return result
+
+
+def reserve_ports():
+    """Returns the first of 99 free ports. Other scripts avoid them until this one ends, also while a server is down."""
+    # The Swift tests draw their ports from 12,000 up, and the kernel from 32,768 up.
+    for first in range(10_000, 12_000, 100):
+        with contextlib.suppress(OSError):
+            reservation = socket.create_server(("127.0.0.1", first + 99))
+            for port in range(first, first + 99):
+                socket.create_server(("127.0.0.1", port)).close()
+            reservations.append(reservation)
+            return first
+    raise OSError("no ports are free")
+
+
+class Cluster:
+    """Nodes without TLS in a temporary directory. The end of the `with` block kills them."""
+    trust = ["--plaintext"]
+    call_seconds = 30
+    keeps_files = False
+
+    def __init__(self, port=None):
+        self.port, self.processes, self.log_starts = port or reserve_ports(), {}, {}
+
+    def protection(self, node):
+        return ["--plaintext", "--peer-secret-file", "secret"]
+
+    def __enter__(self):
+        self.work = pathlib.Path(tempfile.mkdtemp(prefix="casecluster."))
+        (self.work / "secret").touch(0o600)
+        (self.work / "secret").write_text(os.urandom(32).hex())
+        return self
+
+    def __exit__(self, failure, *_):
+        for node in list(self.processes):
+            self.stop(node, signal.SIGKILL)
+        for log in sorted(self.work.glob("*.log")) if failure else []:
+            print(f"== {log.name}\n{log.read_text()[-2000:]}", file=sys.stderr)
+        if self.keeps_files:
+            print(f"everything is in {self.work}")
+        else:
+            shutil.rmtree(self.work, ignore_errors=True)
+
+    def address(self, node, offset=0):
+        return f"127.0.0.1:{self.port + offset + node}"
+
+    def members(self):
+        return ",".join(f"{node}={self.address(node, PEER)}" for node in NODES)
+
+    def run(self, *words):
+        return subprocess.check_output([str(word) for word in words], cwd=self.work, text=True)
+
+    def shifted(self, days=0, seconds=0):
+        """The words that run a program with its clock shifted."""
+        timers = self.work / "timers.so"
+        if not timers.exists():
+            self.run("gcc", "-shared", "-fPIC", "-o", timers, ROOT / "Tests/Chaos/Interposer/timers.c", "-ldl")
+        return ["env", f"LD_PRELOAD={timers}", "NO_FAKE_STAT=1", "faketime", "-m", "--exclude-monotonic", "-f",
+                f"{days * 86_400 + seconds:+.0f}"]
+
+    def launch(self, node, *options, program=CASENODE):
+        """Starts a node, and does not wait for it."""
+        with open(self.work / f"{node}.log", "ab") as log:
+            self.log_starts[node] = log.tell()
+            self.processes[node] = subprocess.Popen(
+                [*program, *self.protection(node), "--data-directory", f"data-{node}", "--node-id", str(node),
+                 "--listen-port", str(self.port + node), "--peer-listen-port", str(self.port + PEER + node),
+                 *options], cwd=self.work, stdout=log, stderr=log)
+
+    def start(self, nodes, *options, program=CASENODE):
+        """Starts nodes, and waits until they listen."""
+        for node in nodes:
+            self.launch(node, *options, program=program)
+        for node in nodes:
+            self.await_node(node)
+
+    def log(self, node):
+        """The node's output since its last start."""
+        return (self.work / f"{node}.log").read_bytes()[self.log_starts[node]:].decode(errors="replace")
+
+    def await_node(self, node):
+        until(f"node {node} listens", lambda: "listens on" in self.log(node) or self.processes[node].poll() is not None)
+        assert self.processes[node].poll() is None, f"node {node} has ended"
+
+    def stop(self, node, how=signal.SIGTERM):
+        process = self.processes.pop(node)
+        if process.poll() is None:
+            # faketime runs the node as a child process and does not forward signals.
+            children = pathlib.Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
+            os.kill(int(children[0]) if children else process.pid, how)
+        process.wait(PATIENCE_SECONDS)
+
+    def servers(self, nodes=NODES):
+        return ",".join(map(self.address, nodes))
+
+    def token_file(self, who):
+        return next(self.work.glob("data-*/admin.token")) if who == "admin" else self.work / f"{who}.token"
+
+    def command(self, who, *words, nodes=NODES, seconds=None):
+        """The words that run casectl as a user. If `who` is None, `words` must include --token."""
+        return [f"{BIN}/casectl", *words, *self.trust, *(["--token-file", self.token_file(who)] if who else []),
+                "--server", self.servers(nodes), "--output", "json", "--timeout", f"{seconds or self.call_seconds}s"]
+
+    def ctl(self, who, *words, nodes=NODES, text=None):
+        """Runs casectl as a user, and returns the lines of its JSON."""
+        done = subprocess.run(self.command(who, *words, nodes=nodes), cwd=self.work, input=text, capture_output=True,
+                              text=True, timeout=self.call_seconds + PATIENCE_SECONDS)
+        if done.returncode:
+            raise Refused(f"{' '.join(words)}: {done.stdout}{done.stderr}")
+        return [json.loads(line) for line in done.stdout.splitlines()]
+
+    def refuses(self, reason, *words, **options):
+        try:
+            self.ctl(*words, **options)
+        except Refused as error:
+            assert reason in str(error), error
+        else:
+            raise AssertionError(f"not refused: {words}")
+
+    def offline(self, node, *words):
+        """Runs a subcommand of casenode on a stopped node's directory, and returns its report."""
+        done = subprocess.run(
+            [*CASENODE, *words, "--peer-secret-file", "secret", "--data-directory", f"data-{node}",
+             "--node-id", str(node), "--output", "json"], cwd=self.work, capture_output=True, text=True)
+        if done.returncode:
+            raise Refused(done.stderr)
+        return json.loads(done.stdout)
+
+    def add(self, name, *options):
+        self.ctl("admin", "agent", "add", name, *options)
+        self.issue(name)
+
+    def issue(self, name):
+        """On a busy machine casectl may repeat its call, and a repeated call shows no secret. Another token helps then."""
+        def is_issued():
+            try:
+                return self.ctl("admin", "token", "issue", name, "--to", f"{name}.token")
+            except Refused as error:
+                assert "was issued before" in str(error), error
+        until(f"a token for {name}", is_issued)
+
+    def versions(self):
+        """The cluster's version, and the version that each node knows; None for a node that is down."""
+        found = self.ctl("admin", "cluster", "upgrade", "--dry-run")[0]
+        return found["version"], [node["version_known"] if node["alive"] else None for node in found["nodes"]]
+
+    def files(self, node, pattern="shard-????.sqlite"):
+        for path in sorted(self.work.glob(f"data-{node}/store/{pattern}")):
+            with contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True)) as file:
+                yield file
+
+    def await_equal_replicas(self, version):
+        """Waits until all shards follow a version, with the same schema and rows on each node."""
+        def are_equal():
+            dumps = [[sorted(file.iterdump()) for file in self.files(node)] for node in self.processes]
+            followed = {file.execute("SELECT cluster_version FROM meta").fetchone()[0] for file in self.files(1)}
+            return followed == {version} and all(dump == dumps[0] for dump in dumps)
+        until(f"equal replicas of version {version}", are_equal)
