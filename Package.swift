@@ -9,12 +9,12 @@ import PackageDescription
 /// Each package with the oldest version that is tested, and the products that targets use.
 let packages: [(repository: String, from: Version, products: [String])] = [
     ("apple/swift-argument-parser", "1.8.2", ["ArgumentParser"]),
-    ("apple/swift-configuration", "1.4.0", ["Configuration"]),
     ("apple/swift-http-types", "1.8.0", ["HTTPTypes"]),
     ("apple/swift-log", "1.16.2", ["Logging"]),
     ("apple/swift-nio", "2.101.2", ["NIOCore", "NIOEmbedded", "NIOPosix"]),
     ("groue/GRDB.swift", "7.10.0", ["GRDB", "GRDBSQLite"]),
     ("hummingbird-project/hummingbird", "2.28.1", ["Hummingbird", "HummingbirdCore"]),
+    ("jpsim/Yams", "6.2.2", ["Yams"]),
     ("swift-server/swift-service-lifecycle", "2.13.0", ["ServiceLifecycle"]),
 ]
 
@@ -133,7 +133,7 @@ let programs = [
         "Sources/Programs/casenode",
         uses: [
             "CaseBackup", "CaseClient", "CaseDesk", "CaseServer", "CaseServices", "CoordinatorCore",
-            "Primitives", "ArgumentParser", "Configuration", "Logging", "ServiceLifecycle",
+            "Primitives", "ArgumentParser", "Logging", "ServiceLifecycle", "Yams",
         ]
     ),
     program(
@@ -307,7 +307,8 @@ let package = Package(
         .package(
             url: "https://github.com/\($0.repository).git",
             from: $0.from,
-            traits: $0.products == ["Configuration"] ? [.defaults, "YAML"] : [.defaults]
+            // Hummingbird's default traits would compile swift-configuration, which nothing uses.
+            traits: $0.products.contains("Hummingbird") ? [] : [.defaults]
         )
     },
     targets: (sources + tests).flatMap { $0 },

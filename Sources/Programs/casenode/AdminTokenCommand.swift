@@ -23,7 +23,7 @@ struct AdminTokenCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await reportingErrors {
-            let configuration = try await ConfigurationLoader.load(options)
+            let configuration = try ConfigurationLoader.load(options)
             let path = try AdminTokenRecovery.prepare(dataDirectory: configuration.dataDirectory)
             let text = "start the node: the new admin token is in \(path) then\n"
             try FileHandle.standardOutput.write(contentsOf: Data(text.utf8))

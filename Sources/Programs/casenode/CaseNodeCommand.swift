@@ -51,7 +51,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
         #endif
         let configuration: NodeConfiguration
         do {
-            configuration = try await ConfigurationLoader.load(options)
+            configuration = try ConfigurationLoader.load(options)
         } catch {
             complain(error)
             return NodeExit.configuration

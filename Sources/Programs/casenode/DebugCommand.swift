@@ -39,7 +39,7 @@ struct DebugCommand: AsyncParsableCommand {
         func run() async throws {
             try await reportingErrors {
                 let (start, committed) = try Replay.run(
-                    try await ConfigurationLoader.load(options),
+                    try ConfigurationLoader.load(options),
                     shard: shard,
                     olderStore: store,
                     showing: from...(through ?? .max),

@@ -30,7 +30,7 @@ struct HealthCommand: AsyncParsableCommand {
 
     private static func ask(_ options: NodeFlags, path: String) async -> Int32 {
         do {
-            let configuration = try await ConfigurationLoader.load(options)
+            let configuration = try ConfigurationLoader.load(options)
             guard let port = configuration.operationsPort, port > 0 else {
                 throw ConfigurationError(
                     option: "operations-listen-port",

@@ -64,7 +64,7 @@ struct RestoreCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await reportingErrors {
-            guard readOnly else { return try restore(await ConfigurationLoader.load(options)) }
+            guard readOnly else { return try restore(ConfigurationLoader.load(options)) }
             let temporary =
                 "\(ProcessInfo.processInfo.environment["TMPDIR"] ?? "/var/tmp")/casenode-\(UUID())"
             let values = options.values.merging([
@@ -212,7 +212,7 @@ struct RecoverCommand: AsyncParsableCommand {
     func run() async throws {
         try await reportingErrors {
             let report = try Restore(
-                await ConfigurationLoader.load(options),
+                ConfigurationLoader.load(options),
                 needsData: true,
                 progress: showProgress
             ).recover(keepsTokens: keepTokens, acceptsMissingShards: acceptMissingShards)

@@ -198,6 +198,7 @@ struct StartTests {
             "{\"shards\": 4, \"listen_port\": 7401}",
             to: "unknown.json"
         )
+        let list = try directory.write("shards: [4, 8]\n", to: "list.yaml")
         let missing = directory.path + "/missing.yaml"
         for (arguments, environment, words) in [
             (["--shards", "0"], [:], ["--shards", "flag", "1 to 1024"]),
@@ -206,6 +207,7 @@ struct StartTests {
             (["--config", broken], [:], ["--config", broken]),
             (["--config", unknownYAML], [:], ["--config", unknownYAML, "listen-prot"]),
             (["--config", unknownJSON], [:], ["--config", unknownJSON, "listen_port"]),
+            (["--config", list], [:], ["--config", list, "shards takes a single value"]),
             (["--config", missing], [:], ["--config", missing]),
             (
                 [], ["CASENODE_LISTEN_PROT": "7401"],
