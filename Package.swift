@@ -162,7 +162,7 @@ let support = [
 
 let moduleTests = [
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
-    suite("Tests/Modules/Cases/CaseModelTests", uses: ["CaseModel", "Primitives"]),
+    suite("Tests/Modules/Cases/CaseModelTests", uses: ["CaseModel", "Primitives", "TestSupport"]),
     suite(
         "Tests/Modules/Cases/CaseProtocolTests",
         uses: ["CaseModel", "CaseProtocol", "Primitives"]

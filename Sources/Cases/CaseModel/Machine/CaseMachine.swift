@@ -44,17 +44,17 @@ package enum CaseMachine {
                 return .success(try command.attachingFiles(to: events))
             }
             guard let record, command.target == record.id else { throw .notFound }
-            let situation = Situation(
+            let context = CommandContext(
                 record: record,
                 command: command,
                 at: at,
                 facts: facts,
                 newID: newID
             )
-            let row = try row(for: situation)
+            let row = try row(for: context)
             try ContentCheck.contents(of: command.action, in: record, at: at)
-            for rule in row.guards { try situation.check(rule) }
-            let events = try situation.mailed(try situation.events(of: row))
+            for rule in row.guards { try context.check(rule) }
+            let events = try context.mailed(try context.events(of: row))
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
             return .success(try command.attachingFiles(to: events))
@@ -90,10 +90,10 @@ package enum CaseMachine {
         let (actor, role) = (command.actor, command.actor.role)
         guard let row = rows[Int(action.rawValue)].first,
             !row.by.isDisjoint(with: .possible(for: actor))
-        else { throw unopen(action, to: actor) }
-        let standing = try Standing.of(actor, creating: new)
-        guard !row.by.isDisjoint(with: standing) else {
-            assert(role == .aiAgent, "every other creator stands as its role does")
+        else { throw refusal(action, to: actor) }
+        let relationship = try Relationship.of(actor, creating: new)
+        guard !row.by.isDisjoint(with: relationship) else {
+            assert(role == .aiAgent, "every other creator has the relationship of its role")
             throw .draftsOnly(new.queue.id)
         }
         if role == .requester { try ContentCheck.own(new.requester.address, of: actor) }
@@ -148,9 +148,9 @@ package enum CaseMachine {
         let answers: Set<ActionName> = [.comment, .answerWithoutTaking, .requestInfo]
         return ActionName.allCases.filter { action in
             if isMute, answers.contains(action) { return false }
-            let standing = Standing.of(actor, in: record, doing: action)
+            let relationship = Relationship.of(actor, in: record, doing: action)
             return rows[Int(action.rawValue)].contains { row in
-                row.from.contains(record.status) && !row.by.isDisjoint(with: standing)
+                row.from.contains(record.status) && !row.by.isDisjoint(with: relationship)
                     && row.applies(in: version) && isOpen(row, actor, record)
             }
         }
@@ -162,39 +162,39 @@ package enum CaseMachine {
         if row.guards.contains(.ownerIsAbsent), record.owner == actor.id { return false }
         let rules = row.guards.filter {
             [
-                .handedUpToActor, .notForSupervisors, .needsHelp, .once, .notErased, .unread,
+                .escalatedToActor, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
             ].contains($0)
         }
         guard !rules.isEmpty || row.when != nil else { return true }
         let command = CaseCommand(actor: actor, target: record.id, action: .assignToMe, salt: [])
-        let situation = Situation(
+        let context = CommandContext(
             record: record,
             command: command,
             at: record.updatedAt,
             facts: ShardFacts()
         )
         do {
-            for rule in rules { try situation.check(rule) }
-            return situation.holds(row.when)
+            for rule in rules { try context.check(rule) }
+            return context.holds(row.when)
         } catch {
             return false
         }
     }
 
     /// Returns the refusal for an action that this actor may never perform.
-    private static func unopen(_ action: ActionName, to actor: Actor) -> CaseRefusal {
+    private static func refusal(_ action: ActionName, to actor: Actor) -> CaseRefusal {
         actor.isByLink
             ? .notByLink(action: action) : .wrongRole(action: action, role: actor.role)
     }
 
-    private static func row(for situation: Situation) throws(CaseRefusal) -> Transition {
-        let record = situation.record
-        let actor = situation.command.actor
-        let action = situation.command.action.name
-        guard maySee(actor, record) else { throw blindness(of: actor, to: record, action) }
-        let possible = Standing.possible(for: actor)
+    private static func row(for context: CommandContext) throws(CaseRefusal) -> Transition {
+        let record = context.record
+        let actor = context.command.actor
+        let action = context.command.action.name
+        guard maySee(actor, record) else { throw invisibility(of: actor, to: record, action) }
+        let possible = Relationship.possible(for: actor)
         let rows = rows[Int(action.rawValue)]
-        let version = situation.facts.version
+        let version = context.facts.version
         func isForRole(_ row: Transition) -> Bool {
             !row.by.isDisjoint(with: possible) && row.applies(in: version)
         }
@@ -205,10 +205,10 @@ package enum CaseMachine {
             guard rows.isEmpty || rows.contains(where: { $0.applies(in: version) }) else {
                 throw .invalid(field: "action", reason: "was withdrawn")
             }
-            throw unopen(action, to: actor)
+            throw refusal(action, to: actor)
         }
         if actor.role.isStaff || actor.role == .system,
-            let expected = situation.command.expectedVersion,
+            let expected = context.command.expectedVersion,
             !(record.changeVersion...record.version).contains(expected)
         {
             throw .staleVersion(current: record.version)
@@ -216,10 +216,10 @@ package enum CaseMachine {
         guard rows.contains(where: isForStatus) else {
             throw .wrongStatus(action: action, status: record.status)
         }
-        let standing = Standing.of(actor, in: record, saying: situation.command.action)
+        let relationship = Relationship.of(actor, in: record, saying: context.command.action)
         guard
             let row = rows.first(where: {
-                isForStatus($0) && !$0.by.isDisjoint(with: standing) && situation.holds($0.when)
+                isForStatus($0) && !$0.by.isDisjoint(with: relationship) && context.holds($0.when)
             })
         else {
             let isForSenders = rows.contains { isForStatus($0) && $0.by.contains(.aiSender) }

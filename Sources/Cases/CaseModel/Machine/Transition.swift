@@ -8,7 +8,7 @@ package struct Transition: Hashable, Sendable {
     package let on: ActionName
     /// The actor must have at least one of these relationships to the case, such as owner or
     /// supervisor.
-    package let by: Standing
+    package let by: Relationship
     /// The resulting status.
     package let to: Destination
     /// An optional condition for selecting this row. If it is false, the next row is tried.
@@ -26,7 +26,7 @@ package struct Transition: Hashable, Sendable {
     init(
         _ from: [CaseStatus],
         _ on: ActionName,
-        by: Standing,
+        by: Relationship,
         to: Destination,
         when: Condition? = nil,
         guards: [Guard] = [],
@@ -78,7 +78,7 @@ package struct Transition: Hashable, Sendable {
         /// from cluster version 5 on.
         case silenceSolves
         /// The case's owner is an AI agent.
-        case machineOwns
+        case aiAgentOwns
         /// The customer sent a message after a solution was proposed, and staff have not replied
         /// since.
         case solutionStands
@@ -105,12 +105,12 @@ package struct Transition: Hashable, Sendable {
         /// The new owner is a human agent or a supervisor, from any team.
         case anyAgent
         /// The new owner has fewer cases than their maximum.
-        case room
+        case hasCapacity
         /// Either the current owner is absent, or the owner is an AI agent.
         case ownerIsAbsent
         /// If the case is escalated, the actor must be a supervisor or among the people that it was
         /// escalated to.
-        case handedUpToActor
+        case escalatedToActor
         /// If the case was escalated to a supervisor, the actor must be a supervisor.
         case notForSupervisors
         /// The due time has been reached, according to the shard's clock.
@@ -135,15 +135,15 @@ package struct Transition: Hashable, Sendable {
         /// Staff have not yet read the comment that the customer added when accepting the solution.
         case unread
         /// Supervisors have not yet been alerted about this case for this reason.
-        case notCalledYet
+        case notAlertedYet
         /// The case has an open alert that asks supervisors for help.
-        case needsHelp
+        case hasOpenAlert
         /// The action includes no closing notes. Only staff may write such notes.
         case noNotes
         /// The case has not been erased.
         case notErased
         /// The case has been in the recycle bin for at least `CaseLimits.binTime`.
-        case binTimeOver
+        case trashTimeOver
     }
 
     /// The side effects of a transition.
@@ -156,7 +156,7 @@ package struct Transition: Hashable, Sendable {
         /// The case is counted as reopened.
         package static let reopens = Effects(rawValue: 1 << 1)
         /// The message is stored as an internal note.
-        package static let staysInside = Effects(rawValue: 1 << 2)
+        package static let internalNote = Effects(rawValue: 1 << 2)
         /// The message is attributed to a third party.
         package static let thirdParty = Effects(rawValue: 1 << 3)
     }

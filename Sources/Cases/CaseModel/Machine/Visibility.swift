@@ -62,7 +62,7 @@ extension CaseMachine {
 
     /// Returns the refusal for an actor who may not see the case. Requesters do not learn that it
     /// exists. Staff learn which team has it, so that they can ask that team.
-    static func blindness(
+    static func invisibility(
         of actor: Actor,
         to record: CaseRecord,
         _ action: ActionName

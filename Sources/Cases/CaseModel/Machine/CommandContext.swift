@@ -1,7 +1,7 @@
 import Primitives
 
 /// The context for evaluating one command on one case. It checks guards and produces events.
-struct Situation {
+struct CommandContext {
     let record: CaseRecord
     let command: CaseCommand
     let at: Timestamp
@@ -22,7 +22,7 @@ struct Situation {
                 false
             }
         case .silenceSolves: facts.version < 5 && record.silence?.solvedFor != nil
-        case .machineOwns: record.ownerRole == .aiAgent
+        case .aiAgentOwns: record.ownerRole == .aiAgent
         case .solutionStands: record.answeredSolution != nil
         case .isUnansweredFollowUp:
             record.firstResponseAt == nil && record.links.contains { $0.kind == .followUpOf }
@@ -49,13 +49,13 @@ struct Situation {
             }
         case .agentForOffer, .agentForTransfer, .anyAgent:
             try checkAgent(rule)
-        case .room:
+        case .hasCapacity:
             guard case .full(let maximum) = command.assignment?.room else { return }
             throw .overLimit(agent: command.candidate, maximum: maximum)
         case .ownerIsAbsent:
             try checkOwner()
-        case .handedUpToActor:
-            try checkHandedUp()
+        case .escalatedToActor:
+            try checkEscalationTarget()
         case .notForSupervisors:
             guard record.escalation?.target == .supervisor else { return }
             guard actor.role == .supervisor else { throw .needsSupervisor }
@@ -87,16 +87,16 @@ struct Situation {
             guard record.survey == nil else { throw .alreadyDone(action: command.action.name) }
         case .unread:
             guard record.isUnread else { throw .alreadyDone(action: command.action.name) }
-        case .notCalledYet:
+        case .notAlertedYet:
             guard case .callForHelp(let reason) = command.action else { return }
             guard !record.helpCalls.contains(where: { $0.reason == reason }) else {
                 throw .alreadyDone(action: .callForHelp)
             }
-        case .needsHelp:
+        case .hasOpenAlert:
             guard record.needsHelpSince != nil else { throw .alreadyDone(action: .helped) }
         case .notErased:
             guard !record.isErased else { throw .alreadyDone(action: .erase) }
-        case .binTimeOver:
+        case .trashTimeOver:
             try demand(record.eraseAt, by: at)
         }
     }
@@ -152,7 +152,7 @@ struct Situation {
         }
     }
 
-    private func checkHandedUp() throws(CaseRefusal) {
+    private func checkEscalationTarget() throws(CaseRefusal) {
         guard actor.role != .supervisor, let target = record.escalation?.target else { return }
         switch target {
         case .supervisor: throw .needsSupervisor

@@ -2,45 +2,45 @@ import Primitives
 
 /// The relationships that an actor has to a case, such as owner or requester. An actor can have
 /// several. The transition table uses them to decide who may perform an action.
-package struct Standing: OptionSet, Hashable, Sendable {
+package struct Relationship: OptionSet, Hashable, Sendable {
     package let rawValue: UInt16
     package init(rawValue: UInt16) { self.rawValue = rawValue }
 
     /// The case's requester.
-    package static let requester = Standing(rawValue: 1 << 0)
+    package static let requester = Relationship(rawValue: 1 << 0)
     /// A human agent who is in the case's team or owns the case.
-    package static let teamAgent = Standing(rawValue: 1 << 1)
+    package static let teamAgent = Relationship(rawValue: 1 << 1)
     /// The human agent or supervisor who owns the case.
-    package static let owner = Standing(rawValue: 1 << 2)
+    package static let owner = Relationship(rawValue: 1 << 2)
     /// The AI agent that owns the case.
-    package static let aiOwner = Standing(rawValue: 1 << 3)
+    package static let aiOwner = Relationship(rawValue: 1 << 3)
     /// Any supervisor.
-    package static let supervisor = Standing(rawValue: 1 << 4)
+    package static let supervisor = Relationship(rawValue: 1 << 4)
     /// Any AI agent of the case's queue.
-    package static let aiAgent = Standing(rawValue: 1 << 5)
+    package static let aiAgent = Relationship(rawValue: 1 << 5)
     /// An AI agent that may reply without review in this queue, provided that the case has no other
     /// owner.
-    package static let aiSender = Standing(rawValue: 1 << 6)
+    package static let aiSender = Relationship(rawValue: 1 << 6)
     /// The system itself: timers, rules and the dispatcher.
-    package static let system = Standing(rawValue: 1 << 7)
+    package static let system = Relationship(rawValue: 1 << 7)
     /// An intake channel that delivers a message from an unknown third party.
-    package static let intake = Standing(rawValue: 1 << 8)
+    package static let intake = Relationship(rawValue: 1 << 8)
     /// An intake channel that delivers a reply from the external party that the case is waiting
     /// for.
-    package static let awaitedParty = Standing(rawValue: 1 << 9)
+    package static let awaitedParty = Relationship(rawValue: 1 << 9)
     /// A user who signed in through the link in a mail sent to the requester. The user may not be
     /// the requester, because mail is easily forwarded.
-    package static let link = Standing(rawValue: 1 << 11)
+    package static let link = Relationship(rawValue: 1 << 11)
     /// An intake channel that delivers a third party's reply to one of our mails on the case.
-    package static let correspondent = Standing(rawValue: 1 << 10)
+    package static let correspondent = Relationship(rawValue: 1 << 10)
 
     /// The person who recently moved the case to its queue and can still undo the move.
-    package static let mover = Standing(rawValue: 1 << 12)
+    package static let mover = Relationship(rawValue: 1 << 12)
     /// A reviewer of the case's team.
-    package static let reviewer = Standing(rawValue: 1 << 13)
+    package static let reviewer = Relationship(rawValue: 1 << 13)
 
     /// Returns every relationship that the actor could have to a case.
-    static func possible(for actor: Actor) -> Standing {
+    static func possible(for actor: Actor) -> Relationship {
         switch actor.role {
         case .requester: actor.isByLink ? .link : .requester
         case .agent: [.teamAgent, .owner, .mover]
@@ -55,19 +55,21 @@ package struct Standing: OptionSet, Hashable, Sendable {
 
     /// Returns the actor's relationships to a case. The actor must be allowed to see the case. If
     /// the actor is an intake channel, the result depends on who sent the message in `action`.
-    static func of(_ actor: Actor, in record: CaseRecord, saying action: CaseAction) -> Standing {
+    static func of(_ actor: Actor, in record: CaseRecord, saying action: CaseAction) -> Relationship
+    {
         guard actor.role == .intake else { return of(actor, in: record, doing: action.name) }
-        var standing = Standing.intake
-        if isAwaited(action, in: record) { standing.insert(.awaitedParty) }
-        if actor.isCorrespondent { standing.insert(.correspondent) }
-        return standing
+        var relationship = Relationship.intake
+        if isAwaited(action, in: record) { relationship.insert(.awaitedParty) }
+        if actor.isCorrespondent { relationship.insert(.correspondent) }
+        return relationship
     }
 
     /// Returns the actor's relationships to a case, using only the action's name and not its
     /// content.
-    static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Standing {
+    static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Relationship
+    {
         let owns = record.owner == actor.id
-        let mover: Standing = record.moved?.by == actor.id ? .mover : []
+        let mover: Relationship = record.moved?.by == actor.id ? .mover : []
         switch actor.role {
         case .requester: return possible(for: actor)
         case .agent:
@@ -106,7 +108,7 @@ package struct Standing: OptionSet, Hashable, Sendable {
     }
 
     /// Returns the actor's relationships to a case that they are creating.
-    static func of(_ actor: Actor, creating new: NewCase) throws(CaseRefusal) -> Standing {
+    static func of(_ actor: Actor, creating new: NewCase) throws(CaseRefusal) -> Relationship {
         switch actor.role {
         case .requester:
             guard actor.answers(to: new.requester.principal) else { throw .notRequester }

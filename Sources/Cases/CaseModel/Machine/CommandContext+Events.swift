@@ -4,7 +4,7 @@ import Primitives
 // change, and the new status's data. That data comes last because `CaseRecord.applying` clears the
 // old status's data at the status change.
 
-extension Situation {
+extension CommandContext {
     func events(of row: Transition) throws(CaseRefusal) -> [CaseEvent] {
         var said = try words(row.effects)
         if record.answeredSolution != nil, said.contains(where: \.isWordOfStaff), actor.role.isStaff
@@ -31,7 +31,7 @@ extension Situation {
                 reason: reasonOfMove
             )
         )
-        events += belongings(of: status, row.effects)
+        events += details(of: status, row.effects)
         return events
     }
 
@@ -116,7 +116,7 @@ extension Situation {
 
     /// Returns the events for the action's content, such as comments, notes and field changes.
     private func words(_ effects: Transition.Effects) throws(CaseRefusal) -> [CaseEvent] {
-        let inside = effects.contains(.staysInside)
+        let inside = effects.contains(.internalNote)
         func note(_ text: String) -> CaseEvent { .noteAdded(text: text, interaction: nil) }
         func comment(_ text: String) -> CaseEvent {
             .commentAdded(CaseMessage(text: text), byThirdParty: false)
@@ -300,7 +300,7 @@ extension Situation {
             }
             return queue
         default:
-            return status == .open ? placeWithTaker : nil
+            return status == .open ? queueOfNewOwner : nil
         }
     }
 
@@ -320,7 +320,7 @@ extension Situation {
     /// The case's new queue and team when an agent from another team takes it. If the case was
     /// escalated to the agent's team, only its team changes. If it was addressed to several teams,
     /// it moves to the queue of the agent's team.
-    private var placeWithTaker: QueueFacts? {
+    private var queueOfNewOwner: QueueFacts? {
         if case .team(let team) = record.escalation?.target {
             // Check whether the person taking the case is in the team that it was escalated to. If
             // a timer or the customer sent the command, that person's teams are unknown. An owner
@@ -336,7 +336,7 @@ extension Situation {
 
     /// Returns the events that record the details of the new status, such as why and until when a
     /// case is parked.
-    private func belongings(
+    private func details(
         of status: CaseStatus,
         _ effects: Transition.Effects
     ) -> [CaseEvent] {
@@ -347,10 +347,10 @@ extension Situation {
         if effects.contains(.reopens) { events.append(.reopened) }
         switch (status, command.action) {
         case (.escalated, .escalate(let reason, let target, _)):
-            events.append(handedUp(reason, to: target))
+            events.append(escalation(reason, to: target))
         case (.escalated, .noAnswer):
             let reason = "The customer has not replied to the AI agent."
-            events.append(handedUp(reason, to: .queue(record.queue)))
+            events.append(escalation(reason, to: .queue(record.queue)))
         case (.assigned, _) where record.assignedFrom == nil:
             // Record in `from` the status to return to if the new agent declines. A case taken from
             // another owner returns to `new`.
@@ -379,7 +379,7 @@ extension Situation {
 
     private var silenceRule: SilenceRule { facts.service[record.queue]?.silence ?? SilenceRule() }
 
-    private func handedUp(_ reason: String, to target: EscalationTarget) -> CaseEvent {
+    private func escalation(_ reason: String, to target: EscalationTarget) -> CaseEvent {
         .escalated(Escalation(by: actor.id, reason: reason, target: target))
     }
 }

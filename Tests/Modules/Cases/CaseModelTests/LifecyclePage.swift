@@ -1,0 +1,185 @@
+import CaseModel
+
+/// Renders the transition table as the guide's page for supervisors.
+enum LifecyclePage {
+    /// The diagram names a step that the table does not have.
+    struct MissingStep: Error { let status: CaseStatus, action: ActionName }
+
+    private static let rows = CaseMachine.table.filter { $0.withdrawn == nil }
+
+    /// The steps that the diagram shows. The table supplies their targets.
+    private static let mainPath: [(CaseStatus, ActionName)] = [
+        (.new, .assign), (.new, .assignToMe), (.assigned, .accept), (.open, .escalate),
+        (.escalated, .assign), (.open, .park), (.parked, .resume), (.open, .requestInfo),
+        (.pending, .resume), (.open, .proposeSolution), (.resolved, .rejectSolution),
+        (.resolved, .acceptSolution), (.resolved, .closeByTimer), (.closed, .archive),
+    ]
+
+    static func markdown() throws -> String {
+        let statuses = CaseStatus.allCases.map {
+            "| \(name($0)) | \($0.swedish) | \(meaning($0)) |"
+        }
+        let steps = try mainPath.map { status, action in
+            let row = rows.first { $0.on == action && $0.from.contains(status) && $0.when == nil }
+            guard let row else { throw MissingStep(status: status, action: action) }
+            return "    \(name(status)) --> \(name(row.to)): \(name(action))"
+        }
+        return """
+            <!-- Generated from TransitionTable.swift by LifecyclePageTests. Do not edit. -->
+            # The lifecycle of a case
+
+            This page is generated from the table that the server follows. Anything that it does not list is refused.
+
+            ## Statuses
+
+            A case passes through nine statuses, unless it is deleted.
+
+            | Status | Swedish | Meaning |
+            |---|---|---|
+            \(statuses.joined(separator: "\n"))
+
+            ## The main path
+
+            ```mermaid
+            stateDiagram-v2
+                [*] --> New: Create
+            \(steps.joined(separator: "\n"))
+                Archived --> [*]
+            ```
+
+            ## Every transition
+
+            The *owner* is the person who has the case. An *agent* belongs to the case's team. The *system* is the timers and
+            automatic assignment. A *channel* delivers email, chats and calls. The *email link* is in our emails to the customer.
+            Where several rows fit, the first one applies. A case that would return to an owner who has been removed becomes New.
+
+            \(table(rows.filter { $0.to != .same }))
+
+            ### Actions that keep the status
+
+            \(table(rows.filter { $0.to == .same }))
+
+            """
+    }
+
+    private static func table(_ rows: [Transition]) -> String {
+        let lines = rows.map { row in
+            let who = people.filter { row.by.contains($0.0) }.map(\.1).joined(separator: ", ")
+            let notes =
+                [row.when.map(text)] + row.guards.map(text)
+                + effects.map { row.effects.contains($0.0) ? $0.1 : nil }
+            let cells = [
+                name(row.on), name(row.from), who, name(row.to),
+                notes.compactMap(\.self).joined(separator: " "),
+            ]
+            return "| \(cells.joined(separator: " | ")) |"
+        }
+        return (["| Action | From | Who | To | Notes |", "|---|---|---|---|---|"] + lines)
+            .joined(separator: "\n")
+    }
+
+    // MARK: - Words
+
+    private static let people: [(Relationship, String)] = [
+        (.requester, "customer"), (.link, "email link"), (.owner, "owner"), (.teamAgent, "agent"),
+        (.supervisor, "supervisor"), (.mover, "whoever transferred it"), (.reviewer, "reviewer"),
+        (.aiAgent, "AI agent"), (.aiOwner, "AI agent that owns it"),
+        (.aiSender, "AI agent that may send"), (.system, "system"), (.intake, "channel"),
+        (.awaitedParty, "awaited third party"), (.correspondent, "anybody who answers our email"),
+    ]
+
+    private static let effects: [(Transition.Effects, String)] = [
+        (.takes, "They become the owner."), (.reopens, "Counts as reopened."),
+        (.internalNote, "Kept as an internal note."), (.thirdParty, "Shown as a third party's."),
+    ]
+
+    private static func sentence(_ label: String) -> String {
+        label.prefix(1).uppercased()
+            + label.dropFirst().split(separator: "-").joined(separator: " ")
+    }
+
+    private static func name(_ status: CaseStatus) -> String { sentence(status.label) }
+
+    private static func name(_ statuses: [CaseStatus]) -> String {
+        let isRange = statuses.count > 4 && CaseStatus.allCases.starts(with: statuses)
+        if isRange, let last = statuses.last { return "New to \(name(last))" }
+        return statuses.isEmpty ? "–" : statuses.map(name).joined(separator: ", ")
+    }
+
+    private static func name(_ destination: Transition.Destination) -> String {
+        switch destination {
+        case .same: "unchanged"
+        case .status(let status): name(status)
+        case .work: name(CaseStatus.open)
+        case .origin, .asBefore, .asBeforeMove: "as before"
+        }
+    }
+
+    private static func name(_ action: ActionName) -> String {
+        switch action {
+        case .proposeSolution: "Resolve"
+        case .comment: "Reply"
+        case .note: "Internal note"
+        case .thanks: "No reply needed"
+        case .noAnswer: "No reply came"
+        case .callForHelp: "Alert supervisors"
+        case .helped: "Dismiss alert"
+        case .serviceLevel: "SLA warning or breach"
+        case .submitSurvey: "Rate (CSAT)"
+        case .followQueue: "Follow the queue to another team"
+        default: sentence(action.label)
+        }
+    }
+
+    private static func meaning(_ status: CaseStatus) -> String {
+        switch status {
+        case .new: "Waits in a queue for an owner."
+        case .escalated: "Was handed to a queue, a team or a supervisor, and has no owner yet."
+        case .assigned: "Has an owner who has not started."
+        case .open: "Its owner works on it."
+        case .parked: "On hold for internal input."
+        case .pending: "Waits for the customer or a third party."
+        case .resolved: "The customer has a solution, and may still reply (7 days by default)."
+        case .closed: "Finished. A reply opens a follow-up case."
+        case .archived: "Moved to the archive in the night after closing. Still searchable."
+        case .deleted: "In the Trash, where supervisors can restore it until it is erased."
+        }
+    }
+
+    private static func text(_ condition: Transition.Condition) -> String {
+        switch condition {
+        case .queueSaysCommentPends: "If the queue is set up that way."
+        case .answerIsMissing: "If the customer is left without a reply."
+        case .silenceSolves: "If the customer was told so."
+        case .aiAgentOwns: "If an AI agent owns it."
+        case .solutionStands: "If staff have not written since the solution."
+        case .isUnansweredFollowUp: "If it is an unanswered follow-up."
+        }
+    }
+
+    /// Returns nil for a guard that goes without saying.
+    private static func text(_ rule: Transition.Guard) -> String? {
+        switch rule {
+        case .carries(.notes): "Needs close notes."
+        case .carries(let field): field == .text ? nil : "Needs a \(field.rawValue)."
+        case .carriesMessageOrAnswered: "Needs a message, unless the customer has had a reply."
+        case .agentForOffer: "To an available agent of the team, or a supervisor."
+        case .agentForTransfer: "To an agent of the team, or a supervisor."
+        case .anyAgent: "To any agent, even above their case limit."
+        case .hasCapacity: "Within the new owner's case limit."
+        case .ownerIsAbsent: "Only if the owner is absent or an AI agent."
+        case .escalatedToActor: "If escalated, only by those it was escalated to."
+        case .notForSupervisors: "If escalated to a supervisor, only by a supervisor."
+        case .due, .dueAtSweep: "When it is due."
+        case .closedBeforeBoundary: "In the nightly run."
+        case .trashTimeOver: "After \(CaseLimits.binTime.milliseconds / 86_400_000) days."
+        case .ownDetailsOnly: "Only the title and their contact details."
+        case .contactStays: "An AI agent can't change contact details."
+        case .linkFromFollowUp: "Only to a later case."
+        case .once: "Once."
+        case .notAlertedYet: "Once for each reason."
+        case .notErased: "Unless it is erased."
+        case .carriesMessage, .resolutionNote, .linkByStaff, .unread, .hasOpenAlert, .noNotes: nil
+        }
+    }
+}
