@@ -79,7 +79,7 @@ class Mailroom(contextlib.ExitStack):
         self.callback(self.stop)
         self.push(lambda failure, *_: failure and print(*(log.read_text()[-1500:] for log in work.glob("log/*")), sep="\n"))
         intake = {"CASECTL_SERVER": servers, "CASECTL_TOKEN_FILE": str(token_file)}
-        subprocess.run([ROOT / "Tests/Support/MailSystem/start", work, str(PORT), casectl], env=os.environ | intake, check=True)
+        subprocess.run([ROOT / "Tests/Support/Python/start-mail-servers", work, str(PORT), casectl], env=os.environ | intake, check=True)
 
     def stop(self):
         for name in ("exim", "master"):
