@@ -54,21 +54,22 @@ let cluster = [
     library(
         "Sources/Cluster/ShardRuntime",
         uses: [
-            "CaseModel", "CaseProtocol", "CaseStore", "CoordinatorCore", "HTTP2Transport",
-            "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "Logging",
-            "NIOCore", "NIOPosix",
+            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseProtocol", "CaseStore",
+            "HTTP2Transport", "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog",
+            "Logging", "NIOCore", "NIOPosix",
         ]
     ),
 ]
 
 let cases = [
     library("Sources/Cases/CaseModel", uses: ["Primitives"]),
-    library("Sources/Cases/CoordinatorCore", uses: ["CaseModel", "Primitives"]),
-    library("Sources/Cases/CaseProtocol", uses: ["CaseModel", "CoordinatorCore", "Primitives"]),
+    library("Sources/Cases/CaseDirectory", uses: ["CaseModel", "Primitives"]),
+    library("Sources/Cases/CaseCoordinator", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
+    library("Sources/Cases/CaseProtocol", uses: ["CaseModel", "CaseDirectory", "Primitives"]),
     library(
         "Sources/Cases/CaseStore",
         uses: [
-            "CSQLiteSettings", "CaseModel", "CoordinatorCore", "Primitives", "RaftCore", "GRDB",
+            "CSQLiteSettings", "CaseModel", "CaseDirectory", "Primitives", "RaftCore", "GRDB",
             "GRDBSQLite",
         ]
     ),
@@ -82,23 +83,23 @@ let server = [
     library(
         "Sources/Server/CaseBackup",
         uses: [
-            "CCurl", "CaseModel", "CaseStore", "CoordinatorCore", "Mail", "Primitives", "RaftCore",
+            "CCurl", "CaseModel", "CaseStore", "CaseDirectory", "Mail", "Primitives", "RaftCore",
             "ShardRuntime",
         ]
     ),
     library(
         "Sources/Server/CaseServices",
         uses: [
-            "CaseBackup", "CaseModel", "CaseProtocol", "CaseStore", "CoordinatorCore",
-            "HTTP2Transport", "Mail", "Primitives", "RPC", "ShardRuntime", "Logging", "NIOCore",
-            "NIOPosix",
+            "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseProtocol",
+            "CaseStore", "HTTP2Transport", "Mail", "Primitives", "RPC", "ShardRuntime", "Logging",
+            "NIOCore", "NIOPosix",
         ]
     ),
     library(
         "Sources/Server/CaseServer",
         uses: [
             "CaseBackup", "CaseModel", "CaseProtocol", "CaseServices", "CaseStore",
-            "CoordinatorCore", "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore",
+            "CaseDirectory", "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore",
             "ReplicaDriver", "ReplicationLog", "ShardRuntime", "Hummingbird", "Logging", "NIOCore",
             "NIOPosix", "ServiceLifecycle",
         ]
@@ -114,7 +115,7 @@ let clients = [
     library(
         "Sources/Clients/CaseClient",
         uses: [
-            "CaseModel", "CaseProtocol", "CoordinatorCore", "HTTP2Transport", "Primitives", "RPC",
+            "CaseModel", "CaseProtocol", "CaseDirectory", "HTTP2Transport", "Primitives", "RPC",
             "NIOCore", "NIOPosix",
         ]
     ),
@@ -132,7 +133,7 @@ let programs = [
     program(
         "Sources/Programs/casenode",
         uses: [
-            "CaseBackup", "CaseClient", "CaseDesk", "CaseServer", "CaseServices", "CoordinatorCore",
+            "CaseBackup", "CaseClient", "CaseDesk", "CaseServer", "CaseServices", "CaseDirectory",
             "Primitives", "ArgumentParser", "Logging", "ServiceLifecycle", "Yams",
         ]
     ),
@@ -157,6 +158,7 @@ let programs = [
 
 let support = [
     library("Tests/Support/TestSupport"),
+    library("Tests/Support/DirectorySupport", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
     library("Tests/Support/ProcessSupport", uses: ["CaseClient", "Primitives", "TestSupport"]),
 ]
 
@@ -170,13 +172,20 @@ let moduleTests = [
     suite(
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
-            "CaseModel", "CaseStore", "CoordinatorCore", "NaiveShard", "Primitives", "RaftCore",
+            "CaseModel", "CaseStore", "CaseDirectory", "NaiveShard", "Primitives", "RaftCore",
             "TestSupport", "GRDB", "GRDBSQLite",
         ]
     ),
     suite(
-        "Tests/Modules/Cases/CoordinatorCoreTests",
-        uses: ["CaseModel", "CoordinatorCore", "NaiveShard", "Primitives"]
+        "Tests/Modules/Cases/CaseCoordinatorTests",
+        uses: [
+            "CaseCoordinator", "CaseDirectory", "CaseModel", "DirectorySupport", "NaiveShard",
+            "Primitives",
+        ]
+    ),
+    suite(
+        "Tests/Modules/Cases/CaseDirectoryTests",
+        uses: ["CaseDirectory", "CaseModel", "DirectorySupport", "Primitives"]
     ),
     suite(
         "Tests/Modules/Clients/CaseClientTests",
@@ -213,7 +222,7 @@ let moduleTests = [
         "Tests/Modules/Server/CaseServerTests",
         uses: [
             "CaseModel", "CaseProtocol", "CaseServer", "CaseServices", "CaseStore",
-            "CoordinatorCore", "DiskSimulator", "HTTP2Transport", "Mail", "Primitives",
+            "CaseDirectory", "DiskSimulator", "HTTP2Transport", "Mail", "Primitives",
             "ProcessSupport", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
             "TestSupport", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
@@ -226,15 +235,15 @@ let moduleTests = [
 ]
 
 let simulation = [
-    library("Tests/Simulation/NaiveShard", uses: ["CaseModel", "CoordinatorCore", "Primitives"]),
+    library("Tests/Simulation/NaiveShard", uses: ["CaseModel", "CaseDirectory", "Primitives"]),
     library("Tests/Simulation/HistoryChecker", uses: ["CaseModel", "Primitives"]),
     library("Tests/Simulation/DiskSimulator", uses: ["Primitives", "ReplicationLog"]),
     library(
         "Tests/Simulation/ClusterSimulator",
         uses: [
-            "CaseModel", "CaseServices", "CaseStore", "CoordinatorCore", "DiskSimulator",
-            "HistoryChecker", "Primitives", "RaftCore", "ReplicaDriver", "ReplicationLog",
-            "ShardRuntime", "GRDB", "GRDBSQLite", "Logging", "NIOCore",
+            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseServices", "CaseStore",
+            "DiskSimulator", "HistoryChecker", "Primitives", "RaftCore", "ReplicaDriver",
+            "ReplicationLog", "ShardRuntime", "GRDB", "GRDBSQLite", "Logging", "NIOCore",
         ]
     ),
     program(

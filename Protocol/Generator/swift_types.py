@@ -18,7 +18,7 @@ from google.protobuf import descriptor_pb2
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # From the bottom up. A type of the clients' protocol goes into the first of the two pure modules that uses it, or else into
 # CaseProtocol.
-MODULES = ["CaseModel", "CoordinatorCore", "CaseProtocol", "CaseStore", "ShardRuntime", "CaseBackup", "CaseServices"]
+MODULES = ["CaseModel", "CaseDirectory", "CaseProtocol", "CaseStore", "ShardRuntime", "CaseBackup", "CaseServices"]
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {
     PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),

@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseProtocol
-import CoordinatorCore
 
 /// A fault that staff must hear of, such as a mailbox that can't be read.
 public typealias ClusterProblem = Problem

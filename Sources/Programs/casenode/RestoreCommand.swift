@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseBackup
+import CaseDirectory
 import CaseServer
-import CoordinatorCore
 import Foundation
 import Primitives
 import Synchronization

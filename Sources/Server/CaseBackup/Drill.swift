@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseModel
 import CaseStore
-import CoordinatorCore
 import Primitives
 
 /// Tests a backup by restoring it. It restores one shard at a time to save disk space.

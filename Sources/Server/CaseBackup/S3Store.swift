@@ -1,5 +1,5 @@
 import CCurl
-import CoordinatorCore
+import CaseDirectory
 import Foundation
 import Mail
 import Primitives

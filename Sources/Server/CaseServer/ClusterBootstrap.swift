@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseModel
 import CaseServices
-import CoordinatorCore
 import Foundation
 import Glibc
 import Primitives

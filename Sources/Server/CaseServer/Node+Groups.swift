@@ -1,5 +1,5 @@
 import CaseBackup
-import CoordinatorCore
+import CaseDirectory
 import Primitives
 import RaftCore
 import ShardRuntime

@@ -1,9 +1,9 @@
 import CaseBackup
+import CaseDirectory
 import CaseModel
 import CaseProtocol
 import CaseServices
 import CaseStore
-import CoordinatorCore
 import Foundation
 import HTTP2Transport
 import Logging

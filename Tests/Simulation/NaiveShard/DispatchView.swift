@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// The part of a `NaiveShard` that the dispatcher reads: live cases and a feed of changes.

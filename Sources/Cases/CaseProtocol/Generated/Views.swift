@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/node. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 
 extension PBCase {
     init(_ value: CaseRecord) {

@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/v1/backups.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// The states of a cluster that was restored from a backup or recovered from one disk.

@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// A dimension that statistics can be grouped by.

@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/v1/cluster.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// A node's role in a replication group.

@@ -1,7 +1,7 @@
 // Written by Protocol/generate from grpc/health.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// An empty name asks about the server as a whole.

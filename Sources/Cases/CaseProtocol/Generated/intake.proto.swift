@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/v1/intake.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// The outcome of submitting a mail, chat or call.

@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/v1/model.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// The kind of a history entry.

@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/v1/peer.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// Identifies the sender and the receiver. It is validated before any other field.

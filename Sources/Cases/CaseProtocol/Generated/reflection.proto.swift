@@ -1,7 +1,7 @@
 // Written by Protocol/generate from grpc/reflection.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 public struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {

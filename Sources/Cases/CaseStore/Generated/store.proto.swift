@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/node/store.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// The sort order of a case list.

@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// The reads that the dispatcher needs to assign cases. The dispatcher first scans all cases that

@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseProtocol
-import CoordinatorCore
 import NIOCore
 import Primitives
 import RPC

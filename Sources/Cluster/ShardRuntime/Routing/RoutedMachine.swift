@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// A state machine whose commands and results can be sent between nodes. A command is sent in the

@@ -1,8 +1,8 @@
 // Written by Protocol/generate from casecluster/node/backup.proto. Do not edit.
 
+import CaseDirectory
 import CaseModel
 import CaseStore
-import CoordinatorCore
 import Primitives
 import ShardRuntime
 

@@ -1,7 +1,7 @@
+import CaseDirectory
 import CaseModel
 import CaseServices
 import CaseStore
-import CoordinatorCore
 import NIOCore
 import NIOPosix
 import Primitives

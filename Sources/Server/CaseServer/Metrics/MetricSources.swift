@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseModel
 import CaseServices
-import CoordinatorCore
 import HTTP2Transport
 import Primitives
 import RPC

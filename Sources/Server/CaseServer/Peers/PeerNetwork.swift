@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseServices
-import CoordinatorCore
 import Glibc
 import HTTP2Transport
 import Logging

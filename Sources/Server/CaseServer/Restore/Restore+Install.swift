@@ -1,8 +1,8 @@
 import CaseBackup
+import CaseDirectory
 import CaseModel
 import CaseServices
 import CaseStore
-import CoordinatorCore
 import Foundation
 import Primitives
 import RaftCore

@@ -1,7 +1,7 @@
 import CaseBackup
+import CaseDirectory
 import CaseServices
 import CaseStore
-import CoordinatorCore
 import Foundation
 import Primitives
 import RaftCore

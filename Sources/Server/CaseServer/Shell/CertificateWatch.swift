@@ -1,4 +1,4 @@
-import CoordinatorCore
+import CaseDirectory
 import Foundation
 import HTTP2Transport
 import Logging

@@ -1,4 +1,4 @@
-import CoordinatorCore
+import CaseDirectory
 import Foundation
 
 /// Reads the machine's time zone database.

@@ -1,10 +1,10 @@
 // Written by Protocol/generate from casecluster/node/queries.proto. Do not edit.
 
 import CaseBackup
+import CaseDirectory
 import CaseModel
 import CaseProtocol
 import CaseStore
-import CoordinatorCore
 import Primitives
 import ShardRuntime
 

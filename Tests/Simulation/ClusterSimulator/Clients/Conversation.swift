@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 
 /// Generates client commands that move a case through its lifecycle. Occasionally the actor lacks

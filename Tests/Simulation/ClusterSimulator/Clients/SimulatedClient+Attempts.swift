@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseModel
 import CaseStore
-import CoordinatorCore
 import HistoryChecker
 import NIOCore
 import Primitives

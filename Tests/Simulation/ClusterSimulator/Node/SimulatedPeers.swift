@@ -1,4 +1,4 @@
-import CoordinatorCore
+import CaseDirectory
 import NIOCore
 import Primitives
 import RaftCore

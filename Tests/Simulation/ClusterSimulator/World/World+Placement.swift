@@ -1,4 +1,4 @@
-import CoordinatorCore
+import CaseDirectory
 import Primitives
 
 /// Supports simulations in which an admin adds and replaces nodes, and the cluster moves its

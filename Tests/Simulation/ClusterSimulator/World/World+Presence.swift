@@ -1,7 +1,8 @@
+import CaseCoordinator
+import CaseDirectory
 import CaseModel
 import CaseServices
 import CaseStore
-import CoordinatorCore
 import Primitives
 import ShardRuntime
 

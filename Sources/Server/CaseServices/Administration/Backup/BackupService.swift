@@ -1,8 +1,8 @@
 import CaseBackup
+import CaseDirectory
 import CaseModel
 import CaseProtocol
 import CaseStore
-import CoordinatorCore
 import Primitives
 import RPC
 import ShardRuntime

@@ -1,4 +1,4 @@
-import CoordinatorCore
+import CaseDirectory
 import Primitives
 import ShardRuntime
 

@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseProtocol
-import CoordinatorCore
 import Primitives
 import RPC
 import ShardRuntime

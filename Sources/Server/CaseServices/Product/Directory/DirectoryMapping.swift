@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseProtocol
 import CaseStore
-import CoordinatorCore
 import Primitives
 
 extension KeyedRequest {

@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseModel
 import CaseProtocol
-import CoordinatorCore
 import Primitives
 import RPC
 import ShardRuntime

@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseStore
-import CoordinatorCore
 import Primitives
 
 extension ReadDispatch: ShardQuery {

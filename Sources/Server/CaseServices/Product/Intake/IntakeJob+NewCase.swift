@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseModel
 import CaseProtocol
-import CoordinatorCore
 import Mail
 import Primitives
 import ShardRuntime

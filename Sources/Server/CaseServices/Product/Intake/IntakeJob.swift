@@ -1,7 +1,8 @@
+import CaseCoordinator
+import CaseDirectory
 import CaseModel
 import CaseProtocol
 import CaseStore
-import CoordinatorCore
 import Mail
 import Primitives
 import ShardRuntime

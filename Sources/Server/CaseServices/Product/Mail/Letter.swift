@@ -1,6 +1,6 @@
+import CaseDirectory
 import CaseModel
 import CaseStore
-import CoordinatorCore
 import Mail
 import Primitives
 

@@ -1,5 +1,5 @@
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Mail
 import Primitives
 

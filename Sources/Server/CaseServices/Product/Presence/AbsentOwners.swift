@@ -1,6 +1,7 @@
+import CaseCoordinator
+import CaseDirectory
 import CaseModel
 import CaseStore
-import CoordinatorCore
 import NIOCore
 import Primitives
 import ShardRuntime

@@ -1,5 +1,6 @@
+import CaseCoordinator
+import CaseDirectory
 import CaseModel
-import CoordinatorCore
 import Primitives
 import ShardRuntime
 import Synchronization

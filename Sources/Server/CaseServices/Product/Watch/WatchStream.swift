@@ -1,7 +1,7 @@
+import CaseDirectory
 import CaseModel
 import CaseProtocol
 import CaseStore
-import CoordinatorCore
 import NIOCore
 import Primitives
 import RPC

@@ -1,0 +1,137 @@
+import CaseDirectory
+import CaseModel
+import Primitives
+
+/// An agent who currently accepts cases.
+struct DispatchAgent: Sendable {
+    let id: PrincipalID
+    let facts: AgentFacts
+    let skills: [String]
+    let maximum: Int
+
+    init?(_ entry: DirectoryEntry, _ state: SystemState) {
+        guard let facts = state.agentFacts(entry.id) else { return nil }
+        id = entry.id
+        self.facts = facts
+        skills = entry.skills
+        maximum = Int(entry.maximum)
+    }
+
+    /// Returns all agents who have set their presence to available.
+    static func willing(_ state: SystemState) -> [DispatchAgent] {
+        state.presences.filter { $0.presence == .available }
+            .compactMap { state.principal($0.principal) }
+            .compactMap { DispatchAgent($0, state) }
+    }
+}
+
+/// The sort key of a waiting case. Cases are ordered by priority, then by `CaseRecord.turn` (which
+/// favours returned and escalated cases, for example), then by waiting time.
+struct WaitingCase: Hashable, Comparable, Sendable {
+    let id: CaseID
+    let queuedAt: Timestamp
+    private let urgency: UInt16
+
+    init(_ item: DispatchCase) {
+        id = item.id
+        queuedAt = item.queuedAt
+        let turn = CaseRecord.turn(
+            item.status,
+            returnedFrom: item.returnedFrom,
+            needsHelp: item.needsHelp
+        )
+        urgency = UInt16(item.priority.rawValue) << 8 | UInt16(turn)
+    }
+
+    static func < (left: WaitingCase, right: WaitingCase) -> Bool {
+        guard left.urgency == right.urgency else { return left.urgency > right.urgency }
+        return (left.queuedAt, left.id) < (right.queuedAt, right.id)
+    }
+}
+
+/// Groups the waiting cases of one queue for which the same agents are eligible.
+struct DispatchLane: Hashable, Comparable, Sendable {
+    private enum Need: UInt8 {
+        case anybody = 1
+        case human = 2
+        case supervisor = 3
+    }
+
+    let queue: TextKey
+    /// The team whose agents are eligible. Empty if the cases are for supervisors.
+    let team: TextKey
+    private let need: Need
+
+    init(_ item: DispatchCase) {
+        queue = TextKey(item.queue.rawValue)
+        // A case that was returned because its AI agent stopped responding must go to a human.
+        let isForPeople = item.returnedFrom == .aiAgent
+        switch item.escalationTarget {
+        case _ where item.status == .new:
+            (team, need) = (TextKey(item.team.rawValue), isForPeople ? .human : .anybody)
+        case .supervisor: (team, need) = (TextKey(""), .supervisor)
+        case .team(let team): (self.team, need) = (TextKey(team.rawValue), .human)
+        case .queue, nil: (team, need) = (TextKey(item.team.rawValue), .human)
+        }
+    }
+
+    static func < (left: DispatchLane, right: DispatchLane) -> Bool {
+        (left.queue, left.team, left.need.rawValue) < (right.queue, right.team, right.need.rawValue)
+    }
+
+    /// Returns whether the agent may take this group of waiting cases. Supervisors get only cases
+    /// escalated to a supervisor.
+    func fits(_ agent: DispatchAgent, _ state: SystemState) -> Bool {
+        isFor(agent.facts) && hasSkills(agent.skills, state)
+    }
+
+    private func isFor(_ agent: AgentFacts) -> Bool {
+        guard need != .supervisor else { return agent.role == .supervisor }
+        return agent.role == .agent && agent.teams.contains { TextKey($0.rawValue) == team }
+    }
+
+    private func hasSkills(_ skills: [String], _ state: SystemState) -> Bool {
+        guard need != .supervisor else { return true }
+        let required = state.queue(QueueID(queue.text))?.requiredSkills ?? []
+        return required.allSatisfy { skill in skills.contains { $0.hasSameBytes(as: skill) } }
+    }
+
+    /// Returns the cutoff time for offering cases to humans. Cases queued after it are still
+    /// reserved for the queue's AI agents.
+    func ripeBefore(_ now: Timestamp, _ state: SystemState) -> Timestamp {
+        guard need == .anybody, let queue = state.queue(QueueID(queue.text)), queue.isAIFirst,
+            queue.aiSendsUnseen,
+            state.presences.contains(where: { record in
+                guard record.presence == .available else { return false }
+                let entry = state.principal(record.principal)
+                return entry?.role == .aiAgent && entry?.queues.contains(queue.id) == true
+            })
+        else { return .distantFuture }
+        return now + TimeSpan(milliseconds: -queue.offerTime.milliseconds)
+    }
+
+    /// Returns the reason why no agent can take this group of waiting cases now, or nil if an agent
+    /// can.
+    func obstacle(
+        _ owners: [DirectoryEntry],
+        _ state: SystemState,
+        isAvailable: (PrincipalID) -> Bool,
+        load: (PrincipalID) -> Int,
+        hasOffer: (PrincipalID) -> Bool,
+        hasDeclinedAll: (PrincipalID) -> Bool
+    ) -> Obstacle? {
+        let team = owners.filter { entry in
+            state.agentFacts(entry.id).map(isFor) ?? false
+        }
+        guard !team.isEmpty else { return .nobody }
+        let skilled = team.filter { hasSkills($0.skills, state) }
+        guard !skilled.isEmpty else { return .skills }
+        let present = skilled.filter { isAvailable($0.id) }
+        guard !present.isEmpty else { return .absent }
+        let free = present.filter { load($0.id) < Int($0.maximum) }
+        guard !free.isEmpty else { return .full }
+        let idle = free.filter { !hasOffer($0.id) }
+        guard !idle.isEmpty else { return .offers }
+        return idle.allSatisfy { hasDeclinedAll($0.id) } ? .declined : nil
+    }
+}

@@ -1,0 +1,26 @@
+import CaseModel
+import Primitives
+
+extension DirectoryEntry {
+    /// The effective case limit: `caseMaximum`, or the default if that is not set.
+    package var maximum: UInt32 { caseMaximum == 0 ? SystemLimits.caseMaximumDefault : caseMaximum }
+}
+
+extension Role {
+    /// True if a principal with this role may own cases.
+    package var mayOwn: Bool { self == .agent || self == .supervisor || self == .aiAgent }
+    /// True if a principal with this role is explicitly assigned to teams.
+    var hasTeams: Bool { self == .agent || self == .supervisor || self == .reviewer }
+}
+
+extension TokenKind {
+    /// True for long-lived, reusable tokens. A user who has such a token can always sign in again.
+    var isLasting: Bool { self == .access || self == .node }
+}
+
+extension AccessToken {
+    /// Returns true if the token is neither revoked nor expired at `now`.
+    package func isLive(at now: Timestamp) -> Bool {
+        revokedAt == nil && (expiresAt.map { $0 > now } ?? true)
+    }
+}

@@ -1,0 +1,272 @@
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseCoordinator
+@testable import CaseDirectory
+@testable import NaiveShard
+
+/// Goal: no agent exceeds their case limit, and free agents get waiting cases in order.
+/// Method: simulate a coordinator, shards and agents on one clock. Messages get lost, deposed
+/// coordinators keep running for a while, and agents claim cases concurrently.
+@Suite struct DispatchTests {
+    private static let agents = ["anna", "bo", "cid"].map { PrincipalID($0) }
+    private static let maximum = 3
+
+    private struct Centre {
+        var world: CoordinatorSimulation
+
+        init(seed: UInt64) {
+            world = CoordinatorSimulation(seed: seed, shardCount: 4)
+            for agent in DispatchTests.agents {
+                var entry = DirectoryEntry.agent(agent.rawValue)
+                entry.caseMaximum = UInt32(DispatchTests.maximum)
+                world.cluster.must(.putPrincipal(entry), .setPresence(agent, .available))
+            }
+        }
+
+        /// The cases that are waiting, offered or open.
+        var cases: [DispatchCase] { world.shards.flatMap(\.dispatch.cases.values) }
+
+        subscript(id: CaseID) -> CaseRecord? { world.shards[Int(id.shard.rawValue)][id] }
+
+        @discardableResult
+        mutating func make(
+            _ action: CaseAction = .new(),
+            by actor: Actor = .agent(TestCluster.admin)
+        ) -> CaseID {
+            let shard = ShardID(UInt16.random(in: 0..<4, using: &world.random))
+            defer { world.announce(shard) }
+            return world.must(CaseCommand(actor: actor, action: action), in: shard)
+        }
+
+        /// Performs an action on a case, by default as its owner.
+        mutating func act(_ action: CaseAction, on id: CaseID, by actor: Actor? = nil) {
+            let actor = actor ?? self[id]?.owner.map(Actor.agent) ?? NaiveShard.system
+            world.must(CaseCommand(actor: actor, target: id, action: action), in: id.shard)
+            world.announce(id.shard)
+        }
+
+        /// Advances time, while the agents accept every case offered to them. An agent gets no
+        /// second offer before accepting the first.
+        mutating func run(milliseconds: Int64) {
+            for _ in 0..<(milliseconds / CoordinatorSimulation.tickMilliseconds) { tick() }
+        }
+
+        mutating func tick() {
+            world.tick()
+            for id in ids(where: { $0.status == .assigned }) { act(.accept, on: id) }
+        }
+
+        /// Closes a random case that an agent is working on.
+        mutating func finishOne() {
+            guard let id = ids(where: \.isInHand).randomElement(using: &world.random) else {
+                return
+            }
+            act(.close(notes: "Done"), on: id)
+        }
+
+        func ids(where matches: (DispatchCase) -> Bool) -> [CaseID] {
+            cases.filter(matches).map(\.id).sorted()
+        }
+
+        func inHand(_ agent: PrincipalID) -> Int {
+            cases.count { $0.isInHand && $0.owner == agent }
+        }
+
+        var waiting: Int { cases.count(where: \.waits) }
+    }
+
+    @Test(arguments: UInt64(1)...60)
+    func noAgentExceedsTheirCaseLimit(seed: UInt64) {
+        var centre = Centre(seed: seed)
+        // With odd seeds, the agents are marked as away. No cases are offered to them, so they get
+        // only the cases that they take themselves.
+        let presence = seed.isMultiple(of: 2) ? Presence.available : .away
+        for agent in Self.agents { centre.world.cluster.must(.setPresence(agent, presence)) }
+        centre.world.elect()
+        centre.world.isFaulty = true
+        for tick in 0..<600 {
+            if Int.random(in: 0..<3, using: &centre.world.random) == 0 { centre.make() }
+            if Int.random(in: 0..<4, using: &centre.world.random) == 0 { centre.finishOne() }
+            if Int.random(in: 0..<2, using: &centre.world.random) == 0 {
+                if let id = centre.ids(where: \.waits).randomElement(using: &centre.world.random) {
+                    let agent = Self.agents[tick % Self.agents.count]
+                    centre.world.take(id, by: agent)
+                }
+            }
+            if Int.random(in: 0..<100, using: &centre.world.random) == 0 { centre.world.elect() }
+            if Int.random(in: 0..<100, using: &centre.world.random) == 0 {
+                centre.world.shards[tick % 4].dispatch.trim()
+            }
+            centre.tick()
+            for agent in Self.agents {
+                let count = centre.inHand(agent)
+                #expect(count <= Self.maximum, "SIM_SEED=\(seed) \(agent) has \(count)")
+            }
+        }
+        #expect(presence == .available || centre.world.taken > 20, "SIM_SEED=\(seed)")
+        centre.world.isFaulty = false
+        centre.world.elect()
+        for agent in Self.agents { centre.world.cluster.must(.setPresence(agent, .available)) }
+        centre.run(milliseconds: 70_000)
+        let free = Self.agents.filter { centre.inHand($0) < Self.maximum }
+        #expect(centre.waiting == 0 || free.isEmpty, "SIM_SEED=\(seed) \(centre.waiting) wait")
+    }
+
+    /// Cases are offered by priority, then by waiting time. Each goes to the agent with the fewest
+    /// cases.
+    @Test func casesAreOfferedByPriorityThenWaitingTime() {
+        var centre = Centre(seed: 3)
+        let early = [
+            centre.make(.new(.low)), centre.make(), centre.make(), centre.make(.new(.urgent)),
+        ]
+        centre.run(milliseconds: 1_000)
+        let late = [centre.make(.new(.high)), centre.make()]
+        centre.world.elect()
+        centre.run(milliseconds: 3_000)
+        #expect(Self.agents.map { centre.inHand($0) } == [2, 2, 2])
+        let orders = centre.world.offers.map(\.id)
+        #expect(orders == [early[3], late[0], early[1], early[2], late[1], early[0]])
+    }
+
+    @Test func agentGetsTheNextCaseAfterFinishingOne() {
+        var centre = Centre(seed: 4)
+        centre.world.elect()
+        for _ in 0..<20 { centre.make() }
+        centre.run(milliseconds: 3_000)
+        #expect(centre.waiting == 20 - Self.agents.count * Self.maximum)
+        centre.finishOne()
+        centre.run(milliseconds: 1_000)
+        #expect(Self.agents.map { centre.inHand($0) } == [3, 3, 3])
+        #expect(centre.waiting == 20 - Self.agents.count * Self.maximum - 1)
+    }
+
+    /// A case is not offered again for a minute to an agent who declined it. The supervisors'
+    /// dashboard shows why the case is waiting.
+    @Test func caseDeclinedByAllAgentsShowsWhyItWaits() {
+        var centre = Centre(seed: 6)
+        for agent in Self.agents.dropFirst() {
+            centre.world.cluster.must(.setPresence(agent, .away))
+        }
+        centre.world.elect()
+        let id = centre.make()
+        centre.world.run(milliseconds: 2_000)
+        centre.act(.decline(reason: "Busy"), on: id)
+        centre.run(milliseconds: 2_000)
+        #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .declined)
+        centre.run(milliseconds: 60_000)
+        #expect(centre.waiting == 0)
+    }
+
+    /// A case that no agent can take keeps waiting without blocking other cases. The supervisors'
+    /// dashboard shows the reason.
+    @Test func unassignableCaseShowsWhyItWaits() throws {
+        var centre = Centre(seed: 5)
+        let team = TeamID("default")
+        centre.world.cluster.must(
+            .putQueue(WorkQueue(id: QueueID("finnish"), team: team, requiredSkills: ["suomi"]))
+        )
+        centre.world.elect()
+        centre.make(.new(.urgent, queue: "finnish"))
+        centre.make()
+        centre.run(milliseconds: 2_000)
+        #expect(centre.waiting == 1)
+        var line = try #require(centre.world.board?.lanes.first)
+        #expect(line.queue == QueueID("finnish") && line.obstacle == .skills)
+        var anna = DirectoryEntry.agent("anna")
+        anna.skills = ["suomi"]
+        centre.world.cluster.must(.putPrincipal(anna), .setPresence(anna.id, .away))
+        centre.run(milliseconds: 1_000)
+        line = try #require(centre.world.board?.lanes.first)
+        #expect(line.obstacle == .absent)
+        centre.world.cluster.must(.setPresence(anna.id, .available))
+        centre.run(milliseconds: 1_000)
+        #expect(centre.waiting == 0 && centre.world.board?.lanes.isEmpty == true)
+    }
+
+    /// An agent whose status is "available" but who is inactive gets no cases until they are active
+    /// again. An agent whose status is "away" gets no cases even when active.
+    @Test func onlyActiveAvailableAgentsGetCases() throws {
+        var centre = Centre(seed: 8)
+        centre.world.presence.quiet = .seconds(10)
+        centre.world.cluster.must(.setPresence(Self.agents[1], .away))
+        centre.world.elect()
+        centre.run(milliseconds: 12_000)
+        centre.make()
+        centre.run(milliseconds: 2_000)
+        #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .absent)
+        #expect(centre.world.board?.agents.map(\.presence) == [.offline, .offline, .offline])
+        centre.world.act(Self.agents[1])
+        centre.run(milliseconds: 2_000)
+        #expect(centre.waiting == 1 && centre.world.board?.agents[1].presence == .away)
+        centre.world.act(Self.agents[0])
+        centre.run(milliseconds: 2_000)
+        #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 1)
+    }
+
+    /// While a chat is being offered to an agent, no other case is offered to them. Other
+    /// kinds of cases can be offered several at a time, up to the agent's case limit.
+    @Test func oneChatRingsAtATime() {
+        var centre = Centre(seed: 9)
+        for agent in Self.agents.dropFirst() {
+            centre.world.cluster.must(.setPresence(agent, .away))
+        }
+        centre.world.elect()
+        let chat = centre.make(.new(channel: .chat))
+        centre.world.run(milliseconds: 2_000)
+        #expect(centre[chat]?.isRinging == true)
+        centre.make()
+        centre.world.run(milliseconds: 2_000)
+        #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .offers)
+        centre.act(.accept, on: chat)
+        centre.make()
+        centre.world.run(milliseconds: 2_000)
+        // The agent holds three offers without having accepted any.
+        #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 3)
+    }
+
+    /// A case that returns to its queue because its owner is absent is offered before other cases
+    /// of the same priority. A case returned by an AI agent goes to a human.
+    @Test func releasedCaseIsOfferedFirst() {
+        var centre = Centre(seed: 10)
+        let early = centre.make()
+        let queues = [QueueID("default")]
+        let robot = Actor(id: PrincipalID("robot"), role: .aiAgent, queues: queues, sendsIn: queues)
+        let back = centre.make(.new(asOwner: true), by: robot)
+        centre.act(.release(note: "Absent"), on: back, by: NaiveShard.system)
+        centre.world.elect()
+        centre.run(milliseconds: 2_000)
+        #expect(centre.world.offers.map(\.id) == [back, early])
+    }
+
+    /// An agent who does not accept an offered case in time gets no further offers, even before
+    /// their status has changed to away.
+    @Test func missedOfferBlocksFurtherOffers() {
+        var centre = Centre(seed: 7)
+        for agent in Self.agents.dropFirst() {
+            centre.world.cluster.must(.setPresence(agent, .away))
+        }
+        centre.world.elect()
+        let id = centre.make()
+        centre.world.run(milliseconds: 2_000)
+        centre.act(.decline(reason: ""), on: id, by: NaiveShard.system)
+        centre.run(milliseconds: 2_000)
+        #expect(centre.waiting == 1 && centre.world.offers.map(\.id) == [id])
+    }
+
+    /// When an offer expires, another agent gets the case and the first agent is marked as away.
+    @Test func missedOfferMarksTheAgentAway() throws {
+        var centre = Centre(seed: 6)
+        centre.world.elect()
+        let id = centre.make()
+        centre.world.run(milliseconds: 2_000)
+        let first = try #require(centre[id]?.owner)
+        centre.act(.decline(reason: ""), on: id, by: NaiveShard.system)
+        centre.run(milliseconds: 2_000)
+        #expect(centre.world.cluster.state.presence(of: first) == .away)
+        let second = centre[id]?.owner
+        #expect(second != nil && second != first)
+    }
+}

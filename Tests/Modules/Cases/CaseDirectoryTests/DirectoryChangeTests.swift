@@ -1,0 +1,98 @@
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+/// Tests the directory's audit chain.
+@Suite struct DirectoryChangeTests {
+    private func changes(_ cluster: TestCluster) throws -> [DirectoryChange] {
+        try cluster.rows.filter { $0.key.kind == DirectoryChange.recordKind }
+            .sorted { $0.key.key < $1.key.key }
+            .map { try DirectoryChange(record: $0.value) }
+    }
+
+    @Test func eachChangeByAUserAddsAnAuditEntry() throws {
+        var cluster = TestCluster.founded()
+        let queue = WorkQueue(id: QueueID("billing"), team: TeamID("default"))
+        var louder = queue
+        louder.signature = "Billing"
+        cluster.ask(.putQueue(queue), key: "1")
+        cluster.ask(.putQueue(queue), key: "2")  // Changes nothing.
+        cluster.ask(.putQueue(louder), key: "3")
+        cluster.ask(.setSettings([NamedValue("zone", "Europe/Stockholm")]), key: "4")
+        cluster.ask(.removeQueue(queue.id), key: "5")
+        // Changes that the cluster makes itself are not audited.
+        cluster.must(.putTeam(Team(id: TeamID("a"))))
+        let found = try changes(cluster)
+        #expect(found.map(\.number) == [1, 2, 3, 4])
+        #expect(found.map(\.subject) == [.queue, .queue, .settings, .queue])
+        #expect(found.allSatisfy { $0.by == TestCluster.admin && $0.role == .admin })
+        #expect(found[0].before == nil && found[3].after == nil)
+        guard case .queue(let removed) = try found[3].content.before else {
+            Issue.record("the removed queue is not there")
+            return
+        }
+        #expect(removed == louder)
+        let last = cluster.state.lastChange
+        #expect(
+            DirectoryChange.firstFault(in: found, count: last.number, head: last.hash) == nil
+        )
+        var forged = found
+        forged[1].by = PrincipalID("somebody")
+        #expect(
+            DirectoryChange.firstFault(in: forged, count: last.number, head: last.hash) == 3
+        )
+        #expect(
+            DirectoryChange.firstFault(in: found.dropLast(), count: last.number, head: last.hash)
+                == 4
+        )
+        #expect(try cluster.reloaded() == cluster.state)
+    }
+
+    /// The audit chain must hold no customer data, so that an erasure has nothing to remove there.
+    @Test func auditChainHoldsNoCustomerData() throws {
+        var cluster = TestCluster.founded()
+        cluster.ask(.putPrincipal(.requester("kund", contacts: ["k@example.com"])), key: "1")
+        let token = NewToken(
+            id: "t",
+            secretHash: TestCluster.hash("t"),
+            principal: PrincipalID("kund")
+        )
+        cluster.ask(.issueToken(token), key: "2")
+        let found = try changes(cluster)
+        #expect(found.map(\.subject) == [.principal, .token])
+        #expect(found.allSatisfy { $0.name.isEmpty && $0.before == nil && $0.after == nil })
+    }
+
+    /// A removed user's name cannot be given to a new user, but the removed user can be restored.
+    @Test func removedUserCanBeRestored() throws {
+        var cluster = TestCluster.founded()
+        let anna = DirectoryEntry.agent("anna", teams: ["default"])
+        cluster.must(.putPrincipal(anna), .removePrincipal(anna.id))
+        let stranger = cluster.ask(.putPrincipal(anna), key: "1")
+        guard case .refused(.invalid("principal.name", _)) = stranger else {
+            Issue.record("\(stranger)")
+            return
+        }
+        let back = cluster.ask(.putPrincipal(anna), key: "2", condition: .wasRemoved)
+        guard case .accepted = back else {
+            Issue.record("\(back)")
+            return
+        }
+        #expect(cluster.state.principal(anna.id) == anna)
+        #expect(try cluster.reloaded() == cluster.state)
+        let again = cluster.ask(.putPrincipal(anna), key: "3", condition: .wasRemoved)
+        #expect(again == .refused(.notFound(field: "name", id: "anna")))
+    }
+
+    @Test func oldestAuditEntriesAreDropped() throws {
+        var cluster = TestCluster.founded()
+        cluster.state.meta.changes = UInt64(SystemLimits.changesKept)
+        let key = SystemRecord.changeKey(1)
+        cluster.rows[key] = []
+        cluster.ask(.putTeam(Team(id: TeamID("a"))), key: "1")
+        #expect(cluster.rows[key] == nil)
+    }
+}
