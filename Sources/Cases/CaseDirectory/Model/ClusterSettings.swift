@@ -67,8 +67,8 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The rate limit for each requester, in calls per second per node.
     package private(set) var requesterRate: Int64 = 50
 
-    /// The URL of the SMTP relay for all outgoing mail, without a password. If empty, no mail is
-    /// sent.
+    /// The destination of outgoing mail: an SMTP relay's URL without a password, or the absolute
+    /// path of a directory. If empty, no mail is sent.
     package private(set) var mailRelay = ""
     /// The web UI's public URL, without a path. If empty, mails contain no link to the web UI.
     package private(set) var deskAddress = ""
@@ -124,6 +124,9 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The name of the setting for how long closed cases are kept. It requires cluster version 4 or
     /// later.
     package static let eraseAfter = "erase-after"
+    /// The values that `mail-relay` takes below cluster version 5.
+    static let relayURLForm =
+        "smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing"
     private static let yearBounds: ClosedRange<UInt32> = 1...100
     private static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
     private static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
@@ -205,11 +208,11 @@ package struct ClusterSettings: Hashable, Sendable {
         ),
         row(
             "mail-relay",
-            "smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing",
+            "a directory's absolute path, \(relayURLForm)",
             "",
-            "The mail server that answers to customers leave by; empty: none leave. See casenode --mail-secret-file.",
+            "The mail server that sends email to customers (see casenode --mail-secret-file), or a directory that gets it as .eml files; empty: none is sent.",
             { $0.mailRelay },
-            { assign(relay($1), to: &$0.mailRelay) }
+            { assign(relayURL($1) ?? directory($1), to: &$0.mailRelay) }
         ),
         row(
             "desk-address",
@@ -382,7 +385,7 @@ package struct ClusterSettings: Hashable, Sendable {
 
     /// Validates a relay URL. It must not contain a password, because all staff can read the
     /// settings.
-    private static func relay(_ text: String) -> String? {
+    static func relayURL(_ text: String) -> String? {
         guard !text.isEmpty else { return text }
         let isURL = text.hasPrefix("smtp://") || text.hasPrefix("smtps://")
         let rest = text.drop { $0 != "/" }.dropFirst(2)
@@ -392,6 +395,14 @@ package struct ClusterSettings: Hashable, Sendable {
             text.utf8.count <= SystemLimits.addressBytesMax
         else { return nil }
         return text
+    }
+
+    /// Validates an absolute path without control characters. Each node finds out for itself
+    /// whether the directory exists.
+    private static func directory(_ text: String) -> String? {
+        let isPlain = text.utf8.allSatisfy { $0 >= 0x20 && $0 != 0x7F }
+        let isAbsolute = text.utf8.first == UInt8(ascii: "/")
+        return isAbsolute && isPlain && text.utf8.count <= SystemLimits.addressBytesMax ? text : nil
     }
 
     /// ITU-T E.164: a country code has one to three digits and never begins with 0.

@@ -292,6 +292,12 @@ extension SystemState {
             if pair.name == ClusterSettings.eraseAfter, clusterVersion < 4 {
                 throw .notFound(field: "setting", id: pair.name)
             }
+            // Older programs take no directory. Refusals are stored, so their words must match too.
+            if pair.name == "mail-relay", clusterVersion < 5,
+                ClusterSettings.relayURL(pair.value) == nil
+            {
+                throw .invalid(field: pair.name, reason: "takes \(ClusterSettings.relayURLForm)")
+            }
             try changed.set(pair.name, to: pair.value)
         }
         guard queue(changed.defaultQueue) != nil else {

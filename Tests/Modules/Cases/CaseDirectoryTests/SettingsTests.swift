@@ -59,7 +59,7 @@ import Testing
         ("country-code", "1234"), ("staff-rate", "0"), ("requester-rate", "fast"),
         ("requester-rate", "1000001"), ("trusted-mail-server", "mx.example.com;"),
         ("mail-domains", "post@example.com"), ("mail-return-tags", "yes"),
-        ("mail-forms", "example.com"),
+        ("mail-forms", "example.com"), ("mail-relay", "outbox"),
     ])
     func badValuesNameTheSetting(name: String, value: String) {
         var cluster = TestCluster.founded()
@@ -71,6 +71,25 @@ import Testing
         }
         #expect(field == name && reason.hasPrefix("takes "))
         #expect(cluster.state.settings == ClusterSettings())
+    }
+
+    @Test func mailRelayTakesADirectoryFromVersion5() throws {
+        var cluster = TestCluster.founded()
+        func set(_ path: String) -> SystemCommand { .setSettings([NamedValue("mail-relay", path)]) }
+        // Release 1.0.0 stores these words, so a replica beside it must store them too.
+        let words =
+            "takes smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing"
+        for path in ["/srv/outbox", "outbox"] {
+            #expect(
+                cluster.apply(set(path)).refusal == .invalid(field: "mail-relay", reason: words)
+            )
+        }
+        for member in cluster.state.activeMembers {
+            cluster.must(.reportVersion(member.id, known: 5))
+        }
+        cluster.must(.raiseClusterVersion(5), set("/srv/outbox"))
+        for path in ["outbox", "/srv\0/outbox"] { #expect(cluster.apply(set(path)).refusal != nil) }
+        #expect(try cluster.reloaded().settings.mailRelay == "/srv/outbox")
     }
 
     @Test func unknownNamesAndQueues() {

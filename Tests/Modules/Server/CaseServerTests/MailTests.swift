@@ -159,6 +159,29 @@ import Testing
     }
 
     /// A mail is retried if the relay is busy. The case shows the problem in the meantime.
+    @Test func mailWaitsForAMissingDirectoryAndIsThenWritten() async throws {
+        let temporary = try TemporaryDirectory()
+        defer { withExtendedLifetime(temporary) {} }
+        let outbox = temporary.path + "/out@box"
+        try await withNode { scene in
+            try await scene.node.set("mail-relay", to: outbox)
+            let made = try await submit(scene, "1@kund.example")
+            try await eventually {
+                let status = try await scene.node.call(ClusterMethods.status)
+                return status.problems.contains { $0.kind == .relay && $0.reason.contains(outbox) }
+            }
+            #expect(try await deliveries(scene, made.caseID).isEmpty)
+            try #require(mkdir(outbox, 0o700) == 0)
+            #expect(try await awaitDeliveries(scene, made.caseID, 1).map(\.text) == [""])
+            let names = try FileManager.default.contentsOfDirectory(atPath: outbox)
+            let texts = try names.map {
+                try String(contentsOfFile: "\(outbox)/\($0)", encoding: .utf8)
+            }
+            #expect(texts.map { $0.contains("Envelope-To: rolf@kund.example\r\n") } == [true])
+            #expect(scene.relay.mails.isEmpty)
+        }
+    }
+
     @Test func aBusyRelayIsTriedAgain() async throws {
         let isBusy = Locked(true)
         let busy: ScriptedRelay.Script = { line in

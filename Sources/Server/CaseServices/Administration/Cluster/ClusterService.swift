@@ -195,6 +195,11 @@ package struct ClusterService: Sendable {
     ) throws(WireError) -> SystemChange<PBSetSettingResponse> {
         guard !request.name.isEmpty else { throw WireError.invalid("name", "is required") }
         if request.name == "zone" { try checkZone(request.value) }
+        if request.name == "mail-relay", request.value.hasPrefix("/"),
+            context.system.machine.state.clusterVersion < 5
+        {
+            throw WireError(CaseRefusal.needsVersion(5))
+        }
         if request.name == ClusterSettings.eraseAfter,
             context.system.machine.state.clusterVersion < 4
         {

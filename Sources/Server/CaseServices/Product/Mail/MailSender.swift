@@ -286,11 +286,11 @@ final class MailSender: ShardListener, MailTransport {
         return (ZoneFiles.rules(named: zone) ?? .utc).days(2, through: closes).first?.name
     }
 
-    /// Passes a mail to an SMTP server. Blocks the calling thread.
+    /// Passes a mail to an SMTP server or a directory. Blocks the calling thread.
     private static func send(
         _ mail: OutgoingMail,
         _ letter: Letter,
-        by relay: MailRelay,
+        by relay: any MailDestination,
         takesTags: Bool,
         signsIn: Bool
     ) -> MailRelay.Outcome {
@@ -300,14 +300,12 @@ final class MailSender: ShardListener, MailTransport {
         let comesBackTo =
             takesTags ? SentMail.returnAddress(address, messageID: mail.messageID) : address
         return relay.send(
-            (isForCustomer ? mail : mail.withoutLinkSecrets()).bytes,
+            isForCustomer ? mail : mail.withoutLinkSecrets(),
             // Automatic acknowledgements have no return address, to prevent loops between
             // autoresponders, except at a mailbox's server, which may demand one. An AI agent's
             // reply does have one, so that a bounce can be added to the case.
             from: letter.isAnswer ? comesBackTo : signsIn ? address : "",
-            orFrom: address,
-            to: letter.recipient,
-            domain: address.split(separator: "@").last.map(String.init) ?? ""
+            to: letter.recipient
         )
     }
 

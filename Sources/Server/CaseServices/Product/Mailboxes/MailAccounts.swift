@@ -60,13 +60,13 @@ final class MailAccounts: Sendable {
         }
     }
 
-    /// Runs `send` with the mailbox's SMTP server, or with the cluster's relay if the mailbox is nil
-    /// or uses the relay. Throws instead if the server has refused the sign-in a short time ago.
+    /// Runs `send` with the mailbox's SMTP server, or with the cluster's `mail-relay` if the mailbox
+    /// is nil or uses that. Throws instead if the server has refused the sign-in a short time ago.
     func sending(
         from mailbox: Mailbox?,
-        _ send: (MailRelay) async throws -> MailRelay.Outcome
+        _ send: (any MailDestination) async throws -> MailRelay.Outcome
     ) async throws -> MailRelay.Outcome {
-        func attempt(_ relay: MailRelay) async throws -> MailRelay.Outcome {
+        func attempt(_ relay: some MailDestination) async throws -> MailRelay.Outcome {
             let outcome = try await send(relay)
             if case .denied(let words) = outcome { throw MailServerError(words, isDenied: true) }
             return outcome
@@ -79,6 +79,9 @@ final class MailAccounts: Sendable {
         }
         let url = context.system.machine.state.settings.mailRelay
         guard !url.isEmpty else { throw MailServerError("the setting mail-relay is empty") }
+        if url.utf8.first == UInt8(ascii: "/") {
+            return try await attempt(MailDirectory(path: url))
+        }
         let secret = try relaySecret()
         let relay = MailRelay(url: url, secret: secret)
         guard relay.signsIn else { return try await attempt(relay) }

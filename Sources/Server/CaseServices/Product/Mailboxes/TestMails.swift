@@ -126,7 +126,7 @@ final class TestMails: Sendable {
             // Send the mail both from and to the tested address. Real replies are sent from a
             // `+tag` address, which some servers refuse even though they accept mail to it.
             try await blocking {
-                relay.send(mail.bytes, from: recipient, to: recipient, domain: domain)
+                relay.send(mail, from: recipient, to: recipient)
             }
         }
     }
