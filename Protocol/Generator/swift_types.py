@@ -25,6 +25,9 @@ SCALARS = {
     PB.TYPE_UINT32: ("UInt32", "0"), PB.TYPE_UINT64: ("UInt64", "0"), PB.TYPE_INT64: ("Int64", "0"),
     PB.TYPE_INT32: ("Int32", "0"), PB.TYPE_FIXED32: ("Fixed32", "Fixed32(0)"),
 }
+# A larger message keeps its fields on the heap. Copying it inline takes a retain for each text, and that code is
+# repeated in every type that holds the message.
+INLINE_WORDS_MAX = 20
 TYPES = {}  # By their full names.
 
 
@@ -55,6 +58,10 @@ def camel(name):
 
 def block(head, lines, end="}"):
     return [head, *("    " + line if line else "" for line in lines), end]
+
+
+def spaced(parts):
+    return [line for part in parts if part for line in ["", *part]][1:]
 
 
 def switch(subject, lines):
@@ -92,6 +99,15 @@ class Field:
     @property
     def type(self):
         return {"plain": "{}", "optional": "{}?", "repeated": "[{}]"}[self.shape].format(self.element)
+
+    @property
+    def words(self):
+        """An estimate of the field's size in memory, in words of eight bytes."""
+        if self.shape == "repeated" or option(self.described, "indirect"):
+            return 1
+        if isinstance(self.target, Message):
+            return 1 if self.target.is_boxed else self.target.words
+        return 2 if self.described.type == PB.TYPE_STRING else 1
 
     @property
     def parameter(self):
@@ -192,9 +208,41 @@ class Message(Type):
         """True if a newer node may send a value that this type cannot hold."""
         return bool(self.home) and (self.keyword == "enum" or any(f.target and f.target.can_be_unknown for f in self.fields))
 
+    @functools.cached_property
+    def words(self):
+        return sum(f.words for f in self.fields if not f.is_member) + max((f.words for f in self.fields if f.is_member), default=0)
+
+    @property
+    def is_boxed(self):
+        return self.keyword == "struct" and self.words > INLINE_WORDS_MAX
+
     def declaration(self):
-        access = self.access
-        parts = self.members() + [
+        parts = self.boxed() if self.is_boxed else self.members(self.access) + self.coding(self.access)
+        if self.is_clients and self.fields:
+            names = ", ".join(f'{f.number}: "{f.described.name}"' for f in self.fields)
+            parts.append([f"public static var fieldNames: KeyValuePairs<UInt64, String> {{ [{names}] }}"])
+        protocols = ("ProtoMessage" if self.home else "CallMessage") + ", CustomReflectable" * self.is_boxed
+        head = f"{self.access} {self.keyword} {self.name}: Hashable, Sendable, {protocols} {{"
+        return self.doc + block(head, spaced(self.types() + parts + self.customer_fields()))
+
+    def boxed(self):
+        """Members that forward to a struct in a `Box`, which is copied on write."""
+        access, parameters = self.access, self.parameters()
+        accessors = [line for name, type, doc in self.properties() for line in [*doc, *block(f"{access} var {name}: {type} {{", [
+            f"get {{ box.value.{name} }}", f"_modify {{ Box.makeUnique(&box); yield &box.value.{name} }}"])]]
+        values = ", ".join(f.label + f.name for f in parameters)
+        return [
+            block("struct Fields: Hashable, Sendable {", spaced(self.members("internal") + self.coding("internal"))),
+            ["var box: Box<Fields>"], accessors, self.initializer(access, [f"box = Box(Fields({values}))"]),
+            [f"{access} func writeFields(to writer: inout ProtoWriter) {{ box.value.writeFields(to: &writer) }}",
+             f"{access} init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {{ box = Box(try Fields(fields: &reader)) }}",
+             f"{access} static func == (left: Self, right: Self) -> Bool {{ left.box.value == right.box.value }}",
+             f"{access} func hash(into hasher: inout Hasher) {{ box.value.hash(into: &hasher) }}",
+             f"{access} var customMirror: Mirror {{ Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }}",
+             *[f"{access} var versionNeeded: ClusterVersion {{ box.value.versionNeeded }}"] * self.is_versioned]]
+
+    def coding(self, access):
+        parts = [
             block(f"{access} func writeFields(to writer: inout ProtoWriter) {{", self.writing()),
             block(f"{access} init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {{", self.reading()),
         ]
@@ -203,23 +251,29 @@ class Message(Type):
         if self.is_versioned:
             body = ["var needed = ClusterVersion.first", *self.versions(), "return needed"]
             parts.append(block(f"{access} var versionNeeded: ClusterVersion {{", body))
-        if self.is_clients and self.fields:
-            names = ", ".join(f'{f.number}: "{f.described.name}"' for f in self.fields)
-            parts.append([f"public static var fieldNames: KeyValuePairs<UInt64, String> {{ [{names}] }}"])
-        body = [line for part in parts if part for line in ["", *part]][1:]
-        protocol = "ProtoMessage" if self.home else "CallMessage"
-        return self.doc + block(f"{access} {self.keyword} {self.name}: Hashable, Sendable, {protocol} {{", body)
-
-    def members(self):
-        head = listed(f"{self.access} init(", [f.parameter for f in self.fields], ") {")
-        parts = [nested.declaration() for nested in self.nested] + [
-            [line for f in self.fields for line in [*f.doc, f"{self.access} var {f.name}: {f.type}"]],
-            head[:-1] + block(head[-1], [f"self.{f.name} = {f.name}" for f in self.fields]),
-        ]
-        if shown := [f.label + f.name for f in self.fields if option(f.described, "customer")]:
-            parts.append(["/// A copy of the fields that the customer may read.",
-                          *block("package var customerFields: Self {", listed("Self(", shown))])
         return parts
+
+    def types(self):
+        return [nested.declaration() for nested in self.nested]
+
+    def properties(self):
+        return [(f.name, f.type, f.doc) for f in self.fields]
+
+    def parameters(self):
+        return self.fields
+
+    def initializer(self, access, body):
+        head = listed(f"{access} init(", [f.parameter for f in self.parameters()], ") {")
+        return head[:-1] + block(head[-1], body)
+
+    def members(self, access):
+        stored = [line for f in self.fields for line in [*f.doc * (not self.is_boxed), f"{access} var {f.name}: {f.type}"]]
+        return [stored, self.initializer(access, [f"self.{f.name} = {f.name}" for f in self.fields])]
+
+    def customer_fields(self):
+        shown = [f.label + f.name for f in self.fields if option(f.described, "customer")]
+        return [["/// A copy of the fields that the customer may read.",
+                 *block("package var customerFields: Self {", listed("Self(", shown))]] * bool(shown)
 
     def writing(self):
         return [f.write(f"self.{f.name}") for f in reversed(self.ascending)]
@@ -262,16 +316,27 @@ class CallMessage(Message):
             sys.exit(f"{self.name}: a field's number lies between those of the oneof")
         self.ascending = [f for f in self.ascending if not f.is_member or f is self.choice[0]]
 
-    def members(self):
-        parts, stored = [nested.declaration() for nested in self.nested], []
-        if self.choice:
-            type = self.choice_name[0].upper() + self.choice_name[1:]
-            parts.append(block(f"public enum {type}: Hashable, Sendable {{", [line for m in self.choice for line in [*m.doc, f"case {m.name}({m.type})"]]))
-            stored.append(f"public var {self.choice_name}: {type}?")
+    def types(self):
+        cases = [line for m in self.choice for line in [*m.doc, f"case {m.name}({m.type})"]]
+        return super().types() + ([block(f"public enum {self.choice_type}: Hashable, Sendable {{", cases)] if cases else [])
+
+    @property
+    def choice_type(self):
+        return self.choice_name[0].upper() + self.choice_name[1:]
+
+    def properties(self):
+        choice = [(self.choice_name, f"{self.choice_type}?", [])] if self.choice else []
+        return choice + [(f.name, f.type, f.doc) for f in self.fields if not f.is_member]
+
+    def parameters(self):
+        return []
+
+    def members(self, access):
+        stored = [f"{access} var {self.choice_name}: {self.choice_type}?"] if self.choice else []
         for f in (f for f in self.fields if not f.is_member):
             zero = {"optional": "", "repeated": " = []"}.get(f.shape, " = " + (".init()" if f.target else "" if f.described.type_name else f.scalar[1]))
-            stored += [*f.doc, f"public var {f.name}: {f.type}{zero}"]
-        return parts + [stored, ["public init() {}"]]
+            stored += [*f.doc * (not self.is_boxed), f"{access} var {f.name}: {f.type}{zero}"]
+        return [stored, [f"{access} init() {{}}"]]
 
     def writing(self):
         def lines(f):
@@ -319,7 +384,10 @@ class Choice(Message):
         numbers = [f"extension {m.type} {{ static let fieldNumber: UInt64 = {m.number} }}" for m in self.fields]
         return self.doc + block(f"enum {self.name} {{", table) + ["", *numbers]
 
-    def members(self):
+    def types(self):
+        return []
+
+    def members(self, access):
         cases = []
         for m in self.fields:
             presets = {v: f" = {option(v.described, 'preset')}" for v in self.values(m) if option(v.described, "preset")}

@@ -33,7 +33,7 @@ extension CaseRecord {
         // thanks. Rejecting the solution still causes a new alert.
         let remembers = rules >= 2 && status == .resolved && priority == .urgent
         if remembers { endHelpCalls(.urgent) }
-        helpCalls.removeAll { call in
+        helpCalls.removeAll { [status, priority, answerClock, solutionClock] call in
             switch call.reason {
             case .urgent where remembers: false
             case _ where !status.isLive: true

@@ -2,22 +2,24 @@ import Primitives
 
 extension QueueMove {
     package init(of record: CaseRecord, by mover: PrincipalID, at instant: Timestamp) {
-        by = mover
-        at = instant
-        status = record.status
-        owner = record.owner
-        ownerRole = record.ownerRole
-        queue = QueueFacts(id: record.queue, team: record.team)
-        queuedAt = record.queuedAt
-        returnedFrom = record.returnedFrom
-        alsoFor = record.alsoFor
-        escalation = record.escalation
-        assignedFrom = record.assignedFrom
-        parkedReason = record.parkedReason
-        pendingReason = record.pendingReason
-        silence = record.silence
-        dueAt = record.dueAt
-        wasHandedOn = record.wasHandedOn
+        self.init(
+            by: mover,
+            at: instant,
+            status: record.status,
+            owner: record.owner,
+            ownerRole: record.ownerRole,
+            queue: QueueFacts(id: record.queue, team: record.team),
+            queuedAt: record.queuedAt,
+            returnedFrom: record.returnedFrom,
+            alsoFor: record.alsoFor,
+            escalation: record.escalation,
+            assignedFrom: record.assignedFrom,
+            parkedReason: record.parkedReason,
+            pendingReason: record.pendingReason,
+            silence: record.silence,
+            dueAt: record.dueAt,
+            wasHandedOn: record.wasHandedOn
+        )
     }
 
     /// The deadline for undoing the case's move to another queue.

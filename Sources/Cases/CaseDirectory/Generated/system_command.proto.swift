@@ -4,20 +4,99 @@ import CaseModel
 import Primitives
 
 /// A system command with its timestamp and caller.
-package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage {
+package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var at: Timestamp
+        internal var by: PrincipalID?
+        internal var origin: String
+        internal var scope: IdempotencyScope?
+        internal var condition: SystemCondition?
+        internal var command: SystemCommand
+
+        internal init(
+            at: Timestamp,
+            by: PrincipalID? = nil,
+            origin: String = "",
+            scope: IdempotencyScope? = nil,
+            condition: SystemCondition? = nil,
+            command: SystemCommand
+        ) {
+            self.at = at
+            self.by = by
+            self.origin = origin
+            self.scope = scope
+            self.condition = condition
+            self.command = command
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(6, self.command)
+            writer.optional(5, self.condition)
+            writer.optional(4, self.scope)
+            writer.plain(3, self.origin)
+            writer.optional(2, self.by)
+            writer.plain(1, self.at)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.at = try reader.plain(1)
+            self.by = try reader.optional(2)
+            self.origin = try reader.plain(3)
+            self.scope = try reader.optional(4)
+            self.condition = try reader.optional(5)
+            self.command = try reader.plain(6)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.at == right.at else { return false }
+            guard left.by == right.by else { return false }
+            guard left.origin.hasSameBytes(as: right.origin) else { return false }
+            guard left.scope == right.scope else { return false }
+            guard left.condition == right.condition else { return false }
+            guard left.command == right.command else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.command.versionNeeded)
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The timestamp assigned by the system group's leader. If it is earlier than the group's last
     /// timestamp, it is raised to that value when applied.
-    package var at: Timestamp
+    package var at: Timestamp {
+        get { box.value.at }
+        _modify { Box.makeUnique(&box); yield &box.value.at }
+    }
     /// The caller. Nil for the cluster's internal commands (bootstrap, coordination, reports).
-    package var by: PrincipalID?
+    package var by: PrincipalID? {
+        get { box.value.by }
+        _modify { Box.makeUnique(&box); yield &box.value.by }
+    }
     /// The caller's network address. Empty for the cluster's internal commands.
-    package var origin: String
+    package var origin: String {
+        get { box.value.origin }
+        _modify { Box.makeUnique(&box); yield &box.value.origin }
+    }
     /// The idempotency key under which the result is stored. Nil if the command is safe to repeat
     /// without one.
-    package var scope: IdempotencyScope?
+    package var scope: IdempotencyScope? {
+        get { box.value.scope }
+        _modify { Box.makeUnique(&box); yield &box.value.scope }
+    }
     /// A precondition that must hold when the command is applied.
-    package var condition: SystemCondition?
-    package var command: SystemCommand
+    package var condition: SystemCondition? {
+        get { box.value.condition }
+        _modify { Box.makeUnique(&box); yield &box.value.condition }
+    }
+    package var command: SystemCommand {
+        get { box.value.command }
+        _modify { Box.makeUnique(&box); yield &box.value.command }
+    }
 
     package init(
         at: Timestamp,
@@ -27,47 +106,15 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage {
         condition: SystemCondition? = nil,
         command: SystemCommand
     ) {
-        self.at = at
-        self.by = by
-        self.origin = origin
-        self.scope = scope
-        self.condition = condition
-        self.command = command
+        box = Box(Fields(at: at, by: by, origin: origin, scope: scope, condition: condition, command: command))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(6, self.command)
-        writer.optional(5, self.condition)
-        writer.optional(4, self.scope)
-        writer.plain(3, self.origin)
-        writer.optional(2, self.by)
-        writer.plain(1, self.at)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.at = try reader.plain(1)
-        self.by = try reader.optional(2)
-        self.origin = try reader.plain(3)
-        self.scope = try reader.optional(4)
-        self.condition = try reader.optional(5)
-        self.command = try reader.plain(6)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.at == right.at else { return false }
-        guard left.by == right.by else { return false }
-        guard left.origin.hasSameBytes(as: right.origin) else { return false }
-        guard left.scope == right.scope else { return false }
-        guard left.condition == right.condition else { return false }
-        guard left.command == right.command else { return false }
-        return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.command.versionNeeded)
-        return needed
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A command of the system group's log.

@@ -718,38 +718,183 @@ package struct Team: Hashable, Sendable, ProtoMessage {
 }
 
 /// A queue for the unassigned cases of one topic.
-package struct WorkQueue: Hashable, Sendable, ProtoMessage {
+package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: QueueID
+        internal var title: String
+        internal var team: TeamID
+        internal var recipients: [String]
+        internal var requiredSkills: [String]
+        internal var commentPends: Bool
+        internal var aiSendsUnseen: Bool
+        internal var isAIFirst: Bool
+        internal var offerTime: TimeSpan
+        internal var acknowledges: Bool
+        internal var signature: String
+        internal var service: QueueService
+        internal var absentTime: TimeSpan
+        internal var helpers: [PrincipalID]
+
+        internal init(
+            id: QueueID,
+            title: String = "",
+            team: TeamID,
+            recipients: [String] = [],
+            requiredSkills: [String] = [],
+            commentPends: Bool = false,
+            aiSendsUnseen: Bool = false,
+            isAIFirst: Bool = false,
+            offerTime: TimeSpan = SystemLimits.offerTimeDefault,
+            acknowledges: Bool = false,
+            signature: String = "",
+            service: QueueService = QueueService(),
+            absentTime: TimeSpan = SystemLimits.absentTimeDefault,
+            helpers: [PrincipalID] = []
+        ) {
+            self.id = id
+            self.title = title
+            self.team = team
+            self.recipients = recipients
+            self.requiredSkills = requiredSkills
+            self.commentPends = commentPends
+            self.aiSendsUnseen = aiSendsUnseen
+            self.isAIFirst = isAIFirst
+            self.offerTime = offerTime
+            self.acknowledges = acknowledges
+            self.signature = signature
+            self.service = service
+            self.absentTime = absentTime
+            self.helpers = helpers
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(14, self.helpers)
+            writer.plain(13, self.absentTime)
+            writer.plain(12, self.service)
+            writer.plain(11, self.signature)
+            writer.plain(10, self.acknowledges)
+            writer.plain(9, self.offerTime)
+            writer.plain(8, self.isAIFirst)
+            writer.plain(7, self.aiSendsUnseen)
+            writer.plain(6, self.commentPends)
+            writer.repeated(5, self.requiredSkills)
+            writer.repeated(4, self.recipients)
+            writer.plain(3, self.team)
+            writer.plain(2, self.title)
+            writer.plain(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.title = try reader.plain(2)
+            self.team = try reader.plain(3)
+            self.recipients = try reader.repeated(4)
+            self.requiredSkills = try reader.repeated(5)
+            self.commentPends = try reader.plain(6)
+            self.aiSendsUnseen = try reader.plain(7)
+            self.isAIFirst = try reader.plain(8)
+            self.offerTime = try reader.plain(9)
+            self.acknowledges = try reader.plain(10)
+            self.signature = try reader.plain(11)
+            self.service = try reader.plain(12)
+            self.absentTime = try reader.plain(13)
+            self.helpers = try reader.repeated(14)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.id == right.id else { return false }
+            guard left.title.hasSameBytes(as: right.title) else { return false }
+            guard left.team == right.team else { return false }
+            guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
+            guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
+            guard left.commentPends == right.commentPends else { return false }
+            guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
+            guard left.isAIFirst == right.isAIFirst else { return false }
+            guard left.offerTime == right.offerTime else { return false }
+            guard left.acknowledges == right.acknowledges else { return false }
+            guard left.signature.hasSameBytes(as: right.signature) else { return false }
+            guard left.service == right.service else { return false }
+            guard left.absentTime == right.absentTime else { return false }
+            guard left.helpers == right.helpers else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The name that identifies the queue in commands.
-    package var id: QueueID
+    package var id: QueueID {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
     /// The display name. May be empty.
-    package var title: String
-    package var team: TeamID
+    package var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
+    package var team: TeamID {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// The mail addresses, phone numbers and chat widgets routed to this queue, in `ContactURI`
     /// format. Sorted and unique.
-    package var recipients: [String]
+    package var recipients: [String] {
+        get { box.value.recipients }
+        _modify { Box.makeUnique(&box); yield &box.value.recipients }
+    }
     /// The skills that an agent needs for this queue's cases. Sorted and unique.
-    package var requiredSkills: [String]
+    package var requiredSkills: [String] {
+        get { box.value.requiredSkills }
+        _modify { Box.makeUnique(&box); yield &box.value.requiredSkills }
+    }
     /// If true, an open case becomes pending when its owner writes a public comment.
-    package var commentPends: Bool
+    package var commentPends: Bool {
+        get { box.value.commentPends }
+        _modify { Box.makeUnique(&box); yield &box.value.commentPends }
+    }
     /// If true, AI agents take new cases and reply to customers without human review.
-    package var aiSendsUnseen: Bool
+    package var aiSendsUnseen: Bool {
+        get { box.value.aiSendsUnseen }
+        _modify { Box.makeUnique(&box); yield &box.value.aiSendsUnseen }
+    }
     /// If true, new cases are reserved for AI agents until `offerTime` has passed. This applies only
     /// if AI agents may reply in this queue.
-    package var isAIFirst: Bool
+    package var isAIFirst: Bool {
+        get { box.value.isAIFirst }
+        _modify { Box.makeUnique(&box); yield &box.value.isAIFirst }
+    }
     /// How long an agent has to accept a case that is offered to them.
-    package var offerTime: TimeSpan
+    package var offerTime: TimeSpan {
+        get { box.value.offerTime }
+        _modify { Box.makeUnique(&box); yield &box.value.offerTime }
+    }
     /// If true, a mail that creates a case gets an automatic acknowledgement.
-    package var acknowledges: Bool
+    package var acknowledges: Bool {
+        get { box.value.acknowledges }
+        _modify { Box.makeUnique(&box); yield &box.value.acknowledges }
+    }
     /// The signature appended to each mailed reply. It may have several lines.
-    package var signature: String
+    package var signature: String {
+        get { box.value.signature }
+        _modify { Box.makeUnique(&box); yield &box.value.signature }
+    }
     /// The queue's service levels and opening hours.
-    package var service: QueueService
+    package var service: QueueService {
+        get { box.value.service }
+        _modify { Box.makeUnique(&box); yield &box.value.service }
+    }
     /// How long a case stays with an absent owner while the customer waits for a reply. Only opening
     /// hours count.
-    package var absentTime: TimeSpan
+    package var absentTime: TimeSpan {
+        get { box.value.absentTime }
+        _modify { Box.makeUnique(&box); yield &box.value.absentTime }
+    }
     /// The supervisors to alert when a case needs help, sorted and unique. Empty means all supervisors
     /// of the team.
-    package var helpers: [PrincipalID]
+    package var helpers: [PrincipalID] {
+        get { box.value.helpers }
+        _modify { Box.makeUnique(&box); yield &box.value.helpers }
+    }
 
     package init(
         id: QueueID,
@@ -767,73 +912,14 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         absentTime: TimeSpan = SystemLimits.absentTimeDefault,
         helpers: [PrincipalID] = []
     ) {
-        self.id = id
-        self.title = title
-        self.team = team
-        self.recipients = recipients
-        self.requiredSkills = requiredSkills
-        self.commentPends = commentPends
-        self.aiSendsUnseen = aiSendsUnseen
-        self.isAIFirst = isAIFirst
-        self.offerTime = offerTime
-        self.acknowledges = acknowledges
-        self.signature = signature
-        self.service = service
-        self.absentTime = absentTime
-        self.helpers = helpers
+        box = Box(Fields(id: id, title: title, team: team, recipients: recipients, requiredSkills: requiredSkills, commentPends: commentPends, aiSendsUnseen: aiSendsUnseen, isAIFirst: isAIFirst, offerTime: offerTime, acknowledges: acknowledges, signature: signature, service: service, absentTime: absentTime, helpers: helpers))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(14, self.helpers)
-        writer.plain(13, self.absentTime)
-        writer.plain(12, self.service)
-        writer.plain(11, self.signature)
-        writer.plain(10, self.acknowledges)
-        writer.plain(9, self.offerTime)
-        writer.plain(8, self.isAIFirst)
-        writer.plain(7, self.aiSendsUnseen)
-        writer.plain(6, self.commentPends)
-        writer.repeated(5, self.requiredSkills)
-        writer.repeated(4, self.recipients)
-        writer.plain(3, self.team)
-        writer.plain(2, self.title)
-        writer.plain(1, self.id)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
-        self.title = try reader.plain(2)
-        self.team = try reader.plain(3)
-        self.recipients = try reader.repeated(4)
-        self.requiredSkills = try reader.repeated(5)
-        self.commentPends = try reader.plain(6)
-        self.aiSendsUnseen = try reader.plain(7)
-        self.isAIFirst = try reader.plain(8)
-        self.offerTime = try reader.plain(9)
-        self.acknowledges = try reader.plain(10)
-        self.signature = try reader.plain(11)
-        self.service = try reader.plain(12)
-        self.absentTime = try reader.plain(13)
-        self.helpers = try reader.repeated(14)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.id == right.id else { return false }
-        guard left.title.hasSameBytes(as: right.title) else { return false }
-        guard left.team == right.team else { return false }
-        guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
-        guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
-        guard left.commentPends == right.commentPends else { return false }
-        guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
-        guard left.isAIFirst == right.isAIFirst else { return false }
-        guard left.offerTime == right.offerTime else { return false }
-        guard left.acknowledges == right.acknowledges else { return false }
-        guard left.signature.hasSameBytes(as: right.signature) else { return false }
-        guard left.service == right.service else { return false }
-        guard left.absentTime == right.absentTime else { return false }
-        guard left.helpers == right.helpers else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// A text that staff send often.
@@ -1726,39 +1812,264 @@ package struct SettingValues: Hashable, Sendable, ProtoMessage {
 
 /// A connected mailbox. Its mail goes to the queue that lists its address as a recipient. See
 /// `v1.Mailbox` for the fields.
-package struct Mailbox: Hashable, Sendable, ProtoMessage {
-    package var address: String
-    package var imap: String
-    package var smtp: String
-    package var user: String
-    package var provider: String
+package struct Mailbox: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var address: String
+        internal var imap: String
+        internal var smtp: String
+        internal var user: String
+        internal var provider: String
+        internal var secret: [UInt8]
+        internal var connectedAt: Timestamp
+        internal var problem: String
+        internal var takesTags: Bool
+        internal var emptiedAt: Timestamp
+        internal var needsRereading: Bool
+        internal var smtpUser: String
+        internal var smtpSecret: [UInt8]
+        internal var usesRelay: Bool
+        internal var signedInAt: Timestamp
+        internal var backlog: InboxBacklog?
+        internal var begun: [BegunMail]
+        internal var gaveUpAt: Timestamp
+        internal var readingProblem: String
+        internal var sendingProblem: String
+        internal var sentFolderProblem: String
+
+        internal init(
+            address: String = "",
+            imap: String = "",
+            smtp: String = "",
+            user: String = "",
+            provider: String = "",
+            secret: [UInt8] = [],
+            connectedAt: Timestamp,
+            problem: String = "",
+            takesTags: Bool = false,
+            emptiedAt: Timestamp = .zero,
+            needsRereading: Bool = false,
+            smtpUser: String = "",
+            smtpSecret: [UInt8] = [],
+            usesRelay: Bool = false,
+            signedInAt: Timestamp = .zero,
+            backlog: InboxBacklog? = nil,
+            begun: [BegunMail] = [],
+            gaveUpAt: Timestamp = .zero,
+            readingProblem: String = "",
+            sendingProblem: String = "",
+            sentFolderProblem: String = ""
+        ) {
+            self.address = address
+            self.imap = imap
+            self.smtp = smtp
+            self.user = user
+            self.provider = provider
+            self.secret = secret
+            self.connectedAt = connectedAt
+            self.problem = problem
+            self.takesTags = takesTags
+            self.emptiedAt = emptiedAt
+            self.needsRereading = needsRereading
+            self.smtpUser = smtpUser
+            self.smtpSecret = smtpSecret
+            self.usesRelay = usesRelay
+            self.signedInAt = signedInAt
+            self.backlog = backlog
+            self.begun = begun
+            self.gaveUpAt = gaveUpAt
+            self.readingProblem = readingProblem
+            self.sendingProblem = sendingProblem
+            self.sentFolderProblem = sentFolderProblem
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(21, self.sentFolderProblem)
+            writer.plain(20, self.sendingProblem)
+            writer.plain(19, self.readingProblem)
+            writer.plain(18, self.gaveUpAt)
+            writer.repeated(17, self.begun)
+            writer.optional(16, self.backlog)
+            writer.plain(15, self.signedInAt)
+            writer.plain(14, self.usesRelay)
+            writer.plain(13, self.smtpSecret)
+            writer.plain(12, self.smtpUser)
+            writer.plain(11, self.needsRereading)
+            writer.plain(10, self.emptiedAt)
+            writer.plain(9, self.takesTags)
+            writer.plain(8, self.problem)
+            writer.plain(7, self.connectedAt)
+            writer.plain(6, self.secret)
+            writer.plain(5, self.provider)
+            writer.plain(4, self.user)
+            writer.plain(3, self.smtp)
+            writer.plain(2, self.imap)
+            writer.plain(1, self.address)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.address = try reader.plain(1)
+            self.imap = try reader.plain(2)
+            self.smtp = try reader.plain(3)
+            self.user = try reader.plain(4)
+            self.provider = try reader.plain(5)
+            self.secret = try reader.plain(6)
+            self.connectedAt = try reader.plain(7)
+            self.problem = try reader.plain(8)
+            self.takesTags = try reader.plain(9)
+            self.emptiedAt = try reader.plain(10)
+            self.needsRereading = try reader.plain(11)
+            self.smtpUser = try reader.plain(12)
+            self.smtpSecret = try reader.plain(13)
+            self.usesRelay = try reader.plain(14)
+            self.signedInAt = try reader.plain(15)
+            self.backlog = try reader.optional(16)
+            self.begun = try reader.repeated(17)
+            self.gaveUpAt = try reader.plain(18)
+            self.readingProblem = try reader.plain(19)
+            self.sendingProblem = try reader.plain(20)
+            self.sentFolderProblem = try reader.plain(21)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.address.hasSameBytes(as: right.address) else { return false }
+            guard left.imap.hasSameBytes(as: right.imap) else { return false }
+            guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
+            guard left.user.hasSameBytes(as: right.user) else { return false }
+            guard left.provider.hasSameBytes(as: right.provider) else { return false }
+            guard left.secret == right.secret else { return false }
+            guard left.connectedAt == right.connectedAt else { return false }
+            guard left.problem.hasSameBytes(as: right.problem) else { return false }
+            guard left.takesTags == right.takesTags else { return false }
+            guard left.emptiedAt == right.emptiedAt else { return false }
+            guard left.needsRereading == right.needsRereading else { return false }
+            guard left.smtpUser.hasSameBytes(as: right.smtpUser) else { return false }
+            guard left.smtpSecret == right.smtpSecret else { return false }
+            guard left.usesRelay == right.usesRelay else { return false }
+            guard left.signedInAt == right.signedInAt else { return false }
+            guard left.backlog == right.backlog else { return false }
+            guard left.begun == right.begun else { return false }
+            guard left.gaveUpAt == right.gaveUpAt else { return false }
+            guard left.readingProblem.hasSameBytes(as: right.readingProblem) else { return false }
+            guard left.sendingProblem.hasSameBytes(as: right.sendingProblem) else { return false }
+            guard left.sentFolderProblem.hasSameBytes(as: right.sentFolderProblem) else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if !self.emptiedAt.isProtoDefault { needed = max(needed, 4) }
+            if !self.needsRereading.isProtoDefault { needed = max(needed, 4) }
+            if !self.smtpUser.isProtoDefault { needed = max(needed, 5) }
+            if !self.smtpSecret.isProtoDefault { needed = max(needed, 5) }
+            if !self.usesRelay.isProtoDefault { needed = max(needed, 5) }
+            if !self.signedInAt.isProtoDefault { needed = max(needed, 5) }
+            if self.backlog != nil { needed = max(needed, 5) }
+            if !self.begun.isEmpty { needed = max(needed, 5) }
+            if !self.gaveUpAt.isProtoDefault { needed = max(needed, 5) }
+            if !self.readingProblem.isProtoDefault { needed = max(needed, 5) }
+            if !self.sendingProblem.isProtoDefault { needed = max(needed, 5) }
+            if !self.sentFolderProblem.isProtoDefault { needed = max(needed, 5) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var address: String {
+        get { box.value.address }
+        _modify { Box.makeUnique(&box); yield &box.value.address }
+    }
+    package var imap: String {
+        get { box.value.imap }
+        _modify { Box.makeUnique(&box); yield &box.value.imap }
+    }
+    package var smtp: String {
+        get { box.value.smtp }
+        _modify { Box.makeUnique(&box); yield &box.value.smtp }
+    }
+    package var user: String {
+        get { box.value.user }
+        _modify { Box.makeUnique(&box); yield &box.value.user }
+    }
+    package var provider: String {
+        get { box.value.provider }
+        _modify { Box.makeUnique(&box); yield &box.value.provider }
+    }
     /// The password or refresh token, encrypted with a key that the nodes hold.
-    package var secret: [UInt8]
-    package var connectedAt: Timestamp
-    package var problem: String
-    package var takesTags: Bool
+    package var secret: [UInt8] {
+        get { box.value.secret }
+        _modify { Box.makeUnique(&box); yield &box.value.secret }
+    }
+    package var connectedAt: Timestamp {
+        get { box.value.connectedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.connectedAt }
+    }
+    package var problem: String {
+        get { box.value.problem }
+        _modify { Box.makeUnique(&box); yield &box.value.problem }
+    }
+    package var takesTags: Bool {
+        get { box.value.takesTags }
+        _modify { Box.makeUnique(&box); yield &box.value.takesTags }
+    }
     /// A recent time at which all mail in the inbox had been imported. It is updated a few times a
     /// day.
-    package var emptiedAt: Timestamp
+    package var emptiedAt: Timestamp {
+        get { box.value.emptiedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.emptiedAt }
+    }
     /// True after a restore from backup, until the mail that arrived since `emptied_at` has been
     /// imported again.
-    package var needsRereading: Bool
-    package var smtpUser: String
+    package var needsRereading: Bool {
+        get { box.value.needsRereading }
+        _modify { Box.makeUnique(&box); yield &box.value.needsRereading }
+    }
+    package var smtpUser: String {
+        get { box.value.smtpUser }
+        _modify { Box.makeUnique(&box); yield &box.value.smtpUser }
+    }
     /// The password for sending, encrypted like `secret`. Empty if `secret` serves for sending too.
-    package var smtpSecret: [UInt8]
-    package var usesRelay: Bool
+    package var smtpSecret: [UInt8] {
+        get { box.value.smtpSecret }
+        _modify { Box.makeUnique(&box); yield &box.value.smtpSecret }
+    }
+    package var usesRelay: Bool {
+        get { box.value.usesRelay }
+        _modify { Box.makeUnique(&box); yield &box.value.usesRelay }
+    }
     /// The last time at which an admin proved the sign-in. A change ends the pause after a refusal.
-    package var signedInAt: Timestamp
+    package var signedInAt: Timestamp {
+        get { box.value.signedInAt }
+        _modify { Box.makeUnique(&box); yield &box.value.signedInAt }
+    }
     /// Nil if every email in the inbox is imported.
-    package var backlog: InboxBacklog?
+    package var backlog: InboxBacklog? {
+        get { box.value.backlog }
+        _modify { Box.makeUnique(&box); yield &box.value.backlog }
+    }
     /// The emails whose import was begun and has not ended.
-    package var begun: [BegunMail]
+    package var begun: [BegunMail] {
+        get { box.value.begun }
+        _modify { Box.makeUnique(&box); yield &box.value.begun }
+    }
     /// The last time at which an email was refused because its import never finished.
-    package var gaveUpAt: Timestamp
+    package var gaveUpAt: Timestamp {
+        get { box.value.gaveUpAt }
+        _modify { Box.makeUnique(&box); yield &box.value.gaveUpAt }
+    }
     /// The parts of `problem`. Different nodes report and clear them.
-    package var readingProblem: String
-    package var sendingProblem: String
-    package var sentFolderProblem: String
+    package var readingProblem: String {
+        get { box.value.readingProblem }
+        _modify { Box.makeUnique(&box); yield &box.value.readingProblem }
+    }
+    package var sendingProblem: String {
+        get { box.value.sendingProblem }
+        _modify { Box.makeUnique(&box); yield &box.value.sendingProblem }
+    }
+    package var sentFolderProblem: String {
+        get { box.value.sentFolderProblem }
+        _modify { Box.makeUnique(&box); yield &box.value.sentFolderProblem }
+    }
 
     package init(
         address: String = "",
@@ -1783,118 +2094,15 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         sendingProblem: String = "",
         sentFolderProblem: String = ""
     ) {
-        self.address = address
-        self.imap = imap
-        self.smtp = smtp
-        self.user = user
-        self.provider = provider
-        self.secret = secret
-        self.connectedAt = connectedAt
-        self.problem = problem
-        self.takesTags = takesTags
-        self.emptiedAt = emptiedAt
-        self.needsRereading = needsRereading
-        self.smtpUser = smtpUser
-        self.smtpSecret = smtpSecret
-        self.usesRelay = usesRelay
-        self.signedInAt = signedInAt
-        self.backlog = backlog
-        self.begun = begun
-        self.gaveUpAt = gaveUpAt
-        self.readingProblem = readingProblem
-        self.sendingProblem = sendingProblem
-        self.sentFolderProblem = sentFolderProblem
+        box = Box(Fields(address: address, imap: imap, smtp: smtp, user: user, provider: provider, secret: secret, connectedAt: connectedAt, problem: problem, takesTags: takesTags, emptiedAt: emptiedAt, needsRereading: needsRereading, smtpUser: smtpUser, smtpSecret: smtpSecret, usesRelay: usesRelay, signedInAt: signedInAt, backlog: backlog, begun: begun, gaveUpAt: gaveUpAt, readingProblem: readingProblem, sendingProblem: sendingProblem, sentFolderProblem: sentFolderProblem))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(21, self.sentFolderProblem)
-        writer.plain(20, self.sendingProblem)
-        writer.plain(19, self.readingProblem)
-        writer.plain(18, self.gaveUpAt)
-        writer.repeated(17, self.begun)
-        writer.optional(16, self.backlog)
-        writer.plain(15, self.signedInAt)
-        writer.plain(14, self.usesRelay)
-        writer.plain(13, self.smtpSecret)
-        writer.plain(12, self.smtpUser)
-        writer.plain(11, self.needsRereading)
-        writer.plain(10, self.emptiedAt)
-        writer.plain(9, self.takesTags)
-        writer.plain(8, self.problem)
-        writer.plain(7, self.connectedAt)
-        writer.plain(6, self.secret)
-        writer.plain(5, self.provider)
-        writer.plain(4, self.user)
-        writer.plain(3, self.smtp)
-        writer.plain(2, self.imap)
-        writer.plain(1, self.address)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.address = try reader.plain(1)
-        self.imap = try reader.plain(2)
-        self.smtp = try reader.plain(3)
-        self.user = try reader.plain(4)
-        self.provider = try reader.plain(5)
-        self.secret = try reader.plain(6)
-        self.connectedAt = try reader.plain(7)
-        self.problem = try reader.plain(8)
-        self.takesTags = try reader.plain(9)
-        self.emptiedAt = try reader.plain(10)
-        self.needsRereading = try reader.plain(11)
-        self.smtpUser = try reader.plain(12)
-        self.smtpSecret = try reader.plain(13)
-        self.usesRelay = try reader.plain(14)
-        self.signedInAt = try reader.plain(15)
-        self.backlog = try reader.optional(16)
-        self.begun = try reader.repeated(17)
-        self.gaveUpAt = try reader.plain(18)
-        self.readingProblem = try reader.plain(19)
-        self.sendingProblem = try reader.plain(20)
-        self.sentFolderProblem = try reader.plain(21)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.address.hasSameBytes(as: right.address) else { return false }
-        guard left.imap.hasSameBytes(as: right.imap) else { return false }
-        guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
-        guard left.user.hasSameBytes(as: right.user) else { return false }
-        guard left.provider.hasSameBytes(as: right.provider) else { return false }
-        guard left.secret == right.secret else { return false }
-        guard left.connectedAt == right.connectedAt else { return false }
-        guard left.problem.hasSameBytes(as: right.problem) else { return false }
-        guard left.takesTags == right.takesTags else { return false }
-        guard left.emptiedAt == right.emptiedAt else { return false }
-        guard left.needsRereading == right.needsRereading else { return false }
-        guard left.smtpUser.hasSameBytes(as: right.smtpUser) else { return false }
-        guard left.smtpSecret == right.smtpSecret else { return false }
-        guard left.usesRelay == right.usesRelay else { return false }
-        guard left.signedInAt == right.signedInAt else { return false }
-        guard left.backlog == right.backlog else { return false }
-        guard left.begun == right.begun else { return false }
-        guard left.gaveUpAt == right.gaveUpAt else { return false }
-        guard left.readingProblem.hasSameBytes(as: right.readingProblem) else { return false }
-        guard left.sendingProblem.hasSameBytes(as: right.sendingProblem) else { return false }
-        guard left.sentFolderProblem.hasSameBytes(as: right.sentFolderProblem) else { return false }
-        return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.emptiedAt.isProtoDefault { needed = max(needed, 4) }
-        if !self.needsRereading.isProtoDefault { needed = max(needed, 4) }
-        if !self.smtpUser.isProtoDefault { needed = max(needed, 5) }
-        if !self.smtpSecret.isProtoDefault { needed = max(needed, 5) }
-        if !self.usesRelay.isProtoDefault { needed = max(needed, 5) }
-        if !self.signedInAt.isProtoDefault { needed = max(needed, 5) }
-        if self.backlog != nil { needed = max(needed, 5) }
-        if !self.begun.isEmpty { needed = max(needed, 5) }
-        if !self.gaveUpAt.isProtoDefault { needed = max(needed, 5) }
-        if !self.readingProblem.isProtoDefault { needed = max(needed, 5) }
-        if !self.sendingProblem.isProtoDefault { needed = max(needed, 5) }
-        if !self.sentFolderProblem.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The emails that were in an inbox when it was connected.
@@ -2107,14 +2315,69 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
 
 /// The configuration and health of the cluster's backup. The backup's progress changes every few
 /// seconds, so it is kept in the backup storage instead of here.
-package struct BackupRecord: Hashable, Sendable, ProtoMessage {
-    package var plan: BackupPlan
+package struct BackupRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var plan: BackupPlan
+        internal var problems: [BackupProblem]
+        internal var drillRequestedAt: Timestamp
+        internal var drill: BackupDrill
+        internal var verifiedAt: Timestamp
+
+        internal init(
+            plan: BackupPlan,
+            problems: [BackupProblem] = [],
+            drillRequestedAt: Timestamp = .zero,
+            drill: BackupDrill = BackupDrill(),
+            verifiedAt: Timestamp = .zero
+        ) {
+            self.plan = plan
+            self.problems = problems
+            self.drillRequestedAt = drillRequestedAt
+            self.drill = drill
+            self.verifiedAt = verifiedAt
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(5, self.verifiedAt)
+            writer.plain(4, self.drill)
+            writer.plain(3, self.drillRequestedAt)
+            writer.repeated(2, self.problems)
+            writer.plain(1, self.plan)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.plan = try reader.plain(1)
+            self.problems = try reader.repeated(2)
+            self.drillRequestedAt = try reader.plain(3)
+            self.drill = try reader.plain(4)
+            self.verifiedAt = try reader.plain(5)
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var plan: BackupPlan {
+        get { box.value.plan }
+        _modify { Box.makeUnique(&box); yield &box.value.plan }
+    }
     /// The errors that nodes report when writing the backup, sorted by node ID.
-    package var problems: [BackupProblem]
-    package var drillRequestedAt: Timestamp
-    package var drill: BackupDrill
+    package var problems: [BackupProblem] {
+        get { box.value.problems }
+        _modify { Box.makeUnique(&box); yield &box.value.problems }
+    }
+    package var drillRequestedAt: Timestamp {
+        get { box.value.drillRequestedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.drillRequestedAt }
+    }
+    package var drill: BackupDrill {
+        get { box.value.drill }
+        _modify { Box.makeUnique(&box); yield &box.value.drill }
+    }
     /// The time of the last successful test restore.
-    package var verifiedAt: Timestamp
+    package var verifiedAt: Timestamp {
+        get { box.value.verifiedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.verifiedAt }
+    }
 
     package init(
         plan: BackupPlan,
@@ -2123,28 +2386,14 @@ package struct BackupRecord: Hashable, Sendable, ProtoMessage {
         drill: BackupDrill = BackupDrill(),
         verifiedAt: Timestamp = .zero
     ) {
-        self.plan = plan
-        self.problems = problems
-        self.drillRequestedAt = drillRequestedAt
-        self.drill = drill
-        self.verifiedAt = verifiedAt
+        box = Box(Fields(plan: plan, problems: problems, drillRequestedAt: drillRequestedAt, drill: drill, verifiedAt: verifiedAt))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.verifiedAt)
-        writer.plain(4, self.drill)
-        writer.plain(3, self.drillRequestedAt)
-        writer.repeated(2, self.problems)
-        writer.plain(1, self.plan)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.plan = try reader.plain(1)
-        self.problems = try reader.repeated(2)
-        self.drillRequestedAt = try reader.plain(3)
-        self.drill = try reader.plain(4)
-        self.verifiedAt = try reader.plain(5)
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// Records that the cluster was made from a backup, or from one disk of a former cluster.

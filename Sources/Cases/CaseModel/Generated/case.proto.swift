@@ -515,170 +515,839 @@ package enum ServicePromise: UInt8, ProtoEnumeration {
 /// - A case that is ringing at its owner has a timer that declines the offer.
 /// - `version` counts accepted commands.
 /// - Moving the case to the bin preserves its state.
-package struct CaseRecord: Hashable, Sendable, ProtoMessage {
+package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: CaseID
+        internal var version: UInt64
+        internal var changeVersion: UInt64
+        internal var status: CaseStatus
+        internal var title: String
+        internal var requester: Requester
+        internal var channel: Channel
+        internal var channelInfo: [NamedValue]
+        internal var createdAt: Timestamp
+        internal var updatedAt: Timestamp
+        internal var owner: PrincipalID?
+        internal var ownerRole: Role?
+        internal var ownershipVersion: UInt64
+        internal var queue: QueueID
+        internal var team: TeamID
+        internal var priority: Priority
+        internal var tags: [String]
+        internal var fields: [NamedValue]
+        internal var links: [CaseLink]
+        internal var escalation: Escalation?
+        internal var assignedFrom: CaseStatus?
+        internal var declinedBy: PrincipalID?
+        internal var queuedAt: Timestamp
+        internal var returnedFrom: Role?
+        internal var backSince: Timestamp?
+        internal var parkedReason: String?
+        internal var pendingReason: PendingReason?
+        internal var resolvedAt: Timestamp?
+        internal var reopenWindow: TimeSpan?
+        internal var lastWordAt: Timestamp?
+        internal var undelivered: UInt32
+        internal var solutionAfter: UInt64
+        internal var answeredSolution: AnsweredSolution?
+        internal var isRejected: Bool
+        internal var closesNotBefore: Timestamp?
+        internal var lastMessage: LastMessage?
+        internal var silence: Silence?
+        internal var isForged: Bool
+        internal var isUnanswered: Bool
+        internal var dueAt: Timestamp?
+        internal var closedAt: Timestamp?
+        internal var archivedAt: Timestamp?
+        internal var reopenCount: UInt32
+        internal var hasAskedTwice: Bool
+        internal var answers: UInt32
+        internal var hasSpoken: Bool
+        internal var firstWorker: PrincipalID?
+        internal var wasHandedOn: Bool
+        internal var firstResponseAt: Timestamp?
+        internal var entryCount: UInt64
+        internal var auditHead: SHA256Digest
+        internal var survey: Survey?
+        internal var alsoFor: [QueueFacts]
+        internal var ownedSince: Timestamp?
+        internal var waitsSince: Timestamp?
+        internal var workedOnSince: Timestamp?
+        internal var workTime: TimeSpan
+        internal var answerClock: ServiceClock?
+        internal var solutionClock: ServiceClock?
+        internal var draftEntry: UInt64
+        internal var deletion: Deletion?
+        internal var isWithdrawn: Bool
+        internal var copies: [String]
+        internal var isUnread: Bool
+        internal var helpCalls: [HelpCall]
+        internal var moved: QueueMove?
+        internal var senders: [Sender]
+        internal var review: Review?
+        internal var publicAfter: UInt64
+        internal var isTitleInternal: Bool
+        internal var hasChatEnded: Bool
+
+        internal init(
+            id: CaseID,
+            version: UInt64 = 0,
+            changeVersion: UInt64 = 0,
+            status: CaseStatus,
+            title: String = "",
+            requester: Requester,
+            channel: Channel,
+            channelInfo: [NamedValue] = [],
+            createdAt: Timestamp,
+            updatedAt: Timestamp,
+            owner: PrincipalID? = nil,
+            ownerRole: Role? = nil,
+            ownershipVersion: UInt64 = 0,
+            queue: QueueID,
+            team: TeamID,
+            priority: Priority,
+            tags: [String] = [],
+            fields: [NamedValue] = [],
+            links: [CaseLink] = [],
+            escalation: Escalation? = nil,
+            assignedFrom: CaseStatus? = nil,
+            declinedBy: PrincipalID? = nil,
+            queuedAt: Timestamp,
+            returnedFrom: Role? = nil,
+            backSince: Timestamp? = nil,
+            parkedReason: String? = nil,
+            pendingReason: PendingReason? = nil,
+            resolvedAt: Timestamp? = nil,
+            reopenWindow: TimeSpan? = nil,
+            lastWordAt: Timestamp? = nil,
+            undelivered: UInt32 = 0,
+            solutionAfter: UInt64 = 0,
+            answeredSolution: AnsweredSolution? = nil,
+            isRejected: Bool = false,
+            closesNotBefore: Timestamp? = nil,
+            lastMessage: LastMessage? = nil,
+            silence: Silence? = nil,
+            isForged: Bool = false,
+            isUnanswered: Bool = false,
+            dueAt: Timestamp? = nil,
+            closedAt: Timestamp? = nil,
+            archivedAt: Timestamp? = nil,
+            reopenCount: UInt32 = 0,
+            hasAskedTwice: Bool = false,
+            answers: UInt32 = 0,
+            hasSpoken: Bool = false,
+            firstWorker: PrincipalID? = nil,
+            wasHandedOn: Bool = false,
+            firstResponseAt: Timestamp? = nil,
+            entryCount: UInt64 = 0,
+            auditHead: SHA256Digest = .zero,
+            survey: Survey? = nil,
+            alsoFor: [QueueFacts] = [],
+            ownedSince: Timestamp? = nil,
+            waitsSince: Timestamp? = nil,
+            workedOnSince: Timestamp? = nil,
+            workTime: TimeSpan = .seconds(0),
+            answerClock: ServiceClock? = nil,
+            solutionClock: ServiceClock? = nil,
+            draftEntry: UInt64 = 0,
+            deletion: Deletion? = nil,
+            isWithdrawn: Bool = false,
+            copies: [String] = [],
+            isUnread: Bool = false,
+            helpCalls: [HelpCall] = [],
+            moved: QueueMove? = nil,
+            senders: [Sender] = [],
+            review: Review? = nil,
+            publicAfter: UInt64 = 0,
+            isTitleInternal: Bool = false,
+            hasChatEnded: Bool = false
+        ) {
+            self.id = id
+            self.version = version
+            self.changeVersion = changeVersion
+            self.status = status
+            self.title = title
+            self.requester = requester
+            self.channel = channel
+            self.channelInfo = channelInfo
+            self.createdAt = createdAt
+            self.updatedAt = updatedAt
+            self.owner = owner
+            self.ownerRole = ownerRole
+            self.ownershipVersion = ownershipVersion
+            self.queue = queue
+            self.team = team
+            self.priority = priority
+            self.tags = tags
+            self.fields = fields
+            self.links = links
+            self.escalation = escalation
+            self.assignedFrom = assignedFrom
+            self.declinedBy = declinedBy
+            self.queuedAt = queuedAt
+            self.returnedFrom = returnedFrom
+            self.backSince = backSince
+            self.parkedReason = parkedReason
+            self.pendingReason = pendingReason
+            self.resolvedAt = resolvedAt
+            self.reopenWindow = reopenWindow
+            self.lastWordAt = lastWordAt
+            self.undelivered = undelivered
+            self.solutionAfter = solutionAfter
+            self.answeredSolution = answeredSolution
+            self.isRejected = isRejected
+            self.closesNotBefore = closesNotBefore
+            self.lastMessage = lastMessage
+            self.silence = silence
+            self.isForged = isForged
+            self.isUnanswered = isUnanswered
+            self.dueAt = dueAt
+            self.closedAt = closedAt
+            self.archivedAt = archivedAt
+            self.reopenCount = reopenCount
+            self.hasAskedTwice = hasAskedTwice
+            self.answers = answers
+            self.hasSpoken = hasSpoken
+            self.firstWorker = firstWorker
+            self.wasHandedOn = wasHandedOn
+            self.firstResponseAt = firstResponseAt
+            self.entryCount = entryCount
+            self.auditHead = auditHead
+            self.survey = survey
+            self.alsoFor = alsoFor
+            self.ownedSince = ownedSince
+            self.waitsSince = waitsSince
+            self.workedOnSince = workedOnSince
+            self.workTime = workTime
+            self.answerClock = answerClock
+            self.solutionClock = solutionClock
+            self.draftEntry = draftEntry
+            self.deletion = deletion
+            self.isWithdrawn = isWithdrawn
+            self.copies = copies
+            self.isUnread = isUnread
+            self.helpCalls = helpCalls
+            self.moved = moved
+            self.senders = senders
+            self.review = review
+            self.publicAfter = publicAfter
+            self.isTitleInternal = isTitleInternal
+            self.hasChatEnded = hasChatEnded
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(71, self.hasChatEnded)
+            writer.plain(70, self.isTitleInternal)
+            writer.plain(69, self.publicAfter)
+            writer.optional(68, self.review)
+            writer.repeated(67, self.senders)
+            writer.optional(66, self.moved)
+            writer.repeated(65, self.helpCalls)
+            writer.plain(64, self.isUnread)
+            writer.repeated(63, self.copies)
+            writer.plain(62, self.isWithdrawn)
+            writer.optional(61, self.deletion)
+            writer.plain(60, self.draftEntry)
+            writer.optional(59, self.solutionClock)
+            writer.optional(58, self.answerClock)
+            writer.plain(57, self.workTime)
+            writer.optional(56, self.workedOnSince)
+            writer.optional(55, self.waitsSince)
+            writer.optional(54, self.ownedSince)
+            writer.repeated(53, self.alsoFor)
+            writer.optional(52, self.survey)
+            writer.plain(51, self.auditHead)
+            writer.plain(50, self.entryCount)
+            writer.optional(49, self.firstResponseAt)
+            writer.plain(48, self.wasHandedOn)
+            writer.optional(47, self.firstWorker)
+            writer.plain(46, self.hasSpoken)
+            writer.plain(45, self.answers)
+            writer.plain(44, self.hasAskedTwice)
+            writer.plain(43, self.reopenCount)
+            writer.optional(42, self.archivedAt)
+            writer.optional(41, self.closedAt)
+            writer.optional(40, self.dueAt)
+            writer.plain(39, self.isUnanswered)
+            writer.plain(38, self.isForged)
+            writer.optional(37, self.silence)
+            writer.optional(36, self.lastMessage)
+            writer.optional(35, self.closesNotBefore)
+            writer.plain(34, self.isRejected)
+            writer.optional(33, self.answeredSolution)
+            writer.plain(32, self.solutionAfter)
+            writer.plain(31, self.undelivered)
+            writer.optional(30, self.lastWordAt)
+            writer.optional(29, self.reopenWindow)
+            writer.optional(28, self.resolvedAt)
+            writer.optional(27, self.pendingReason)
+            writer.optional(26, self.parkedReason)
+            writer.optional(25, self.backSince)
+            writer.optional(24, self.returnedFrom)
+            writer.plain(23, self.queuedAt)
+            writer.optional(22, self.declinedBy)
+            writer.optional(21, self.assignedFrom)
+            writer.optional(20, self.escalation)
+            writer.repeated(19, self.links)
+            writer.repeated(18, self.fields)
+            writer.repeated(17, self.tags)
+            writer.plain(16, self.priority)
+            writer.plain(15, self.team)
+            writer.plain(14, self.queue)
+            writer.plain(13, self.ownershipVersion)
+            writer.optional(12, self.ownerRole)
+            writer.optional(11, self.owner)
+            writer.plain(10, self.updatedAt)
+            writer.plain(9, self.createdAt)
+            writer.repeated(8, self.channelInfo)
+            writer.plain(7, self.channel)
+            writer.plain(6, self.requester)
+            writer.plain(5, self.title)
+            writer.plain(4, self.status)
+            writer.plain(3, self.changeVersion)
+            writer.plain(2, self.version)
+            writer.plain(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.version = try reader.plain(2)
+            self.changeVersion = try reader.plain(3)
+            self.status = try reader.plain(4)
+            self.title = try reader.plain(5)
+            self.requester = try reader.plain(6)
+            self.channel = try reader.plain(7)
+            self.channelInfo = try reader.repeated(8)
+            self.createdAt = try reader.plain(9)
+            self.updatedAt = try reader.plain(10)
+            self.owner = try reader.optional(11)
+            self.ownerRole = try reader.optional(12)
+            self.ownershipVersion = try reader.plain(13)
+            self.queue = try reader.plain(14)
+            self.team = try reader.plain(15)
+            self.priority = try reader.plain(16)
+            self.tags = try reader.repeated(17)
+            self.fields = try reader.repeated(18)
+            self.links = try reader.repeated(19)
+            self.escalation = try reader.optional(20)
+            self.assignedFrom = try reader.optional(21)
+            self.declinedBy = try reader.optional(22)
+            self.queuedAt = try reader.plain(23)
+            self.returnedFrom = try reader.optional(24)
+            self.backSince = try reader.optional(25)
+            self.parkedReason = try reader.optional(26)
+            self.pendingReason = try reader.optional(27)
+            self.resolvedAt = try reader.optional(28)
+            self.reopenWindow = try reader.optional(29)
+            self.lastWordAt = try reader.optional(30)
+            self.undelivered = try reader.plain(31)
+            self.solutionAfter = try reader.plain(32)
+            self.answeredSolution = try reader.optional(33)
+            self.isRejected = try reader.plain(34)
+            self.closesNotBefore = try reader.optional(35)
+            self.lastMessage = try reader.optional(36)
+            self.silence = try reader.optional(37)
+            self.isForged = try reader.plain(38)
+            self.isUnanswered = try reader.plain(39)
+            self.dueAt = try reader.optional(40)
+            self.closedAt = try reader.optional(41)
+            self.archivedAt = try reader.optional(42)
+            self.reopenCount = try reader.plain(43)
+            self.hasAskedTwice = try reader.plain(44)
+            self.answers = try reader.plain(45)
+            self.hasSpoken = try reader.plain(46)
+            self.firstWorker = try reader.optional(47)
+            self.wasHandedOn = try reader.plain(48)
+            self.firstResponseAt = try reader.optional(49)
+            self.entryCount = try reader.plain(50)
+            self.auditHead = try reader.plain(51)
+            self.survey = try reader.optional(52)
+            self.alsoFor = try reader.repeated(53)
+            self.ownedSince = try reader.optional(54)
+            self.waitsSince = try reader.optional(55)
+            self.workedOnSince = try reader.optional(56)
+            self.workTime = try reader.plain(57)
+            self.answerClock = try reader.optional(58)
+            self.solutionClock = try reader.optional(59)
+            self.draftEntry = try reader.plain(60)
+            self.deletion = try reader.optional(61)
+            self.isWithdrawn = try reader.plain(62)
+            self.copies = try reader.repeated(63)
+            self.isUnread = try reader.plain(64)
+            self.helpCalls = try reader.repeated(65)
+            self.moved = try reader.optional(66)
+            self.senders = try reader.repeated(67)
+            self.review = try reader.optional(68)
+            self.publicAfter = try reader.plain(69)
+            self.isTitleInternal = try reader.plain(70)
+            self.hasChatEnded = try reader.plain(71)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.id == right.id else { return false }
+            guard left.version == right.version else { return false }
+            guard left.changeVersion == right.changeVersion else { return false }
+            guard left.status == right.status else { return false }
+            guard left.title.hasSameBytes(as: right.title) else { return false }
+            guard left.requester == right.requester else { return false }
+            guard left.channel == right.channel else { return false }
+            guard left.channelInfo == right.channelInfo else { return false }
+            guard left.createdAt == right.createdAt else { return false }
+            guard left.updatedAt == right.updatedAt else { return false }
+            guard left.owner == right.owner else { return false }
+            guard left.ownerRole == right.ownerRole else { return false }
+            guard left.ownershipVersion == right.ownershipVersion else { return false }
+            guard left.queue == right.queue else { return false }
+            guard left.team == right.team else { return false }
+            guard left.priority == right.priority else { return false }
+            guard left.tags.hasSameBytes(as: right.tags) else { return false }
+            guard left.fields == right.fields else { return false }
+            guard left.links == right.links else { return false }
+            guard left.escalation == right.escalation else { return false }
+            guard left.assignedFrom == right.assignedFrom else { return false }
+            guard left.declinedBy == right.declinedBy else { return false }
+            guard left.queuedAt == right.queuedAt else { return false }
+            guard left.returnedFrom == right.returnedFrom else { return false }
+            guard left.backSince == right.backSince else { return false }
+            guard left.parkedReason.hasSameBytes(as: right.parkedReason) else { return false }
+            guard left.pendingReason == right.pendingReason else { return false }
+            guard left.resolvedAt == right.resolvedAt else { return false }
+            guard left.reopenWindow == right.reopenWindow else { return false }
+            guard left.lastWordAt == right.lastWordAt else { return false }
+            guard left.undelivered == right.undelivered else { return false }
+            guard left.solutionAfter == right.solutionAfter else { return false }
+            guard left.answeredSolution == right.answeredSolution else { return false }
+            guard left.isRejected == right.isRejected else { return false }
+            guard left.closesNotBefore == right.closesNotBefore else { return false }
+            guard left.lastMessage == right.lastMessage else { return false }
+            guard left.silence == right.silence else { return false }
+            guard left.isForged == right.isForged else { return false }
+            guard left.isUnanswered == right.isUnanswered else { return false }
+            guard left.dueAt == right.dueAt else { return false }
+            guard left.closedAt == right.closedAt else { return false }
+            guard left.archivedAt == right.archivedAt else { return false }
+            guard left.reopenCount == right.reopenCount else { return false }
+            guard left.hasAskedTwice == right.hasAskedTwice else { return false }
+            guard left.answers == right.answers else { return false }
+            guard left.hasSpoken == right.hasSpoken else { return false }
+            guard left.firstWorker == right.firstWorker else { return false }
+            guard left.wasHandedOn == right.wasHandedOn else { return false }
+            guard left.firstResponseAt == right.firstResponseAt else { return false }
+            guard left.entryCount == right.entryCount else { return false }
+            guard left.auditHead == right.auditHead else { return false }
+            guard left.survey == right.survey else { return false }
+            guard left.alsoFor == right.alsoFor else { return false }
+            guard left.ownedSince == right.ownedSince else { return false }
+            guard left.waitsSince == right.waitsSince else { return false }
+            guard left.workedOnSince == right.workedOnSince else { return false }
+            guard left.workTime == right.workTime else { return false }
+            guard left.answerClock == right.answerClock else { return false }
+            guard left.solutionClock == right.solutionClock else { return false }
+            guard left.draftEntry == right.draftEntry else { return false }
+            guard left.deletion == right.deletion else { return false }
+            guard left.isWithdrawn == right.isWithdrawn else { return false }
+            guard left.copies.hasSameBytes(as: right.copies) else { return false }
+            guard left.isUnread == right.isUnread else { return false }
+            guard left.helpCalls == right.helpCalls else { return false }
+            guard left.moved == right.moved else { return false }
+            guard left.senders == right.senders else { return false }
+            guard left.review == right.review else { return false }
+            guard left.publicAfter == right.publicAfter else { return false }
+            guard left.isTitleInternal == right.isTitleInternal else { return false }
+            guard left.hasChatEnded == right.hasChatEnded else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            for item in self.links { needed = max(needed, item.versionNeeded) }
+            if !self.senders.isEmpty { needed = max(needed, 2) }
+            if self.review != nil { needed = max(needed, 2) }
+            if !self.publicAfter.isProtoDefault { needed = max(needed, 5) }
+            if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
+            if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The case ID, which also identifies the shard.
-    package var id: CaseID
+    package var id: CaseID {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
     /// Starts at 1 and increases by one with every accepted command.
-    package var version: UInt64
+    package var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The version after the last significant change. A command that expects an older version is
     /// refused. Bookkeeping, such as recording a mail delivery, is not significant.
-    package var changeVersion: UInt64
-    package var status: CaseStatus
-    package var title: String
-    package var requester: Requester
+    package var changeVersion: UInt64 {
+        get { box.value.changeVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.changeVersion }
+    }
+    package var status: CaseStatus {
+        get { box.value.status }
+        _modify { Box.makeUnique(&box); yield &box.value.status }
+    }
+    package var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
+    package var requester: Requester {
+        get { box.value.requester }
+        _modify { Box.makeUnique(&box); yield &box.value.requester }
+    }
     /// The channel of the first contact.
-    package var channel: Channel
+    package var channel: Channel {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
     /// Details of the first contact, such as the address, phone number or chat widget.
-    package var channelInfo: [NamedValue]
+    package var channelInfo: [NamedValue] {
+        get { box.value.channelInfo }
+        _modify { Box.makeUnique(&box); yield &box.value.channelInfo }
+    }
     /// The creation time.
-    package var createdAt: Timestamp
+    package var createdAt: Timestamp {
+        get { box.value.createdAt }
+        _modify { Box.makeUnique(&box); yield &box.value.createdAt }
+    }
     /// The time of the last change.
-    package var updatedAt: Timestamp
+    package var updatedAt: Timestamp {
+        get { box.value.updatedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedAt }
+    }
     /// The current owner, or the last owner if the case has ended. Nil while the case is new or
     /// escalated.
-    package var owner: PrincipalID?
+    package var owner: PrincipalID? {
+        get { box.value.owner }
+        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    }
     /// The owner's role at the time of assignment. It distinguishes humans from AI agents.
-    package var ownerRole: Role?
+    package var ownerRole: Role? {
+        get { box.value.ownerRole }
+        _modify { Box.makeUnique(&box); yield &box.value.ownerRole }
+    }
     /// Increases whenever the owner changes or is removed.
-    package var ownershipVersion: UInt64
+    package var ownershipVersion: UInt64 {
+        get { box.value.ownershipVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.ownershipVersion }
+    }
     /// The queue that the case belongs to.
-    package var queue: QueueID
+    package var queue: QueueID {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// The queue's team, which determines the agents who can see the case.
-    package var team: TeamID
-    package var priority: Priority
+    package var team: TeamID {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
+    package var priority: Priority {
+        get { box.value.priority }
+        _modify { Box.makeUnique(&box); yield &box.value.priority }
+    }
     /// Sorted by Unicode scalars, no duplicates.
-    package var tags: [String]
+    package var tags: [String] {
+        get { box.value.tags }
+        _modify { Box.makeUnique(&box); yield &box.value.tags }
+    }
     /// Sorted by name, no duplicates.
-    package var fields: [NamedValue]
+    package var fields: [NamedValue] {
+        get { box.value.fields }
+        _modify { Box.makeUnique(&box); yield &box.value.fields }
+    }
     /// Links to other cases, in creation order.
-    package var links: [CaseLink]
+    package var links: [CaseLink] {
+        get { box.value.links }
+        _modify { Box.makeUnique(&box); yield &box.value.links }
+    }
     /// The current escalation. It is kept after an escalated case is assigned, because the case
     /// becomes escalated again if the agent declines it.
-    package var escalation: Escalation?
+    package var escalation: Escalation? {
+        get { box.value.escalation }
+        _modify { Box.makeUnique(&box); yield &box.value.escalation }
+    }
     /// The status before the case was assigned. The case returns to this status if the agent declines
     /// it. Set only while the case is assigned.
-    package var assignedFrom: CaseStatus?
+    package var assignedFrom: CaseStatus? {
+        get { box.value.assignedFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.assignedFrom }
+    }
     /// The last agent who declined the case. The next offer skips this agent.
-    package var declinedBy: PrincipalID?
+    package var declinedBy: PrincipalID? {
+        get { box.value.declinedBy }
+        _modify { Box.makeUnique(&box); yield &box.value.declinedBy }
+    }
     /// The time at which the case entered its queue, which determines its position there. The time is
     /// not reset when an agent declines the case.
-    package var queuedAt: Timestamp
+    package var queuedAt: Timestamp {
+        get { box.value.queuedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.queuedAt }
+    }
     /// The previous owner's role, if the case returned to its queue because that owner was absent.
     /// Such a case is served first. If the owner was an AI agent, only humans get the case. Cleared
     /// when an agent starts work on the case.
-    package var returnedFrom: Role?
+    package var returnedFrom: Role? {
+        get { box.value.returnedFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.returnedFrom }
+    }
     /// The time at which the case automatically returned to its owner, for example after parking. Nil
     /// once the owner has acted on it.
-    package var backSince: Timestamp?
+    package var backSince: Timestamp? {
+        get { box.value.backSince }
+        _modify { Box.makeUnique(&box); yield &box.value.backSince }
+    }
     /// The reason for parking the case.
-    package var parkedReason: String?
+    package var parkedReason: String? {
+        get { box.value.parkedReason }
+        _modify { Box.makeUnique(&box); yield &box.value.parkedReason }
+    }
     /// Set while the case is pending.
-    package var pendingReason: PendingReason?
+    package var pendingReason: PendingReason? {
+        get { box.value.pendingReason }
+        _modify { Box.makeUnique(&box); yield &box.value.pendingReason }
+    }
     /// The time at which the current solution was proposed.
-    package var resolvedAt: Timestamp?
+    package var resolvedAt: Timestamp? {
+        get { box.value.resolvedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.resolvedAt }
+    }
     /// How long the resolved case waits for the customer, counted from the last message delivered to
     /// them.
-    package var reopenWindow: TimeSpan?
+    package var reopenWindow: TimeSpan? {
+        get { box.value.reopenWindow }
+        _modify { Box.makeUnique(&box); yield &box.value.reopenWindow }
+    }
     /// The time at which a public staff message last reached the customer.
-    package var lastWordAt: Timestamp?
+    package var lastWordAt: Timestamp? {
+        get { box.value.lastWordAt }
+        _modify { Box.makeUnique(&box); yield &box.value.lastWordAt }
+    }
     /// The number of staff replies whose mail has not been delivered yet.
-    package var undelivered: UInt32
+    package var undelivered: UInt32 {
+        get { box.value.undelivered }
+        _modify { Box.makeUnique(&box); yield &box.value.undelivered }
+    }
     /// The number of the last history entry before the current solution, or 0 if there is no solution.
     /// Whenever a message with a higher entry number is delivered by mail, the customer's time to
     /// reply starts again.
-    package var solutionAfter: UInt64
+    package var solutionAfter: UInt64 {
+        get { box.value.solutionAfter }
+        _modify { Box.makeUnique(&box); yield &box.value.solutionAfter }
+    }
     /// The solution that the customer has replied to. Nil once staff have answered that reply.
-    package var answeredSolution: AnsweredSolution?
+    package var answeredSolution: AnsweredSolution? {
+        get { box.value.answeredSolution }
+        _modify { Box.makeUnique(&box); yield &box.value.answeredSolution }
+    }
     /// True if the customer's last message rejected the solution.
-    package var isRejected: Bool
+    package var isRejected: Bool {
+        get { box.value.isRejected }
+        _modify { Box.makeUnique(&box); yield &box.value.isRejected }
+    }
     /// The earliest time at which a resolved case may close, if the customer replied to the solution
     /// only to say thanks. Set only below cluster version 5.
-    package var closesNotBefore: Timestamp?
+    package var closesNotBefore: Timestamp? {
+        get { box.value.closesNotBefore }
+        _modify { Box.makeUnique(&box); yield &box.value.closesNotBefore }
+    }
     /// The last public message. Staff only.
-    package var lastMessage: LastMessage?
+    package var lastMessage: LastMessage? {
+        get { box.value.lastMessage }
+        _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
+    }
     /// The state of a wait that has no fixed end. Set only while the case is pending, parked without
     /// an end time, or open after an AI agent's answer.
-    package var silence: Silence?
+    package var silence: Silence? {
+        get { box.value.silence }
+        _modify { Box.makeUnique(&box); yield &box.value.silence }
+    }
     /// True if the mail server flagged the last mail from the customer's address as forged. No
     /// automatic mail is then sent to that address.
-    package var isForged: Bool
+    package var isForged: Bool {
+        get { box.value.isForged }
+        _modify { Box.makeUnique(&box); yield &box.value.isForged }
+    }
     /// True if the case became active again because the wait for a reply timed out. The next message
     /// clears the flag.
-    package var isUnanswered: Bool
+    package var isUnanswered: Bool {
+        get { box.value.isUnanswered }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnanswered }
+    }
     /// The time at which the coordinator must next act on the case.
-    package var dueAt: Timestamp?
+    package var dueAt: Timestamp? {
+        get { box.value.dueAt }
+        _modify { Box.makeUnique(&box); yield &box.value.dueAt }
+    }
     /// The time at which the case was closed.
-    package var closedAt: Timestamp?
+    package var closedAt: Timestamp? {
+        get { box.value.closedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.closedAt }
+    }
     /// The time at which the case was archived.
-    package var archivedAt: Timestamp?
+    package var archivedAt: Timestamp? {
+        get { box.value.archivedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.archivedAt }
+    }
     /// The number of times that the case was reopened after being resolved.
-    package var reopenCount: UInt32
+    package var reopenCount: UInt32 {
+        get { box.value.reopenCount }
+        _modify { Box.makeUnique(&box); yield &box.value.reopenCount }
+    }
     /// True if the customer wrote again before receiving a reply.
-    package var hasAskedTwice: Bool
+    package var hasAskedTwice: Bool {
+        get { box.value.hasAskedTwice }
+        _modify { Box.makeUnique(&box); yield &box.value.hasAskedTwice }
+    }
     /// The number of messages that human staff have sent to the customer.
-    package var answers: UInt32
+    package var answers: UInt32 {
+        get { box.value.answers }
+        _modify { Box.makeUnique(&box); yield &box.value.answers }
+    }
     /// Staff have spoken with the customer, in a call or chat.
-    package var hasSpoken: Bool
+    package var hasSpoken: Bool {
+        get { box.value.hasSpoken }
+        _modify { Box.makeUnique(&box); yield &box.value.hasSpoken }
+    }
     /// The first human owner who worked on the case.
-    package var firstWorker: PrincipalID?
+    package var firstWorker: PrincipalID? {
+        get { box.value.firstWorker }
+        _modify { Box.makeUnique(&box); yield &box.value.firstWorker }
+    }
     /// True if the case was transferred, or another human owner worked on it after the first one.
-    package var wasHandedOn: Bool
+    package var wasHandedOn: Bool {
+        get { box.value.wasHandedOn }
+        _modify { Box.makeUnique(&box); yield &box.value.wasHandedOn }
+    }
     /// When staff first wrote to the requester.
-    package var firstResponseAt: Timestamp?
+    package var firstResponseAt: Timestamp? {
+        get { box.value.firstResponseAt }
+        _modify { Box.makeUnique(&box); yield &box.value.firstResponseAt }
+    }
     /// The number of history entries.
-    package var entryCount: UInt64
+    package var entryCount: UInt64 {
+        get { box.value.entryCount }
+        _modify { Box.makeUnique(&box); yield &box.value.entryCount }
+    }
     /// The hash of the last entry in the audit chain.
-    package var auditHead: SHA256Digest
+    package var auditHead: SHA256Digest {
+        get { box.value.auditHead }
+        _modify { Box.makeUnique(&box); yield &box.value.auditHead }
+    }
     /// The requester's feedback after the case ended.
-    package var survey: Survey?
+    package var survey: Survey? {
+        get { box.value.survey }
+        _modify { Box.makeUnique(&box); yield &box.value.survey }
+    }
     /// Other teams' queues that the customer's first message was also sent to. While the case is new,
     /// the agents of those teams may read it and move it to their own queue.
-    package var alsoFor: [QueueFacts]
+    package var alsoFor: [QueueFacts] {
+        get { box.value.alsoFor }
+        _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
+    }
     /// The time at which the current owner got the case.
-    package var ownedSince: Timestamp?
+    package var ownedSince: Timestamp? {
+        get { box.value.ownedSince }
+        _modify { Box.makeUnique(&box); yield &box.value.ownedSince }
+    }
     /// The time at which the customer began waiting for a staff reply. Nil while it is the customer's
     /// turn.
-    package var waitsSince: Timestamp?
+    package var waitsSince: Timestamp? {
+        get { box.value.waitsSince }
+        _modify { Box.makeUnique(&box); yield &box.value.waitsSince }
+    }
     /// The start of the current period of work. Nil while the case is parked, pending or resolved.
-    package var workedOnSince: Timestamp?
+    package var workedOnSince: Timestamp? {
+        get { box.value.workedOnSince }
+        _modify { Box.makeUnique(&box); yield &box.value.workedOnSince }
+    }
     /// The total length of earlier periods of work. Only the opening hours of the case's queues count.
-    package var workTime: TimeSpan
+    package var workTime: TimeSpan {
+        get { box.value.workTime }
+        _modify { Box.makeUnique(&box); yield &box.value.workTime }
+    }
     /// The service-level clock for the next reply.
-    package var answerClock: ServiceClock?
+    package var answerClock: ServiceClock? {
+        get { box.value.answerClock }
+        _modify { Box.makeUnique(&box); yield &box.value.answerClock }
+    }
     /// The service-level clock for the solution.
-    package var solutionClock: ServiceClock?
+    package var solutionClock: ServiceClock? {
+        get { box.value.solutionClock }
+        _modify { Box.makeUnique(&box); yield &box.value.solutionClock }
+    }
     /// The number of the entry that holds an AI agent's draft reply, or 0. The next draft replaces it,
     /// and a reply clears it.
-    package var draftEntry: UInt64
+    package var draftEntry: UInt64 {
+        get { box.value.draftEntry }
+        _modify { Box.makeUnique(&box); yield &box.value.draftEntry }
+    }
     /// Set while the case is in the bin. A deleted case without this field has been erased.
-    package var deletion: Deletion?
+    package var deletion: Deletion? {
+        get { box.value.deletion }
+        _modify { Box.makeUnique(&box); yield &box.value.deletion }
+    }
     /// True if the requester withdrew the case, which hides it from their page.
-    package var isWithdrawn: Bool
+    package var isWithdrawn: Bool {
+        get { box.value.isWithdrawn }
+        _modify { Box.makeUnique(&box); yield &box.value.isWithdrawn }
+    }
     /// The CC addresses for replies: the other recipients of the customer's last mail, with any later
     /// changes by staff.
-    package var copies: [String]
+    package var copies: [String] {
+        get { box.value.copies }
+        _modify { Box.makeUnique(&box); yield &box.value.copies }
+    }
     /// True if the customer added a comment when closing the case with "It works", and staff have not
     /// read it yet.
-    package var isUnread: Bool
+    package var isUnread: Bool {
+        get { box.value.isUnread }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnread }
+    }
     /// The alerts to supervisors that this case needs help. Each alert is kept for as long as its
     /// cause exists.
-    package var helpCalls: [HelpCall]
+    package var helpCalls: [HelpCall] {
+        get { box.value.helpCalls }
+        _modify { Box.makeUnique(&box); yield &box.value.helpCalls }
+    }
     /// The state needed to undo a move to another queue. Kept until an agent starts work on the case
     /// there.
-    package var moved: QueueMove?
+    package var moved: QueueMove? {
+        get { box.value.moved }
+        _modify { Box.makeUnique(&box); yield &box.value.moved }
+    }
     /// The mail senders that staff have classified, for example as the customer or as a machine. There
     /// is one entry per address.
-    package var senders: [Sender]
+    package var senders: [Sender] {
+        get { box.value.senders }
+        _modify { Box.makeUnique(&box); yield &box.value.senders }
+    }
     /// The latest review.
-    package var review: Review?
+    package var review: Review? {
+        get { box.value.review }
+        _modify { Box.makeUnique(&box); yield &box.value.review }
+    }
     /// The number of the last entry from before the present customer's time: the internal note with
     /// which staff created the case, or the last entry before the customer was changed. The customer
     /// reads only later entries.
-    package var publicAfter: UInt64
+    package var publicAfter: UInt64 {
+        get { box.value.publicAfter }
+        _modify { Box.makeUnique(&box); yield &box.value.publicAfter }
+    }
     /// True if the title was taken from an entry that the customer may not read.
-    package var isTitleInternal: Bool
+    package var isTitleInternal: Bool {
+        get { box.value.isTitleInternal }
+        _modify { Box.makeUnique(&box); yield &box.value.isTitleInternal }
+    }
     /// True if the case's latest chat has ended, so that no visitor waits in it.
-    package var hasChatEnded: Bool
+    package var hasChatEnded: Bool {
+        get { box.value.hasChatEnded }
+        _modify { Box.makeUnique(&box); yield &box.value.hasChatEnded }
+    }
 
     package init(
         id: CaseID,
@@ -753,78 +1422,15 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         isTitleInternal: Bool = false,
         hasChatEnded: Bool = false
     ) {
-        self.id = id
-        self.version = version
-        self.changeVersion = changeVersion
-        self.status = status
-        self.title = title
-        self.requester = requester
-        self.channel = channel
-        self.channelInfo = channelInfo
-        self.createdAt = createdAt
-        self.updatedAt = updatedAt
-        self.owner = owner
-        self.ownerRole = ownerRole
-        self.ownershipVersion = ownershipVersion
-        self.queue = queue
-        self.team = team
-        self.priority = priority
-        self.tags = tags
-        self.fields = fields
-        self.links = links
-        self.escalation = escalation
-        self.assignedFrom = assignedFrom
-        self.declinedBy = declinedBy
-        self.queuedAt = queuedAt
-        self.returnedFrom = returnedFrom
-        self.backSince = backSince
-        self.parkedReason = parkedReason
-        self.pendingReason = pendingReason
-        self.resolvedAt = resolvedAt
-        self.reopenWindow = reopenWindow
-        self.lastWordAt = lastWordAt
-        self.undelivered = undelivered
-        self.solutionAfter = solutionAfter
-        self.answeredSolution = answeredSolution
-        self.isRejected = isRejected
-        self.closesNotBefore = closesNotBefore
-        self.lastMessage = lastMessage
-        self.silence = silence
-        self.isForged = isForged
-        self.isUnanswered = isUnanswered
-        self.dueAt = dueAt
-        self.closedAt = closedAt
-        self.archivedAt = archivedAt
-        self.reopenCount = reopenCount
-        self.hasAskedTwice = hasAskedTwice
-        self.answers = answers
-        self.hasSpoken = hasSpoken
-        self.firstWorker = firstWorker
-        self.wasHandedOn = wasHandedOn
-        self.firstResponseAt = firstResponseAt
-        self.entryCount = entryCount
-        self.auditHead = auditHead
-        self.survey = survey
-        self.alsoFor = alsoFor
-        self.ownedSince = ownedSince
-        self.waitsSince = waitsSince
-        self.workedOnSince = workedOnSince
-        self.workTime = workTime
-        self.answerClock = answerClock
-        self.solutionClock = solutionClock
-        self.draftEntry = draftEntry
-        self.deletion = deletion
-        self.isWithdrawn = isWithdrawn
-        self.copies = copies
-        self.isUnread = isUnread
-        self.helpCalls = helpCalls
-        self.moved = moved
-        self.senders = senders
-        self.review = review
-        self.publicAfter = publicAfter
-        self.isTitleInternal = isTitleInternal
-        self.hasChatEnded = hasChatEnded
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, silence: silence, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, helpCalls: helpCalls, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded))
     }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     /// A copy of the fields that the customer may read.
     package var customerFields: Self {
@@ -853,240 +1459,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
             entryCount: entryCount,
             survey: survey
         )
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(71, self.hasChatEnded)
-        writer.plain(70, self.isTitleInternal)
-        writer.plain(69, self.publicAfter)
-        writer.optional(68, self.review)
-        writer.repeated(67, self.senders)
-        writer.optional(66, self.moved)
-        writer.repeated(65, self.helpCalls)
-        writer.plain(64, self.isUnread)
-        writer.repeated(63, self.copies)
-        writer.plain(62, self.isWithdrawn)
-        writer.optional(61, self.deletion)
-        writer.plain(60, self.draftEntry)
-        writer.optional(59, self.solutionClock)
-        writer.optional(58, self.answerClock)
-        writer.plain(57, self.workTime)
-        writer.optional(56, self.workedOnSince)
-        writer.optional(55, self.waitsSince)
-        writer.optional(54, self.ownedSince)
-        writer.repeated(53, self.alsoFor)
-        writer.optional(52, self.survey)
-        writer.plain(51, self.auditHead)
-        writer.plain(50, self.entryCount)
-        writer.optional(49, self.firstResponseAt)
-        writer.plain(48, self.wasHandedOn)
-        writer.optional(47, self.firstWorker)
-        writer.plain(46, self.hasSpoken)
-        writer.plain(45, self.answers)
-        writer.plain(44, self.hasAskedTwice)
-        writer.plain(43, self.reopenCount)
-        writer.optional(42, self.archivedAt)
-        writer.optional(41, self.closedAt)
-        writer.optional(40, self.dueAt)
-        writer.plain(39, self.isUnanswered)
-        writer.plain(38, self.isForged)
-        writer.optional(37, self.silence)
-        writer.optional(36, self.lastMessage)
-        writer.optional(35, self.closesNotBefore)
-        writer.plain(34, self.isRejected)
-        writer.optional(33, self.answeredSolution)
-        writer.plain(32, self.solutionAfter)
-        writer.plain(31, self.undelivered)
-        writer.optional(30, self.lastWordAt)
-        writer.optional(29, self.reopenWindow)
-        writer.optional(28, self.resolvedAt)
-        writer.optional(27, self.pendingReason)
-        writer.optional(26, self.parkedReason)
-        writer.optional(25, self.backSince)
-        writer.optional(24, self.returnedFrom)
-        writer.plain(23, self.queuedAt)
-        writer.optional(22, self.declinedBy)
-        writer.optional(21, self.assignedFrom)
-        writer.optional(20, self.escalation)
-        writer.repeated(19, self.links)
-        writer.repeated(18, self.fields)
-        writer.repeated(17, self.tags)
-        writer.plain(16, self.priority)
-        writer.plain(15, self.team)
-        writer.plain(14, self.queue)
-        writer.plain(13, self.ownershipVersion)
-        writer.optional(12, self.ownerRole)
-        writer.optional(11, self.owner)
-        writer.plain(10, self.updatedAt)
-        writer.plain(9, self.createdAt)
-        writer.repeated(8, self.channelInfo)
-        writer.plain(7, self.channel)
-        writer.plain(6, self.requester)
-        writer.plain(5, self.title)
-        writer.plain(4, self.status)
-        writer.plain(3, self.changeVersion)
-        writer.plain(2, self.version)
-        writer.plain(1, self.id)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
-        self.version = try reader.plain(2)
-        self.changeVersion = try reader.plain(3)
-        self.status = try reader.plain(4)
-        self.title = try reader.plain(5)
-        self.requester = try reader.plain(6)
-        self.channel = try reader.plain(7)
-        self.channelInfo = try reader.repeated(8)
-        self.createdAt = try reader.plain(9)
-        self.updatedAt = try reader.plain(10)
-        self.owner = try reader.optional(11)
-        self.ownerRole = try reader.optional(12)
-        self.ownershipVersion = try reader.plain(13)
-        self.queue = try reader.plain(14)
-        self.team = try reader.plain(15)
-        self.priority = try reader.plain(16)
-        self.tags = try reader.repeated(17)
-        self.fields = try reader.repeated(18)
-        self.links = try reader.repeated(19)
-        self.escalation = try reader.optional(20)
-        self.assignedFrom = try reader.optional(21)
-        self.declinedBy = try reader.optional(22)
-        self.queuedAt = try reader.plain(23)
-        self.returnedFrom = try reader.optional(24)
-        self.backSince = try reader.optional(25)
-        self.parkedReason = try reader.optional(26)
-        self.pendingReason = try reader.optional(27)
-        self.resolvedAt = try reader.optional(28)
-        self.reopenWindow = try reader.optional(29)
-        self.lastWordAt = try reader.optional(30)
-        self.undelivered = try reader.plain(31)
-        self.solutionAfter = try reader.plain(32)
-        self.answeredSolution = try reader.optional(33)
-        self.isRejected = try reader.plain(34)
-        self.closesNotBefore = try reader.optional(35)
-        self.lastMessage = try reader.optional(36)
-        self.silence = try reader.optional(37)
-        self.isForged = try reader.plain(38)
-        self.isUnanswered = try reader.plain(39)
-        self.dueAt = try reader.optional(40)
-        self.closedAt = try reader.optional(41)
-        self.archivedAt = try reader.optional(42)
-        self.reopenCount = try reader.plain(43)
-        self.hasAskedTwice = try reader.plain(44)
-        self.answers = try reader.plain(45)
-        self.hasSpoken = try reader.plain(46)
-        self.firstWorker = try reader.optional(47)
-        self.wasHandedOn = try reader.plain(48)
-        self.firstResponseAt = try reader.optional(49)
-        self.entryCount = try reader.plain(50)
-        self.auditHead = try reader.plain(51)
-        self.survey = try reader.optional(52)
-        self.alsoFor = try reader.repeated(53)
-        self.ownedSince = try reader.optional(54)
-        self.waitsSince = try reader.optional(55)
-        self.workedOnSince = try reader.optional(56)
-        self.workTime = try reader.plain(57)
-        self.answerClock = try reader.optional(58)
-        self.solutionClock = try reader.optional(59)
-        self.draftEntry = try reader.plain(60)
-        self.deletion = try reader.optional(61)
-        self.isWithdrawn = try reader.plain(62)
-        self.copies = try reader.repeated(63)
-        self.isUnread = try reader.plain(64)
-        self.helpCalls = try reader.repeated(65)
-        self.moved = try reader.optional(66)
-        self.senders = try reader.repeated(67)
-        self.review = try reader.optional(68)
-        self.publicAfter = try reader.plain(69)
-        self.isTitleInternal = try reader.plain(70)
-        self.hasChatEnded = try reader.plain(71)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.id == right.id else { return false }
-        guard left.version == right.version else { return false }
-        guard left.changeVersion == right.changeVersion else { return false }
-        guard left.status == right.status else { return false }
-        guard left.title.hasSameBytes(as: right.title) else { return false }
-        guard left.requester == right.requester else { return false }
-        guard left.channel == right.channel else { return false }
-        guard left.channelInfo == right.channelInfo else { return false }
-        guard left.createdAt == right.createdAt else { return false }
-        guard left.updatedAt == right.updatedAt else { return false }
-        guard left.owner == right.owner else { return false }
-        guard left.ownerRole == right.ownerRole else { return false }
-        guard left.ownershipVersion == right.ownershipVersion else { return false }
-        guard left.queue == right.queue else { return false }
-        guard left.team == right.team else { return false }
-        guard left.priority == right.priority else { return false }
-        guard left.tags.hasSameBytes(as: right.tags) else { return false }
-        guard left.fields == right.fields else { return false }
-        guard left.links == right.links else { return false }
-        guard left.escalation == right.escalation else { return false }
-        guard left.assignedFrom == right.assignedFrom else { return false }
-        guard left.declinedBy == right.declinedBy else { return false }
-        guard left.queuedAt == right.queuedAt else { return false }
-        guard left.returnedFrom == right.returnedFrom else { return false }
-        guard left.backSince == right.backSince else { return false }
-        guard left.parkedReason.hasSameBytes(as: right.parkedReason) else { return false }
-        guard left.pendingReason == right.pendingReason else { return false }
-        guard left.resolvedAt == right.resolvedAt else { return false }
-        guard left.reopenWindow == right.reopenWindow else { return false }
-        guard left.lastWordAt == right.lastWordAt else { return false }
-        guard left.undelivered == right.undelivered else { return false }
-        guard left.solutionAfter == right.solutionAfter else { return false }
-        guard left.answeredSolution == right.answeredSolution else { return false }
-        guard left.isRejected == right.isRejected else { return false }
-        guard left.closesNotBefore == right.closesNotBefore else { return false }
-        guard left.lastMessage == right.lastMessage else { return false }
-        guard left.silence == right.silence else { return false }
-        guard left.isForged == right.isForged else { return false }
-        guard left.isUnanswered == right.isUnanswered else { return false }
-        guard left.dueAt == right.dueAt else { return false }
-        guard left.closedAt == right.closedAt else { return false }
-        guard left.archivedAt == right.archivedAt else { return false }
-        guard left.reopenCount == right.reopenCount else { return false }
-        guard left.hasAskedTwice == right.hasAskedTwice else { return false }
-        guard left.answers == right.answers else { return false }
-        guard left.hasSpoken == right.hasSpoken else { return false }
-        guard left.firstWorker == right.firstWorker else { return false }
-        guard left.wasHandedOn == right.wasHandedOn else { return false }
-        guard left.firstResponseAt == right.firstResponseAt else { return false }
-        guard left.entryCount == right.entryCount else { return false }
-        guard left.auditHead == right.auditHead else { return false }
-        guard left.survey == right.survey else { return false }
-        guard left.alsoFor == right.alsoFor else { return false }
-        guard left.ownedSince == right.ownedSince else { return false }
-        guard left.waitsSince == right.waitsSince else { return false }
-        guard left.workedOnSince == right.workedOnSince else { return false }
-        guard left.workTime == right.workTime else { return false }
-        guard left.answerClock == right.answerClock else { return false }
-        guard left.solutionClock == right.solutionClock else { return false }
-        guard left.draftEntry == right.draftEntry else { return false }
-        guard left.deletion == right.deletion else { return false }
-        guard left.isWithdrawn == right.isWithdrawn else { return false }
-        guard left.copies.hasSameBytes(as: right.copies) else { return false }
-        guard left.isUnread == right.isUnread else { return false }
-        guard left.helpCalls == right.helpCalls else { return false }
-        guard left.moved == right.moved else { return false }
-        guard left.senders == right.senders else { return false }
-        guard left.review == right.review else { return false }
-        guard left.publicAfter == right.publicAfter else { return false }
-        guard left.isTitleInternal == right.isTitleInternal else { return false }
-        guard left.hasChatEnded == right.hasChatEnded else { return false }
-        return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.links { needed = max(needed, item.versionNeeded) }
-        if !self.senders.isEmpty { needed = max(needed, 2) }
-        if self.review != nil { needed = max(needed, 2) }
-        if !self.publicAfter.isProtoDefault { needed = max(needed, 5) }
-        if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
-        if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -1400,25 +1772,188 @@ package struct HelpCall: Hashable, Sendable, ProtoMessage {
 /// The state of a case before it was moved to another queue. The agent who moved the case can still
 /// see it and undo the move for `CaseLimits.takeBackTime`, unless work on it has started in the new
 /// queue.
-package struct QueueMove: Hashable, Sendable, ProtoMessage {
-    package var by: PrincipalID
-    package var at: Timestamp
-    package var status: CaseStatus
-    package var owner: PrincipalID?
-    package var ownerRole: Role?
-    package var queue: QueueFacts
+package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var by: PrincipalID
+        internal var at: Timestamp
+        internal var status: CaseStatus
+        internal var owner: PrincipalID?
+        internal var ownerRole: Role?
+        internal var queue: QueueFacts
+        internal var queuedAt: Timestamp
+        internal var returnedFrom: Role?
+        internal var alsoFor: [QueueFacts]
+        internal var escalation: Escalation?
+        internal var assignedFrom: CaseStatus?
+        internal var parkedReason: String?
+        internal var pendingReason: PendingReason?
+        internal var silence: Silence?
+        internal var dueAt: Timestamp?
+        internal var wasHandedOn: Bool
+
+        internal init(
+            by: PrincipalID,
+            at: Timestamp,
+            status: CaseStatus,
+            owner: PrincipalID? = nil,
+            ownerRole: Role? = nil,
+            queue: QueueFacts,
+            queuedAt: Timestamp,
+            returnedFrom: Role? = nil,
+            alsoFor: [QueueFacts] = [],
+            escalation: Escalation? = nil,
+            assignedFrom: CaseStatus? = nil,
+            parkedReason: String? = nil,
+            pendingReason: PendingReason? = nil,
+            silence: Silence? = nil,
+            dueAt: Timestamp? = nil,
+            wasHandedOn: Bool = false
+        ) {
+            self.by = by
+            self.at = at
+            self.status = status
+            self.owner = owner
+            self.ownerRole = ownerRole
+            self.queue = queue
+            self.queuedAt = queuedAt
+            self.returnedFrom = returnedFrom
+            self.alsoFor = alsoFor
+            self.escalation = escalation
+            self.assignedFrom = assignedFrom
+            self.parkedReason = parkedReason
+            self.pendingReason = pendingReason
+            self.silence = silence
+            self.dueAt = dueAt
+            self.wasHandedOn = wasHandedOn
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(16, self.wasHandedOn)
+            writer.optional(15, self.dueAt)
+            writer.optional(14, self.silence)
+            writer.optional(13, self.pendingReason)
+            writer.optional(12, self.parkedReason)
+            writer.optional(11, self.assignedFrom)
+            writer.optional(10, self.escalation)
+            writer.repeated(9, self.alsoFor)
+            writer.optional(8, self.returnedFrom)
+            writer.plain(7, self.queuedAt)
+            writer.plain(6, self.queue)
+            writer.optional(5, self.ownerRole)
+            writer.optional(4, self.owner)
+            writer.plain(3, self.status)
+            writer.plain(2, self.at)
+            writer.plain(1, self.by)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.by = try reader.plain(1)
+            self.at = try reader.plain(2)
+            self.status = try reader.plain(3)
+            self.owner = try reader.optional(4)
+            self.ownerRole = try reader.optional(5)
+            self.queue = try reader.plain(6)
+            self.queuedAt = try reader.plain(7)
+            self.returnedFrom = try reader.optional(8)
+            self.alsoFor = try reader.repeated(9)
+            self.escalation = try reader.optional(10)
+            self.assignedFrom = try reader.optional(11)
+            self.parkedReason = try reader.optional(12)
+            self.pendingReason = try reader.optional(13)
+            self.silence = try reader.optional(14)
+            self.dueAt = try reader.optional(15)
+            self.wasHandedOn = try reader.plain(16)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.by == right.by else { return false }
+            guard left.at == right.at else { return false }
+            guard left.status == right.status else { return false }
+            guard left.owner == right.owner else { return false }
+            guard left.ownerRole == right.ownerRole else { return false }
+            guard left.queue == right.queue else { return false }
+            guard left.queuedAt == right.queuedAt else { return false }
+            guard left.returnedFrom == right.returnedFrom else { return false }
+            guard left.alsoFor == right.alsoFor else { return false }
+            guard left.escalation == right.escalation else { return false }
+            guard left.assignedFrom == right.assignedFrom else { return false }
+            guard left.parkedReason.hasSameBytes(as: right.parkedReason) else { return false }
+            guard left.pendingReason == right.pendingReason else { return false }
+            guard left.silence == right.silence else { return false }
+            guard left.dueAt == right.dueAt else { return false }
+            guard left.wasHandedOn == right.wasHandedOn else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var by: PrincipalID {
+        get { box.value.by }
+        _modify { Box.makeUnique(&box); yield &box.value.by }
+    }
+    package var at: Timestamp {
+        get { box.value.at }
+        _modify { Box.makeUnique(&box); yield &box.value.at }
+    }
+    package var status: CaseStatus {
+        get { box.value.status }
+        _modify { Box.makeUnique(&box); yield &box.value.status }
+    }
+    package var owner: PrincipalID? {
+        get { box.value.owner }
+        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    }
+    package var ownerRole: Role? {
+        get { box.value.ownerRole }
+        _modify { Box.makeUnique(&box); yield &box.value.ownerRole }
+    }
+    package var queue: QueueFacts {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// The time that determined the case's position in the old queue.
-    package var queuedAt: Timestamp
-    package var returnedFrom: Role?
-    package var alsoFor: [QueueFacts]
-    package var escalation: Escalation?
-    package var assignedFrom: CaseStatus?
-    package var parkedReason: String?
-    package var pendingReason: PendingReason?
-    package var silence: Silence?
-    package var dueAt: Timestamp?
+    package var queuedAt: Timestamp {
+        get { box.value.queuedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.queuedAt }
+    }
+    package var returnedFrom: Role? {
+        get { box.value.returnedFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.returnedFrom }
+    }
+    package var alsoFor: [QueueFacts] {
+        get { box.value.alsoFor }
+        _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
+    }
+    package var escalation: Escalation? {
+        get { box.value.escalation }
+        _modify { Box.makeUnique(&box); yield &box.value.escalation }
+    }
+    package var assignedFrom: CaseStatus? {
+        get { box.value.assignedFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.assignedFrom }
+    }
+    package var parkedReason: String? {
+        get { box.value.parkedReason }
+        _modify { Box.makeUnique(&box); yield &box.value.parkedReason }
+    }
+    package var pendingReason: PendingReason? {
+        get { box.value.pendingReason }
+        _modify { Box.makeUnique(&box); yield &box.value.pendingReason }
+    }
+    package var silence: Silence? {
+        get { box.value.silence }
+        _modify { Box.makeUnique(&box); yield &box.value.silence }
+    }
+    package var dueAt: Timestamp? {
+        get { box.value.dueAt }
+        _modify { Box.makeUnique(&box); yield &box.value.dueAt }
+    }
     /// True if the case had already been transferred before this move.
-    package var wasHandedOn: Bool
+    package var wasHandedOn: Bool {
+        get { box.value.wasHandedOn }
+        _modify { Box.makeUnique(&box); yield &box.value.wasHandedOn }
+    }
 
     package init(
         by: PrincipalID,
@@ -1438,81 +1973,14 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage {
         dueAt: Timestamp? = nil,
         wasHandedOn: Bool = false
     ) {
-        self.by = by
-        self.at = at
-        self.status = status
-        self.owner = owner
-        self.ownerRole = ownerRole
-        self.queue = queue
-        self.queuedAt = queuedAt
-        self.returnedFrom = returnedFrom
-        self.alsoFor = alsoFor
-        self.escalation = escalation
-        self.assignedFrom = assignedFrom
-        self.parkedReason = parkedReason
-        self.pendingReason = pendingReason
-        self.silence = silence
-        self.dueAt = dueAt
-        self.wasHandedOn = wasHandedOn
+        box = Box(Fields(by: by, at: at, status: status, owner: owner, ownerRole: ownerRole, queue: queue, queuedAt: queuedAt, returnedFrom: returnedFrom, alsoFor: alsoFor, escalation: escalation, assignedFrom: assignedFrom, parkedReason: parkedReason, pendingReason: pendingReason, silence: silence, dueAt: dueAt, wasHandedOn: wasHandedOn))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(16, self.wasHandedOn)
-        writer.optional(15, self.dueAt)
-        writer.optional(14, self.silence)
-        writer.optional(13, self.pendingReason)
-        writer.optional(12, self.parkedReason)
-        writer.optional(11, self.assignedFrom)
-        writer.optional(10, self.escalation)
-        writer.repeated(9, self.alsoFor)
-        writer.optional(8, self.returnedFrom)
-        writer.plain(7, self.queuedAt)
-        writer.plain(6, self.queue)
-        writer.optional(5, self.ownerRole)
-        writer.optional(4, self.owner)
-        writer.plain(3, self.status)
-        writer.plain(2, self.at)
-        writer.plain(1, self.by)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.by = try reader.plain(1)
-        self.at = try reader.plain(2)
-        self.status = try reader.plain(3)
-        self.owner = try reader.optional(4)
-        self.ownerRole = try reader.optional(5)
-        self.queue = try reader.plain(6)
-        self.queuedAt = try reader.plain(7)
-        self.returnedFrom = try reader.optional(8)
-        self.alsoFor = try reader.repeated(9)
-        self.escalation = try reader.optional(10)
-        self.assignedFrom = try reader.optional(11)
-        self.parkedReason = try reader.optional(12)
-        self.pendingReason = try reader.optional(13)
-        self.silence = try reader.optional(14)
-        self.dueAt = try reader.optional(15)
-        self.wasHandedOn = try reader.plain(16)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.by == right.by else { return false }
-        guard left.at == right.at else { return false }
-        guard left.status == right.status else { return false }
-        guard left.owner == right.owner else { return false }
-        guard left.ownerRole == right.ownerRole else { return false }
-        guard left.queue == right.queue else { return false }
-        guard left.queuedAt == right.queuedAt else { return false }
-        guard left.returnedFrom == right.returnedFrom else { return false }
-        guard left.alsoFor == right.alsoFor else { return false }
-        guard left.escalation == right.escalation else { return false }
-        guard left.assignedFrom == right.assignedFrom else { return false }
-        guard left.parkedReason.hasSameBytes(as: right.parkedReason) else { return false }
-        guard left.pendingReason == right.pendingReason else { return false }
-        guard left.silence == right.silence else { return false }
-        guard left.dueAt == right.dueAt else { return false }
-        guard left.wasHandedOn == right.wasHandedOn else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.

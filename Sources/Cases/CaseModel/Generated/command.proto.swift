@@ -176,41 +176,185 @@ package enum ActionName: UInt8, ProtoEnumeration {
 }
 
 /// A command on one case, as it is proposed and replicated.
-package struct CaseCommand: Hashable, Sendable, ProtoMessage {
-    package var actor: Actor
+package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var actor: Actor
+        internal var target: CaseID?
+        internal var action: CaseAction
+        internal var expectedVersion: UInt64?
+        internal var salt: [UInt8]
+        internal var reopenWindow: TimeSpan
+        internal var retention: Retention?
+        internal var queuesWhereCommentPends: [QueueID]
+        internal var escalationQueue: QueueFacts?
+        internal var mail: MailFacts?
+        internal var assignment: AssignmentFacts?
+        internal var copies: CopyChoice
+        internal var clusterVersion: ClusterVersion
+        internal var claim: ContactClaim?
+        internal var files: [Attachment]
+
+        internal init(
+            actor: Actor,
+            target: CaseID? = nil,
+            action: CaseAction,
+            expectedVersion: UInt64? = nil,
+            salt: [UInt8] = [],
+            reopenWindow: TimeSpan = .days(7),
+            retention: Retention? = nil,
+            queuesWhereCommentPends: [QueueID] = [],
+            escalationQueue: QueueFacts? = nil,
+            mail: MailFacts? = nil,
+            assignment: AssignmentFacts? = nil,
+            copies: CopyChoice = CopyChoice(),
+            clusterVersion: ClusterVersion = .first,
+            claim: ContactClaim? = nil,
+            files: [Attachment] = []
+        ) {
+            self.actor = actor
+            self.target = target
+            self.action = action
+            self.expectedVersion = expectedVersion
+            self.salt = salt
+            self.reopenWindow = reopenWindow
+            self.retention = retention
+            self.queuesWhereCommentPends = queuesWhereCommentPends
+            self.escalationQueue = escalationQueue
+            self.mail = mail
+            self.assignment = assignment
+            self.copies = copies
+            self.clusterVersion = clusterVersion
+            self.claim = claim
+            self.files = files
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(15, self.files)
+            writer.optional(14, self.claim)
+            writer.plain(13, self.clusterVersion)
+            writer.plain(12, self.copies)
+            writer.optional(11, self.assignment)
+            writer.optional(10, self.mail)
+            writer.optional(9, self.escalationQueue)
+            writer.repeated(8, self.queuesWhereCommentPends)
+            writer.optional(7, self.retention)
+            writer.plain(6, self.reopenWindow)
+            writer.plain(5, self.salt)
+            writer.optional(4, self.expectedVersion)
+            writer.plain(3, self.action)
+            writer.optional(2, self.target)
+            writer.plain(1, self.actor)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.actor = try reader.plain(1)
+            self.target = try reader.optional(2)
+            self.action = try reader.plain(3)
+            self.expectedVersion = try reader.optional(4)
+            self.salt = try reader.plain(5)
+            self.reopenWindow = try reader.plain(6)
+            self.retention = try reader.optional(7)
+            self.queuesWhereCommentPends = try reader.repeated(8)
+            self.escalationQueue = try reader.optional(9)
+            self.mail = try reader.optional(10)
+            self.assignment = try reader.optional(11)
+            self.copies = try reader.plain(12)
+            self.clusterVersion = try reader.plain(13)
+            self.claim = try reader.optional(14)
+            self.files = try reader.repeated(15)
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.action.versionNeeded)
+            needed = max(needed, self.copies.versionNeeded)
+            if self.claim != nil { needed = max(needed, 3) }
+            if !self.files.isEmpty { needed = max(needed, 3) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var actor: Actor {
+        get { box.value.actor }
+        _modify { Box.makeUnique(&box); yield &box.value.actor }
+    }
     /// The target case. Nil if the command creates a case.
-    package var target: CaseID?
-    package var action: CaseAction
+    package var target: CaseID? {
+        get { box.value.target }
+        _modify { Box.makeUnique(&box); yield &box.value.target }
+    }
+    package var action: CaseAction {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
     /// The case version that the caller last read. The command is refused if that version is stale.
-    package var expectedVersion: UInt64?
+    package var expectedVersion: UInt64? {
+        get { box.value.expectedVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.expectedVersion }
+    }
     /// 16 random bytes that salt the content hashes.
-    package var salt: [UInt8]
+    package var salt: [UInt8] {
+        get { box.value.salt }
+        _modify { Box.makeUnique(&box); yield &box.value.salt }
+    }
     /// The configured time during which a customer can reopen a resolved case. Used when the command
     /// resolves the case.
-    package var reopenWindow: TimeSpan
+    package var reopenWindow: TimeSpan {
+        get { box.value.reopenWindow }
+        _modify { Box.makeUnique(&box); yield &box.value.reopenWindow }
+    }
     /// The new retention periods for idempotency keys and the feed. Nil leaves them unchanged.
-    package var retention: Retention?
+    package var retention: Retention? {
+        get { box.value.retention }
+        _modify { Box.makeUnique(&box); yield &box.value.retention }
+    }
     /// The queues in which a case automatically becomes pending when its owner writes to the customer.
     /// Sorted.
-    package var queuesWhereCommentPends: [QueueID]
+    package var queuesWhereCommentPends: [QueueID] {
+        get { box.value.queuesWhereCommentPends }
+        _modify { Box.makeUnique(&box); yield &box.value.queuesWhereCommentPends }
+    }
     /// The target queue of an escalation, if it differs from the case's queue.
-    package var escalationQueue: QueueFacts?
+    package var escalationQueue: QueueFacts? {
+        get { box.value.escalationQueue }
+        _modify { Box.makeUnique(&box); yield &box.value.escalationQueue }
+    }
     /// The data needed to send public messages by mail. Nil if the cluster sends no mail.
-    package var mail: MailFacts?
+    package var mail: MailFacts? {
+        get { box.value.mail }
+        _modify { Box.makeUnique(&box); yield &box.value.mail }
+    }
     /// Set if the command gives the case an owner.
-    package var assignment: AssignmentFacts?
+    package var assignment: AssignmentFacts? {
+        get { box.value.assignment }
+        _modify { Box.makeUnique(&box); yield &box.value.assignment }
+    }
     /// Changes to the CC list, for a public message that is sent by mail.
-    package var copies: CopyChoice
+    package var copies: CopyChoice {
+        get { box.value.copies }
+        _modify { Box.makeUnique(&box); yield &box.value.copies }
+    }
     /// The cluster version at the time the command was validated. A shard at a lower version upgrades
     /// to it first.
-    package var clusterVersion: ClusterVersion
+    package var clusterVersion: ClusterVersion {
+        get { box.value.clusterVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.clusterVersion }
+    }
     /// Set when an incoming mail, chat or call creates the case. The shard then atomically creates the
     /// case and stores its ID under the message's deduplication key. If that key already exists, the
     /// result is the same as for `ShardCommand.claim`.
-    package var claim: ContactClaim?
+    package var claim: ContactClaim? {
+        get { box.value.claim }
+        _modify { Box.makeUnique(&box); yield &box.value.claim }
+    }
     /// Files that were uploaded to this shard. They are attached to the last message or note that the
     /// command adds.
-    package var files: [Attachment]
+    package var files: [Attachment] {
+        get { box.value.files }
+        _modify { Box.makeUnique(&box); yield &box.value.files }
+    }
 
     package init(
         actor: Actor,
@@ -229,67 +373,15 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         claim: ContactClaim? = nil,
         files: [Attachment] = []
     ) {
-        self.actor = actor
-        self.target = target
-        self.action = action
-        self.expectedVersion = expectedVersion
-        self.salt = salt
-        self.reopenWindow = reopenWindow
-        self.retention = retention
-        self.queuesWhereCommentPends = queuesWhereCommentPends
-        self.escalationQueue = escalationQueue
-        self.mail = mail
-        self.assignment = assignment
-        self.copies = copies
-        self.clusterVersion = clusterVersion
-        self.claim = claim
-        self.files = files
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(15, self.files)
-        writer.optional(14, self.claim)
-        writer.plain(13, self.clusterVersion)
-        writer.plain(12, self.copies)
-        writer.optional(11, self.assignment)
-        writer.optional(10, self.mail)
-        writer.optional(9, self.escalationQueue)
-        writer.repeated(8, self.queuesWhereCommentPends)
-        writer.optional(7, self.retention)
-        writer.plain(6, self.reopenWindow)
-        writer.plain(5, self.salt)
-        writer.optional(4, self.expectedVersion)
-        writer.plain(3, self.action)
-        writer.optional(2, self.target)
-        writer.plain(1, self.actor)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.actor = try reader.plain(1)
-        self.target = try reader.optional(2)
-        self.action = try reader.plain(3)
-        self.expectedVersion = try reader.optional(4)
-        self.salt = try reader.plain(5)
-        self.reopenWindow = try reader.plain(6)
-        self.retention = try reader.optional(7)
-        self.queuesWhereCommentPends = try reader.repeated(8)
-        self.escalationQueue = try reader.optional(9)
-        self.mail = try reader.optional(10)
-        self.assignment = try reader.optional(11)
-        self.copies = try reader.plain(12)
-        self.clusterVersion = try reader.plain(13)
-        self.claim = try reader.optional(14)
-        self.files = try reader.repeated(15)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.action.versionNeeded)
-        needed = max(needed, self.copies.versionNeeded)
-        if self.claim != nil { needed = max(needed, 3) }
-        if !self.files.isEmpty { needed = max(needed, 3) }
-        return needed
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The deduplication key and content hash of an incoming mail, chat or call. The principal in the
@@ -1136,35 +1228,198 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     }
 }
 
-package struct NewCase: Hashable, Sendable, ProtoMessage {
+package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var title: String
+        internal var requester: Requester
+        internal var channel: Channel
+        internal var channelInfo: [NamedValue]
+        internal var firstMessage: CaseMessage
+        internal var queue: QueueFacts
+        internal var priority: Priority
+        internal var tags: [String]
+        internal var fields: [NamedValue]
+        internal var links: [CaseLink]
+        internal var asOwner: Bool
+        internal var alsoFor: [QueueFacts]
+        internal var acknowledgement: String
+        internal var senders: [Sender]
+        internal var sendsMessage: Bool
+
+        internal init(
+            title: String = "",
+            requester: Requester,
+            channel: Channel,
+            channelInfo: [NamedValue] = [],
+            firstMessage: CaseMessage,
+            queue: QueueFacts,
+            priority: Priority = .normal,
+            tags: [String] = [],
+            fields: [NamedValue] = [],
+            links: [CaseLink] = [],
+            asOwner: Bool = false,
+            alsoFor: [QueueFacts] = [],
+            acknowledgement: String = "",
+            senders: [Sender] = [],
+            sendsMessage: Bool = false
+        ) {
+            self.title = title
+            self.requester = requester
+            self.channel = channel
+            self.channelInfo = channelInfo
+            self.firstMessage = firstMessage
+            self.queue = queue
+            self.priority = priority
+            self.tags = tags
+            self.fields = fields
+            self.links = links
+            self.asOwner = asOwner
+            self.alsoFor = alsoFor
+            self.acknowledgement = acknowledgement
+            self.senders = senders
+            self.sendsMessage = sendsMessage
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(15, self.sendsMessage)
+            writer.repeated(14, self.senders)
+            writer.plain(13, self.acknowledgement)
+            writer.repeated(12, self.alsoFor)
+            writer.plain(11, self.asOwner)
+            writer.repeated(10, self.links)
+            writer.repeated(9, self.fields)
+            writer.repeated(8, self.tags)
+            writer.plain(7, self.priority)
+            writer.plain(6, self.queue)
+            writer.plain(5, self.firstMessage)
+            writer.repeated(4, self.channelInfo)
+            writer.plain(3, self.channel)
+            writer.plain(2, self.requester)
+            writer.plain(1, self.title)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.title = try reader.plain(1)
+            self.requester = try reader.plain(2)
+            self.channel = try reader.plain(3)
+            self.channelInfo = try reader.repeated(4)
+            self.firstMessage = try reader.plain(5)
+            self.queue = try reader.plain(6)
+            self.priority = try reader.plain(7)
+            self.tags = try reader.repeated(8)
+            self.fields = try reader.repeated(9)
+            self.links = try reader.repeated(10)
+            self.asOwner = try reader.plain(11)
+            self.alsoFor = try reader.repeated(12)
+            self.acknowledgement = try reader.plain(13)
+            self.senders = try reader.repeated(14)
+            self.sendsMessage = try reader.plain(15)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.title.hasSameBytes(as: right.title) else { return false }
+            guard left.requester == right.requester else { return false }
+            guard left.channel == right.channel else { return false }
+            guard left.channelInfo == right.channelInfo else { return false }
+            guard left.firstMessage == right.firstMessage else { return false }
+            guard left.queue == right.queue else { return false }
+            guard left.priority == right.priority else { return false }
+            guard left.tags.hasSameBytes(as: right.tags) else { return false }
+            guard left.fields == right.fields else { return false }
+            guard left.links == right.links else { return false }
+            guard left.asOwner == right.asOwner else { return false }
+            guard left.alsoFor == right.alsoFor else { return false }
+            guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
+            guard left.senders == right.senders else { return false }
+            guard left.sendsMessage == right.sendsMessage else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.firstMessage.versionNeeded)
+            for item in self.links { needed = max(needed, item.versionNeeded) }
+            if !self.senders.isEmpty { needed = max(needed, 2) }
+            if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
     /// If empty, the default title is used.
-    package var title: String
-    package var requester: Requester
-    package var channel: Channel
+    package var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
+    package var requester: Requester {
+        get { box.value.requester }
+        _modify { Box.makeUnique(&box); yield &box.value.requester }
+    }
+    package var channel: Channel {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
     /// Channel details, such as the address, phone number or chat widget.
-    package var channelInfo: [NamedValue]
-    package var firstMessage: CaseMessage
+    package var channelInfo: [NamedValue] {
+        get { box.value.channelInfo }
+        _modify { Box.makeUnique(&box); yield &box.value.channelInfo }
+    }
+    package var firstMessage: CaseMessage {
+        get { box.value.firstMessage }
+        _modify { Box.makeUnique(&box); yield &box.value.firstMessage }
+    }
     /// The queue of the new case.
-    package var queue: QueueFacts
-    package var priority: Priority
+    package var queue: QueueFacts {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
+    package var priority: Priority {
+        get { box.value.priority }
+        _modify { Box.makeUnique(&box); yield &box.value.priority }
+    }
     /// At most `CaseLimits.tagsMax`.
-    package var tags: [String]
+    package var tags: [String] {
+        get { box.value.tags }
+        _modify { Box.makeUnique(&box); yield &box.value.tags }
+    }
     /// At most `CaseLimits.fieldsMax`.
-    package var fields: [NamedValue]
+    package var fields: [NamedValue] {
+        get { box.value.fields }
+        _modify { Box.makeUnique(&box); yield &box.value.fields }
+    }
     /// Links to cases that the new case follows up or is related to.
-    package var links: [CaseLink]
+    package var links: [CaseLink] {
+        get { box.value.links }
+        _modify { Box.makeUnique(&box); yield &box.value.links }
+    }
     /// If true, the creator owns the case and starts work immediately, as an agent on a call or an AI
     /// agent does.
-    package var asOwner: Bool
+    package var asOwner: Bool {
+        get { box.value.asOwner }
+        _modify { Box.makeUnique(&box); yield &box.value.asOwner }
+    }
     /// Other teams' queues that the customer's message was also sent to. See `CaseRecord.alsoFor`.
-    package var alsoFor: [QueueFacts]
+    package var alsoFor: [QueueFacts] {
+        get { box.value.alsoFor }
+        _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
+    }
     /// The acknowledgement to mail to the customer immediately. If empty, none is sent.
-    package var acknowledgement: String
+    package var acknowledgement: String {
+        get { box.value.acknowledgement }
+        _modify { Box.makeUnique(&box); yield &box.value.acknowledgement }
+    }
     /// The sender classifications (such as customer or machine) that a follow-up case inherits from
     /// the previous case.
-    package var senders: [Sender]
+    package var senders: [Sender] {
+        get { box.value.senders }
+        _modify { Box.makeUnique(&box); yield &box.value.senders }
+    }
     /// If true, staff send the first message to the customer. Otherwise it is an internal note.
-    package var sendsMessage: Bool
+    package var sendsMessage: Bool {
+        get { box.value.sendsMessage }
+        _modify { Box.makeUnique(&box); yield &box.value.sendsMessage }
+    }
 
     package init(
         title: String = "",
@@ -1183,22 +1438,15 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         senders: [Sender] = [],
         sendsMessage: Bool = false
     ) {
-        self.title = title
-        self.requester = requester
-        self.channel = channel
-        self.channelInfo = channelInfo
-        self.firstMessage = firstMessage
-        self.queue = queue
-        self.priority = priority
-        self.tags = tags
-        self.fields = fields
-        self.links = links
-        self.asOwner = asOwner
-        self.alsoFor = alsoFor
-        self.acknowledgement = acknowledgement
-        self.senders = senders
-        self.sendsMessage = sendsMessage
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage))
     }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     /// A copy of the fields that the customer may read.
     package var customerFields: Self {
@@ -1213,70 +1461,6 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
             links: links,
             asOwner: asOwner
         )
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(15, self.sendsMessage)
-        writer.repeated(14, self.senders)
-        writer.plain(13, self.acknowledgement)
-        writer.repeated(12, self.alsoFor)
-        writer.plain(11, self.asOwner)
-        writer.repeated(10, self.links)
-        writer.repeated(9, self.fields)
-        writer.repeated(8, self.tags)
-        writer.plain(7, self.priority)
-        writer.plain(6, self.queue)
-        writer.plain(5, self.firstMessage)
-        writer.repeated(4, self.channelInfo)
-        writer.plain(3, self.channel)
-        writer.plain(2, self.requester)
-        writer.plain(1, self.title)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.title = try reader.plain(1)
-        self.requester = try reader.plain(2)
-        self.channel = try reader.plain(3)
-        self.channelInfo = try reader.repeated(4)
-        self.firstMessage = try reader.plain(5)
-        self.queue = try reader.plain(6)
-        self.priority = try reader.plain(7)
-        self.tags = try reader.repeated(8)
-        self.fields = try reader.repeated(9)
-        self.links = try reader.repeated(10)
-        self.asOwner = try reader.plain(11)
-        self.alsoFor = try reader.repeated(12)
-        self.acknowledgement = try reader.plain(13)
-        self.senders = try reader.repeated(14)
-        self.sendsMessage = try reader.plain(15)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.title.hasSameBytes(as: right.title) else { return false }
-        guard left.requester == right.requester else { return false }
-        guard left.channel == right.channel else { return false }
-        guard left.channelInfo == right.channelInfo else { return false }
-        guard left.firstMessage == right.firstMessage else { return false }
-        guard left.queue == right.queue else { return false }
-        guard left.priority == right.priority else { return false }
-        guard left.tags.hasSameBytes(as: right.tags) else { return false }
-        guard left.fields == right.fields else { return false }
-        guard left.links == right.links else { return false }
-        guard left.asOwner == right.asOwner else { return false }
-        guard left.alsoFor == right.alsoFor else { return false }
-        guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
-        guard left.senders == right.senders else { return false }
-        guard left.sendsMessage == right.sendsMessage else { return false }
-        return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.firstMessage.versionNeeded)
-        for item in self.links { needed = max(needed, item.versionNeeded) }
-        if !self.senders.isEmpty { needed = max(needed, 2) }
-        if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 

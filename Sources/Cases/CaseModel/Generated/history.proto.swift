@@ -219,37 +219,180 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
 
 /// The fields of a case that determine its visibility and the lists it appears in. They contain no
 /// user-written text.
-package struct CaseOutline: Hashable, Sendable, ProtoMessage {
-    package var status: CaseStatus
-    package var owner: PrincipalID?
+package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var status: CaseStatus
+        internal var owner: PrincipalID?
+        internal var ownerRole: Role?
+        internal var ownershipVersion: UInt64
+        internal var queue: QueueID
+        internal var team: TeamID
+        internal var requester: PrincipalID
+        internal var isWithdrawn: Bool
+        internal var priority: Priority
+        internal var queuedAt: Timestamp
+        internal var returnedFrom: Role?
+        internal var isRinging: Bool
+        internal var escalationTarget: EscalationTarget?
+        internal var alsoFor: [QueueFacts]
+        internal var movedBy: PrincipalID?
+        internal var needsHelpSince: Timestamp?
+
+        internal init(
+            status: CaseStatus,
+            owner: PrincipalID? = nil,
+            ownerRole: Role? = nil,
+            ownershipVersion: UInt64 = 0,
+            queue: QueueID,
+            team: TeamID,
+            requester: PrincipalID = PrincipalID(""),
+            isWithdrawn: Bool = false,
+            priority: Priority,
+            queuedAt: Timestamp,
+            returnedFrom: Role? = nil,
+            isRinging: Bool = false,
+            escalationTarget: EscalationTarget? = nil,
+            alsoFor: [QueueFacts] = [],
+            movedBy: PrincipalID? = nil,
+            needsHelpSince: Timestamp? = nil
+        ) {
+            self.status = status
+            self.owner = owner
+            self.ownerRole = ownerRole
+            self.ownershipVersion = ownershipVersion
+            self.queue = queue
+            self.team = team
+            self.requester = requester
+            self.isWithdrawn = isWithdrawn
+            self.priority = priority
+            self.queuedAt = queuedAt
+            self.returnedFrom = returnedFrom
+            self.isRinging = isRinging
+            self.escalationTarget = escalationTarget
+            self.alsoFor = alsoFor
+            self.movedBy = movedBy
+            self.needsHelpSince = needsHelpSince
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(16, self.needsHelpSince)
+            writer.optional(15, self.movedBy)
+            writer.repeated(14, self.alsoFor)
+            writer.optional(13, self.escalationTarget)
+            writer.plain(12, self.isRinging)
+            writer.optional(11, self.returnedFrom)
+            writer.plain(10, self.queuedAt)
+            writer.plain(9, self.priority)
+            writer.plain(8, self.isWithdrawn)
+            writer.plain(7, self.requester)
+            writer.plain(6, self.team)
+            writer.plain(5, self.queue)
+            writer.plain(4, self.ownershipVersion)
+            writer.optional(3, self.ownerRole)
+            writer.optional(2, self.owner)
+            writer.plain(1, self.status)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.status = try reader.plain(1)
+            self.owner = try reader.optional(2)
+            self.ownerRole = try reader.optional(3)
+            self.ownershipVersion = try reader.plain(4)
+            self.queue = try reader.plain(5)
+            self.team = try reader.plain(6)
+            self.requester = try reader.plain(7)
+            self.isWithdrawn = try reader.plain(8)
+            self.priority = try reader.plain(9)
+            self.queuedAt = try reader.plain(10)
+            self.returnedFrom = try reader.optional(11)
+            self.isRinging = try reader.plain(12)
+            self.escalationTarget = try reader.optional(13)
+            self.alsoFor = try reader.repeated(14)
+            self.movedBy = try reader.optional(15)
+            self.needsHelpSince = try reader.optional(16)
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var status: CaseStatus {
+        get { box.value.status }
+        _modify { Box.makeUnique(&box); yield &box.value.status }
+    }
+    package var owner: PrincipalID? {
+        get { box.value.owner }
+        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    }
     /// The owner's role at the time of assignment.
-    package var ownerRole: Role?
+    package var ownerRole: Role? {
+        get { box.value.ownerRole }
+        _modify { Box.makeUnique(&box); yield &box.value.ownerRole }
+    }
     /// Grows with every change of owner.
-    package var ownershipVersion: UInt64
+    package var ownershipVersion: UInt64 {
+        get { box.value.ownershipVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.ownershipVersion }
+    }
     /// The queue that the case belongs to.
-    package var queue: QueueID
+    package var queue: QueueID {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// The queue's team.
-    package var team: TeamID
+    package var team: TeamID {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// The case's customer. Empty in an audit entry, and after the case has been erased.
-    package var requester: PrincipalID
+    package var requester: PrincipalID {
+        get { box.value.requester }
+        _modify { Box.makeUnique(&box); yield &box.value.requester }
+    }
     /// True if the requester withdrew the case, which hides it from their page.
-    package var isWithdrawn: Bool
-    package var priority: Priority
+    package var isWithdrawn: Bool {
+        get { box.value.isWithdrawn }
+        _modify { Box.makeUnique(&box); yield &box.value.isWithdrawn }
+    }
+    package var priority: Priority {
+        get { box.value.priority }
+        _modify { Box.makeUnique(&box); yield &box.value.priority }
+    }
     /// The time at which the case entered its queue.
-    package var queuedAt: Timestamp
+    package var queuedAt: Timestamp {
+        get { box.value.queuedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.queuedAt }
+    }
     /// The previous owner's role, if the case returned to its queue because that owner was absent. See
     /// `CaseRecord.returnedFrom`.
-    package var returnedFrom: Role?
+    package var returnedFrom: Role? {
+        get { box.value.returnedFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.returnedFrom }
+    }
     /// True if the case is offered to its owner, who must accept it before the offer expires.
-    package var isRinging: Bool
+    package var isRinging: Bool {
+        get { box.value.isRinging }
+        _modify { Box.makeUnique(&box); yield &box.value.isRinging }
+    }
     /// The target of the current escalation, if any.
-    package var escalationTarget: EscalationTarget?
+    package var escalationTarget: EscalationTarget? {
+        get { box.value.escalationTarget }
+        _modify { Box.makeUnique(&box); yield &box.value.escalationTarget }
+    }
     /// Other queues that see the case while it is new.
-    package var alsoFor: [QueueFacts]
+    package var alsoFor: [QueueFacts] {
+        get { box.value.alsoFor }
+        _modify { Box.makeUnique(&box); yield &box.value.alsoFor }
+    }
     /// The agent who moved the case to this queue. Set while that agent can undo the move.
-    package var movedBy: PrincipalID?
+    package var movedBy: PrincipalID? {
+        get { box.value.movedBy }
+        _modify { Box.makeUnique(&box); yield &box.value.movedBy }
+    }
     /// The time since which the case has had an active alert to supervisors.
-    package var needsHelpSince: Timestamp?
+    package var needsHelpSince: Timestamp? {
+        get { box.value.needsHelpSince }
+        _modify { Box.makeUnique(&box); yield &box.value.needsHelpSince }
+    }
 
     package init(
         status: CaseStatus,
@@ -269,61 +412,14 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage {
         movedBy: PrincipalID? = nil,
         needsHelpSince: Timestamp? = nil
     ) {
-        self.status = status
-        self.owner = owner
-        self.ownerRole = ownerRole
-        self.ownershipVersion = ownershipVersion
-        self.queue = queue
-        self.team = team
-        self.requester = requester
-        self.isWithdrawn = isWithdrawn
-        self.priority = priority
-        self.queuedAt = queuedAt
-        self.returnedFrom = returnedFrom
-        self.isRinging = isRinging
-        self.escalationTarget = escalationTarget
-        self.alsoFor = alsoFor
-        self.movedBy = movedBy
-        self.needsHelpSince = needsHelpSince
+        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(16, self.needsHelpSince)
-        writer.optional(15, self.movedBy)
-        writer.repeated(14, self.alsoFor)
-        writer.optional(13, self.escalationTarget)
-        writer.plain(12, self.isRinging)
-        writer.optional(11, self.returnedFrom)
-        writer.plain(10, self.queuedAt)
-        writer.plain(9, self.priority)
-        writer.plain(8, self.isWithdrawn)
-        writer.plain(7, self.requester)
-        writer.plain(6, self.team)
-        writer.plain(5, self.queue)
-        writer.plain(4, self.ownershipVersion)
-        writer.optional(3, self.ownerRole)
-        writer.optional(2, self.owner)
-        writer.plain(1, self.status)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.status = try reader.plain(1)
-        self.owner = try reader.optional(2)
-        self.ownerRole = try reader.optional(3)
-        self.ownershipVersion = try reader.plain(4)
-        self.queue = try reader.plain(5)
-        self.team = try reader.plain(6)
-        self.requester = try reader.plain(7)
-        self.isWithdrawn = try reader.plain(8)
-        self.priority = try reader.plain(9)
-        self.queuedAt = try reader.plain(10)
-        self.returnedFrom = try reader.optional(11)
-        self.isRinging = try reader.plain(12)
-        self.escalationTarget = try reader.optional(13)
-        self.alsoFor = try reader.repeated(14)
-        self.movedBy = try reader.optional(15)
-        self.needsHelpSince = try reader.optional(16)
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// A command's author, origin and salt. This data can identify a customer, so the audit entry

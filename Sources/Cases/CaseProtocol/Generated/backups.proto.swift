@@ -64,73 +64,149 @@ public struct PBBackupRequest: Hashable, Sendable, CallMessage {
     }
 }
 
-public struct PBBackupStatus: Hashable, Sendable, CallMessage {
+public struct PBBackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var target: BackupTarget?
+        internal var encrypted: Bool = false
+        internal var keep: Int64 = 0
+        internal var requestedAt: Int64 = 0
+        internal var groups: UInt32 = 0
+        internal var groupsCopied: UInt32 = 0
+        internal var restorableFrom: Int64 = 0
+        internal var restorableUntil: Int64 = 0
+        internal var problems: [BackupProblem] = []
+        internal var drillRequestedAt: Int64 = 0
+        internal var drill: BackupDrill = .init()
+        internal var verifiedAt: Int64 = 0
+        internal var gapFrom: Int64 = 0
+        internal var gapUntil: Int64 = 0
+        internal var damagedBefore: Int64 = 0
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(15, self.damagedBefore)
+            writer.plain(14, self.gapUntil)
+            writer.plain(13, self.gapFrom)
+            writer.plain(12, self.verifiedAt)
+            writer.unlessEmpty(11, self.drill)
+            writer.plain(10, self.drillRequestedAt)
+            writer.repeated(9, self.problems)
+            writer.plain(8, self.restorableUntil)
+            writer.plain(7, self.restorableFrom)
+            writer.plain(6, self.groupsCopied)
+            writer.plain(5, self.groups)
+            writer.plain(4, self.requestedAt)
+            writer.plain(3, self.keep)
+            writer.plain(2, self.encrypted)
+            writer.optional(1, self.target)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.target = try reader.optional(1)
+            self.encrypted = try reader.plain(2)
+            self.keep = try reader.plain(3)
+            self.requestedAt = try reader.plain(4)
+            self.groups = try reader.plain(5)
+            self.groupsCopied = try reader.plain(6)
+            self.restorableFrom = try reader.plain(7)
+            self.restorableUntil = try reader.plain(8)
+            self.problems = try reader.repeated(9)
+            self.drillRequestedAt = try reader.plain(10)
+            if let value: BackupDrill = try reader.optional(11) { self.drill = value }
+            self.verifiedAt = try reader.plain(12)
+            self.gapFrom = try reader.plain(13)
+            self.gapUntil = try reader.plain(14)
+            self.damagedBefore = try reader.plain(15)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// Absent if the cluster has no backup.
-    public var target: BackupTarget?
-    public var encrypted: Bool = false
+    public var target: BackupTarget? {
+        get { box.value.target }
+        _modify { Box.makeUnique(&box); yield &box.value.target }
+    }
+    public var encrypted: Bool {
+        get { box.value.encrypted }
+        _modify { Box.makeUnique(&box); yield &box.value.encrypted }
+    }
     /// How far back a restore can reach, in milliseconds.
-    public var keep: Int64 = 0
+    public var keep: Int64 {
+        get { box.value.keep }
+        _modify { Box.makeUnique(&box); yield &box.value.keep }
+    }
     /// The time of the last `Create` call.
-    public var requestedAt: Int64 = 0
+    public var requestedAt: Int64 {
+        get { box.value.requestedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.requestedAt }
+    }
     /// The number of replication groups: the shards and the system group.
-    public var groups: UInt32 = 0
+    public var groups: UInt32 {
+        get { box.value.groups }
+        _modify { Box.makeUnique(&box); yield &box.value.groups }
+    }
     /// The number of replication groups that have been copied to the backup since the last `Create`
     /// call.
-    public var groupsCopied: UInt32 = 0
+    public var groupsCopied: UInt32 {
+        get { box.value.groupsCopied }
+        _modify { Box.makeUnique(&box); yield &box.value.groupsCopied }
+    }
     /// The earliest and the latest time that can be restored.
-    public var restorableFrom: Int64 = 0
-    public var restorableUntil: Int64 = 0
-    public var problems: [BackupProblem] = []
+    public var restorableFrom: Int64 {
+        get { box.value.restorableFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.restorableFrom }
+    }
+    public var restorableUntil: Int64 {
+        get { box.value.restorableUntil }
+        _modify { Box.makeUnique(&box); yield &box.value.restorableUntil }
+    }
+    public var problems: [BackupProblem] {
+        get { box.value.problems }
+        _modify { Box.makeUnique(&box); yield &box.value.problems }
+    }
     /// The time at which a test restore was last requested with `Verify`. A test restore that started
     /// before this time does not satisfy the request.
-    public var drillRequestedAt: Int64 = 0
+    public var drillRequestedAt: Int64 {
+        get { box.value.drillRequestedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.drillRequestedAt }
+    }
     /// The test restore that is running, or the most recent one.
-    public var drill: BackupDrill = .init()
+    public var drill: BackupDrill {
+        get { box.value.drill }
+        _modify { Box.makeUnique(&box); yield &box.value.drill }
+    }
     /// The time of the last successful test restore.
-    public var verifiedAt: Int64 = 0
+    public var verifiedAt: Int64 {
+        get { box.value.verifiedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.verifiedAt }
+    }
     /// Some times between these two can't be restored, because the target was away for too long.
-    public var gapFrom: Int64 = 0
-    public var gapUntil: Int64 = 0
+    public var gapFrom: Int64 {
+        get { box.value.gapFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.gapFrom }
+    }
+    public var gapUntil: Int64 {
+        get { box.value.gapUntil }
+        _modify { Box.makeUnique(&box); yield &box.value.gapUntil }
+    }
     /// A drill found damage before this time. Later drills check only newer objects.
-    public var damagedBefore: Int64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(15, self.damagedBefore)
-        writer.plain(14, self.gapUntil)
-        writer.plain(13, self.gapFrom)
-        writer.plain(12, self.verifiedAt)
-        writer.unlessEmpty(11, self.drill)
-        writer.plain(10, self.drillRequestedAt)
-        writer.repeated(9, self.problems)
-        writer.plain(8, self.restorableUntil)
-        writer.plain(7, self.restorableFrom)
-        writer.plain(6, self.groupsCopied)
-        writer.plain(5, self.groups)
-        writer.plain(4, self.requestedAt)
-        writer.plain(3, self.keep)
-        writer.plain(2, self.encrypted)
-        writer.optional(1, self.target)
+    public var damagedBefore: Int64 {
+        get { box.value.damagedBefore }
+        _modify { Box.makeUnique(&box); yield &box.value.damagedBefore }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.target = try reader.optional(1)
-        self.encrypted = try reader.plain(2)
-        self.keep = try reader.plain(3)
-        self.requestedAt = try reader.plain(4)
-        self.groups = try reader.plain(5)
-        self.groupsCopied = try reader.plain(6)
-        self.restorableFrom = try reader.plain(7)
-        self.restorableUntil = try reader.plain(8)
-        self.problems = try reader.repeated(9)
-        self.drillRequestedAt = try reader.plain(10)
-        if let value: BackupDrill = try reader.optional(11) { self.drill = value }
-        self.verifiedAt = try reader.plain(12)
-        self.gapFrom = try reader.plain(13)
-        self.gapUntil = try reader.plain(14)
-        self.damagedBefore = try reader.plain(15)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before"] }
 }

@@ -57,77 +57,149 @@ public enum PBListOrder: UInt8, ProtoEnumeration {
 }
 
 /// A new case.
-public struct PBCreateRequest: Hashable, Sendable, CallMessage {
+public struct PBCreateRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var idempotencyKey: String = ""
+        internal var title: String = ""
+        internal var requester: Requester?
+        internal var channel: Channel?
+        internal var channelInfo: [NamedValue] = []
+        internal var message: String = ""
+        internal var queue: String = ""
+        internal var priority: Priority?
+        internal var tags: [String] = []
+        internal var fields: [NamedValue] = []
+        internal var links: [PBCaseLink] = []
+        internal var asOwner: Bool = false
+        internal var files: [String] = []
+        internal var send: Bool = false
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(14, self.send)
+            writer.repeated(13, self.files)
+            writer.plain(12, self.asOwner)
+            writer.repeated(11, self.links)
+            writer.repeated(10, self.fields)
+            writer.repeated(9, self.tags)
+            writer.optional(8, self.priority)
+            writer.plain(7, self.queue)
+            writer.plain(6, self.message)
+            writer.repeated(5, self.channelInfo)
+            writer.optional(4, self.channel)
+            writer.optional(3, self.requester)
+            writer.plain(2, self.title)
+            writer.plain(1, self.idempotencyKey)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.idempotencyKey = try reader.plain(1)
+            self.title = try reader.plain(2)
+            self.requester = try reader.optional(3)
+            self.channel = try reader.known(4)
+            self.channelInfo = try reader.repeated(5)
+            self.message = try reader.plain(6)
+            self.queue = try reader.plain(7)
+            self.priority = try reader.known(8)
+            self.tags = try reader.repeated(9)
+            self.fields = try reader.repeated(10)
+            self.links = try reader.repeated(11)
+            self.asOwner = try reader.plain(12)
+            self.files = try reader.repeated(13)
+            self.send = try reader.plain(14)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
     /// server generates one and retries are not safe.
-    public var idempotencyKey: String = ""
+    public var idempotencyKey: String {
+        get { box.value.idempotencyKey }
+        _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
+    }
     /// The title, at most 1,024 bytes. The customer sees it. If empty, staff see the message's first
     /// line instead.
-    public var title: String = ""
+    public var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
     /// The customer. A caller with a requester's token may omit it. Staff must give at least a name or
     /// an address.
-    public var requester: Requester?
+    public var requester: Requester? {
+        get { box.value.requester }
+        _modify { Box.makeUnique(&box); yield &box.value.requester }
+    }
     /// The channel of the first contact. Defaults to API.
-    public var channel: Channel?
+    public var channel: Channel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
     /// Channel details, such as the address, phone number or chat widget.
-    public var channelInfo: [NamedValue] = []
+    public var channelInfo: [NamedValue] {
+        get { box.value.channelInfo }
+        _modify { Box.makeUnique(&box); yield &box.value.channelInfo }
+    }
     /// The first message, at most 262,144 bytes. Required. From staff it is an internal note, unless
     /// `send` is set.
-    public var message: String = ""
+    public var message: String {
+        get { box.value.message }
+        _modify { Box.makeUnique(&box); yield &box.value.message }
+    }
     /// The queue of the new case. Empty selects the default queue.
-    public var queue: String = ""
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// The priority. Defaults to normal.
-    public var priority: Priority?
+    public var priority: Priority? {
+        get { box.value.priority }
+        _modify { Box.makeUnique(&box); yield &box.value.priority }
+    }
     /// At most 64 tags.
-    public var tags: [String] = []
+    public var tags: [String] {
+        get { box.value.tags }
+        _modify { Box.makeUnique(&box); yield &box.value.tags }
+    }
     /// At most 64 custom fields.
-    public var fields: [NamedValue] = []
+    public var fields: [NamedValue] {
+        get { box.value.fields }
+        _modify { Box.makeUnique(&box); yield &box.value.fields }
+    }
     /// Links to cases that the new case follows up or is related to.
-    public var links: [PBCaseLink] = []
+    public var links: [PBCaseLink] {
+        get { box.value.links }
+        _modify { Box.makeUnique(&box); yield &box.value.links }
+    }
     /// If true, the caller owns the case and starts work immediately, as an agent on a call or an AI
     /// agent does.
-    public var asOwner: Bool = false
+    public var asOwner: Bool {
+        get { box.value.asOwner }
+        _modify { Box.makeUnique(&box); yield &box.value.asOwner }
+    }
     /// The files to attach, as tokens from `Upload` calls that used this idempotency key. At most 20
     /// files and 25 MiB in total.
-    public var files: [String] = []
+    public var files: [String] {
+        get { box.value.files }
+        _modify { Box.makeUnique(&box); yield &box.value.files }
+    }
     /// If true, an agent's or supervisor's message is sent to the customer, as a reply is.
-    public var send: Bool = false
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(14, self.send)
-        writer.repeated(13, self.files)
-        writer.plain(12, self.asOwner)
-        writer.repeated(11, self.links)
-        writer.repeated(10, self.fields)
-        writer.repeated(9, self.tags)
-        writer.optional(8, self.priority)
-        writer.plain(7, self.queue)
-        writer.plain(6, self.message)
-        writer.repeated(5, self.channelInfo)
-        writer.optional(4, self.channel)
-        writer.optional(3, self.requester)
-        writer.plain(2, self.title)
-        writer.plain(1, self.idempotencyKey)
+    public var send: Bool {
+        get { box.value.send }
+        _modify { Box.makeUnique(&box); yield &box.value.send }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.idempotencyKey = try reader.plain(1)
-        self.title = try reader.plain(2)
-        self.requester = try reader.optional(3)
-        self.channel = try reader.known(4)
-        self.channelInfo = try reader.repeated(5)
-        self.message = try reader.plain(6)
-        self.queue = try reader.plain(7)
-        self.priority = try reader.known(8)
-        self.tags = try reader.repeated(9)
-        self.fields = try reader.repeated(10)
-        self.links = try reader.repeated(11)
-        self.asOwner = try reader.plain(12)
-        self.files = try reader.repeated(13)
-        self.send = try reader.plain(14)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send"] }
 }
@@ -661,93 +733,169 @@ public struct PBGetRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The filter and sort order of a case list.
-public struct PBListRequest: Hashable, Sendable, CallMessage {
+public struct PBListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var statuses: [CaseStatus] = []
+        internal var queue: String = ""
+        internal var team: String = ""
+        internal var owner: String = ""
+        internal var requester: String = ""
+        internal var tag: String = ""
+        internal var order: PBListOrder?
+        internal var pageSize: UInt32 = 0
+        internal var pageToken: String = ""
+        internal var priorities: [Priority] = []
+        internal var unread: Bool = false
+        internal var changedSince: Int64 = 0
+        internal var needsHelpFrom: String = ""
+        internal var words: String = ""
+        internal var mayBeOver: Bool = false
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(15, self.needsHelpFrom)
+            writer.plain(14, self.unread)
+            writer.plain(13, self.mayBeOver)
+            writer.plain(12, self.changedSince)
+            writer.repeated(11, self.priorities)
+            writer.plain(10, self.words)
+            writer.plain(9, self.pageToken)
+            writer.plain(8, self.pageSize)
+            writer.optional(7, self.order)
+            writer.plain(6, self.tag)
+            writer.plain(5, self.requester)
+            writer.plain(4, self.owner)
+            writer.plain(3, self.team)
+            writer.plain(2, self.queue)
+            writer.repeated(1, self.statuses)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.statuses = try reader.repeated(1)
+            self.queue = try reader.plain(2)
+            self.team = try reader.plain(3)
+            self.owner = try reader.plain(4)
+            self.requester = try reader.plain(5)
+            self.tag = try reader.plain(6)
+            self.order = try reader.known(7)
+            self.pageSize = try reader.plain(8)
+            self.pageToken = try reader.plain(9)
+            self.words = try reader.plain(10)
+            self.priorities = try reader.repeated(11)
+            self.changedSince = try reader.plain(12)
+            self.mayBeOver = try reader.plain(13)
+            self.unread = try reader.plain(14)
+            self.needsHelpFrom = try reader.plain(15)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The statuses to match. Empty matches all except deleted. Only supervisors can list deleted
     /// cases, and only while those cases can be restored.
     ///
     /// In a work list, an empty value also excludes archived cases. A request is a work list if it
     /// filters by queue, team or owner, or sorts in queue or deadline order. A request with `words` or
     /// `requester` is never a work list.
-    public var statuses: [CaseStatus] = []
+    public var statuses: [CaseStatus] {
+        get { box.value.statuses }
+        _modify { Box.makeUnique(&box); yield &box.value.statuses }
+    }
     /// Matches only cases in this queue.
-    public var queue: String = ""
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// Matches only cases of this team.
-    public var team: String = ""
+    public var team: String {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// Matches only cases with this owner. "me" means the caller.
-    public var owner: String = ""
+    public var owner: String {
+        get { box.value.owner }
+        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    }
     /// Matches only cases of the requester with this principal ID.
     ///
     /// If an agent can see one of these cases, the list also includes summaries of the requester's
     /// cases in other teams. This requires that no other filter except `words` is set. Summaries are
     /// also included when `words` is an address, a phone number or a case ID.
-    public var requester: String = ""
+    public var requester: String {
+        get { box.value.requester }
+        _modify { Box.makeUnique(&box); yield &box.value.requester }
+    }
     /// Matches only cases with this tag.
-    public var tag: String = ""
+    public var tag: String {
+        get { box.value.tag }
+        _modify { Box.makeUnique(&box); yield &box.value.tag }
+    }
     /// The sort order. Defaults to newest first, or to active cases first if `words` or `requester` is
     /// set.
-    public var order: PBListOrder?
+    public var order: PBListOrder? {
+        get { box.value.order }
+        _modify { Box.makeUnique(&box); yield &box.value.order }
+    }
     /// The page size, from 1 to 500. 0 selects the default of 50.
-    public var pageSize: UInt32 = 0
+    public var pageSize: UInt32 {
+        get { box.value.pageSize }
+        _modify { Box.makeUnique(&box); yield &box.value.pageSize }
+    }
     /// The token from the previous page. It stays valid when cases change.
-    public var pageToken: String = ""
+    public var pageToken: String {
+        get { box.value.pageToken }
+        _modify { Box.makeUnique(&box); yield &box.value.pageToken }
+    }
     /// The priorities to match. Empty matches all.
-    public var priorities: [Priority] = []
+    public var priorities: [Priority] {
+        get { box.value.priorities }
+        _modify { Box.makeUnique(&box); yield &box.value.priorities }
+    }
     /// Matches only cases with an unread closing comment from the customer. See `Case.unread`. Staff
     /// only.
-    public var unread: Bool = false
+    public var unread: Bool {
+        get { box.value.unread }
+        _modify { Box.makeUnique(&box); yield &box.value.unread }
+    }
     /// Matches only cases changed at or after this time.
-    public var changedSince: Int64 = 0
+    public var changedSince: Int64 {
+        get { box.value.changedSince }
+        _modify { Box.makeUnique(&box); yield &box.value.changedSince }
+    }
     /// Matches only cases for which this supervisor was alerted to help. "me" means the caller. Staff
     /// only.
-    public var needsHelpFrom: String = ""
+    public var needsHelpFrom: String {
+        get { box.value.needsHelpFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.needsHelpFrom }
+    }
     /// Search words or a case ID, at most 256 bytes. Staff only. Every word must occur as a substring
     /// of the title or of the customer's name, address or phone number, ignoring letter case and
     /// accents. Phone numbers may use common formatting.
     ///
     /// A page may be short or empty before the end of the list. The response then reports how far the
     /// search got, and its token continues the search.
-    public var words: String = ""
+    public var words: String {
+        get { box.value.words }
+        _modify { Box.makeUnique(&box); yield &box.value.words }
+    }
     /// Matches only cases whose customer may need no further help: the customer replied to a solution
     /// or to an AI agent, or did not reply to a question. Staff only. Withdrawn in cluster version 5.
-    public var mayBeOver: Bool = false
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(15, self.needsHelpFrom)
-        writer.plain(14, self.unread)
-        writer.plain(13, self.mayBeOver)
-        writer.plain(12, self.changedSince)
-        writer.repeated(11, self.priorities)
-        writer.plain(10, self.words)
-        writer.plain(9, self.pageToken)
-        writer.plain(8, self.pageSize)
-        writer.optional(7, self.order)
-        writer.plain(6, self.tag)
-        writer.plain(5, self.requester)
-        writer.plain(4, self.owner)
-        writer.plain(3, self.team)
-        writer.plain(2, self.queue)
-        writer.repeated(1, self.statuses)
+    public var mayBeOver: Bool {
+        get { box.value.mayBeOver }
+        _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.statuses = try reader.repeated(1)
-        self.queue = try reader.plain(2)
-        self.team = try reader.plain(3)
-        self.owner = try reader.plain(4)
-        self.requester = try reader.plain(5)
-        self.tag = try reader.plain(6)
-        self.order = try reader.known(7)
-        self.pageSize = try reader.plain(8)
-        self.pageToken = try reader.plain(9)
-        self.words = try reader.plain(10)
-        self.priorities = try reader.repeated(11)
-        self.changedSince = try reader.plain(12)
-        self.mayBeOver = try reader.plain(13)
-        self.unread = try reader.plain(14)
-        self.needsHelpFrom = try reader.plain(15)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over"] }
 }
@@ -906,98 +1054,194 @@ public struct PBFiguresRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The statistics of one day, or of one group within that day if grouping was requested.
-public struct PBFigures: Hashable, Sendable, CallMessage {
+public struct PBFigures: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var day: String = ""
+        internal var queue: String = ""
+        internal var team: String = ""
+        internal var agent: String = ""
+        internal var channel: Channel?
+        internal var created: UInt64 = 0
+        internal var resolved: UInt64 = 0
+        internal var closed: UInt64 = 0
+        internal var reopened: UInt64 = 0
+        internal var solvedAtOnce: UInt64 = 0
+        internal var surveys: UInt64 = 0
+        internal var ratings: UInt64 = 0
+        internal var firstAnswer: PBDurations = .init()
+        internal var solution: PBDurations = .init()
+        internal var promised: UInt64 = 0
+        internal var inTime: UInt64 = 0
+        internal var waiting: UInt64 = 0
+        internal var open: UInt64 = 0
+        internal var pending: UInt64 = 0
+        internal var thanks: UInt64 = 0
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(20, self.thanks)
+            writer.plain(19, self.pending)
+            writer.plain(18, self.open)
+            writer.plain(17, self.waiting)
+            writer.plain(16, self.inTime)
+            writer.plain(15, self.promised)
+            writer.unlessEmpty(14, self.solution)
+            writer.unlessEmpty(13, self.firstAnswer)
+            writer.plain(12, self.ratings)
+            writer.plain(11, self.surveys)
+            writer.plain(10, self.solvedAtOnce)
+            writer.plain(9, self.reopened)
+            writer.plain(8, self.closed)
+            writer.plain(7, self.resolved)
+            writer.plain(6, self.created)
+            writer.optional(5, self.channel)
+            writer.plain(4, self.agent)
+            writer.plain(3, self.team)
+            writer.plain(2, self.queue)
+            writer.plain(1, self.day)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.day = try reader.plain(1)
+            self.queue = try reader.plain(2)
+            self.team = try reader.plain(3)
+            self.agent = try reader.plain(4)
+            self.channel = try reader.known(5)
+            self.created = try reader.plain(6)
+            self.resolved = try reader.plain(7)
+            self.closed = try reader.plain(8)
+            self.reopened = try reader.plain(9)
+            self.solvedAtOnce = try reader.plain(10)
+            self.surveys = try reader.plain(11)
+            self.ratings = try reader.plain(12)
+            if let value: PBDurations = try reader.optional(13) { self.firstAnswer = value }
+            if let value: PBDurations = try reader.optional(14) { self.solution = value }
+            self.promised = try reader.plain(15)
+            self.inTime = try reader.plain(16)
+            self.waiting = try reader.plain(17)
+            self.open = try reader.plain(18)
+            self.pending = try reader.plain(19)
+            self.thanks = try reader.plain(20)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The date, for example 2026-12-19.
-    public var day: String = ""
+    public var day: String {
+        get { box.value.day }
+        _modify { Box.makeUnique(&box); yield &box.value.day }
+    }
     /// Set if the statistics are grouped by queue.
-    public var queue: String = ""
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// Set if the statistics are grouped by team.
-    public var team: String = ""
+    public var team: String {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// Set if the statistics are grouped by agent. Empty for activity that involved no staff member.
-    public var agent: String = ""
+    public var agent: String {
+        get { box.value.agent }
+        _modify { Box.makeUnique(&box); yield &box.value.agent }
+    }
     /// Set if the statistics are grouped by channel.
-    public var channel: Channel?
+    public var channel: Channel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
     /// The number of cases created, excluding those created by a customer's thank-you message.
-    public var created: UInt64 = 0
+    public var created: UInt64 {
+        get { box.value.created }
+        _modify { Box.makeUnique(&box); yield &box.value.created }
+    }
     /// The number of times that a case was resolved. A case that is reopened and resolved again counts
     /// twice. A phone call that ends its case also counts.
-    public var resolved: UInt64 = 0
+    public var resolved: UInt64 {
+        get { box.value.resolved }
+        _modify { Box.makeUnique(&box); yield &box.value.resolved }
+    }
     /// The number of cases that ended.
-    public var closed: UInt64 = 0
+    public var closed: UInt64 {
+        get { box.value.closed }
+        _modify { Box.makeUnique(&box); yield &box.value.closed }
+    }
     /// The number of cases that were reopened after a solution and got another reply.
-    public var reopened: UInt64 = 0
+    public var reopened: UInt64 {
+        get { box.value.reopened }
+        _modify { Box.makeUnique(&box); yield &box.value.reopened }
+    }
     /// The number of cases solved at first contact: they ended without a transfer, a second question
     /// or a second staff reply. A phone call that ended its case counts as a reply.
-    public var solvedAtOnce: UInt64 = 0
+    public var solvedAtOnce: UInt64 {
+        get { box.value.solvedAtOnce }
+        _modify { Box.makeUnique(&box); yield &box.value.solvedAtOnce }
+    }
     /// The number of surveys that customers answered.
-    public var surveys: UInt64 = 0
+    public var surveys: UInt64 {
+        get { box.value.surveys }
+        _modify { Box.makeUnique(&box); yield &box.value.surveys }
+    }
     /// The sum of the survey ratings, each from 1 to 5.
-    public var ratings: UInt64 = 0
+    public var ratings: UInt64 {
+        get { box.value.ratings }
+        _modify { Box.makeUnique(&box); yield &box.value.ratings }
+    }
     /// The time from case creation to the first reply by human staff. Counted on the day of the reply.
-    public var firstAnswer: PBDurations = .init()
+    public var firstAnswer: PBDurations {
+        get { box.value.firstAnswer }
+        _modify { Box.makeUnique(&box); yield &box.value.firstAnswer }
+    }
     /// The time from case creation to each solution. Counted on the day of the solution.
-    public var solution: PBDurations = .init()
+    public var solution: PBDurations {
+        get { box.value.solution }
+        _modify { Box.makeUnique(&box); yield &box.value.solution }
+    }
     /// The number of replies and solutions that had a service-level deadline.
-    public var promised: UInt64 = 0
+    public var promised: UInt64 {
+        get { box.value.promised }
+        _modify { Box.makeUnique(&box); yield &box.value.promised }
+    }
     /// The number of replies and solutions that met their deadline.
-    public var inTime: UInt64 = 0
+    public var inTime: UInt64 {
+        get { box.value.inTime }
+        _modify { Box.makeUnique(&box); yield &box.value.inTime }
+    }
     /// The number of cases without an owner at the end of the day. For today, the current number.
-    public var waiting: UInt64 = 0
+    public var waiting: UInt64 {
+        get { box.value.waiting }
+        _modify { Box.makeUnique(&box); yield &box.value.waiting }
+    }
     /// The number of assigned and open cases at the end of the day. For today, the current number.
-    public var open: UInt64 = 0
+    public var open: UInt64 {
+        get { box.value.open }
+        _modify { Box.makeUnique(&box); yield &box.value.open }
+    }
     /// The number of parked and pending cases at the end of the day. For today, the current number.
-    public var pending: UInt64 = 0
+    public var pending: UInt64 {
+        get { box.value.pending }
+        _modify { Box.makeUnique(&box); yield &box.value.pending }
+    }
     /// The number of thank-you messages that customers sent after their case was resolved or had
     /// ended.
-    public var thanks: UInt64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(20, self.thanks)
-        writer.plain(19, self.pending)
-        writer.plain(18, self.open)
-        writer.plain(17, self.waiting)
-        writer.plain(16, self.inTime)
-        writer.plain(15, self.promised)
-        writer.unlessEmpty(14, self.solution)
-        writer.unlessEmpty(13, self.firstAnswer)
-        writer.plain(12, self.ratings)
-        writer.plain(11, self.surveys)
-        writer.plain(10, self.solvedAtOnce)
-        writer.plain(9, self.reopened)
-        writer.plain(8, self.closed)
-        writer.plain(7, self.resolved)
-        writer.plain(6, self.created)
-        writer.optional(5, self.channel)
-        writer.plain(4, self.agent)
-        writer.plain(3, self.team)
-        writer.plain(2, self.queue)
-        writer.plain(1, self.day)
+    public var thanks: UInt64 {
+        get { box.value.thanks }
+        _modify { Box.makeUnique(&box); yield &box.value.thanks }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.day = try reader.plain(1)
-        self.queue = try reader.plain(2)
-        self.team = try reader.plain(3)
-        self.agent = try reader.plain(4)
-        self.channel = try reader.known(5)
-        self.created = try reader.plain(6)
-        self.resolved = try reader.plain(7)
-        self.closed = try reader.plain(8)
-        self.reopened = try reader.plain(9)
-        self.solvedAtOnce = try reader.plain(10)
-        self.surveys = try reader.plain(11)
-        self.ratings = try reader.plain(12)
-        if let value: PBDurations = try reader.optional(13) { self.firstAnswer = value }
-        if let value: PBDurations = try reader.optional(14) { self.solution = value }
-        self.promised = try reader.plain(15)
-        self.inTime = try reader.plain(16)
-        self.waiting = try reader.plain(17)
-        self.open = try reader.plain(18)
-        self.pending = try reader.plain(19)
-        self.thanks = try reader.plain(20)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks"] }
 }
@@ -1289,79 +1533,155 @@ public struct PBWatchRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A change to a case that the caller may see, or could see before the change.
-public struct PBWatchEvent: Hashable, Sendable, CallMessage {
+public struct PBWatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var resumeToken: String = ""
+        internal var caseID: String = ""
+        internal var version: UInt64 = 0
+        internal var at: Int64 = 0
+        internal var action: String = ""
+        internal var status: CaseStatus?
+        internal var owner: String = ""
+        internal var actor: String = ""
+        internal var gone: Bool = false
+        internal var heartbeat: Bool = false
+        internal var queue: String = ""
+        internal var team: String = ""
+        internal var needsYourHelp: Bool = false
+        internal var before: PBWatchPlace?
+        internal var problems: [Problem] = []
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(20, self.problems)
+            writer.plain(14, self.needsYourHelp)
+            writer.optional(13, self.before)
+            writer.plain(12, self.team)
+            writer.plain(11, self.queue)
+            writer.plain(10, self.heartbeat)
+            writer.plain(9, self.gone)
+            writer.plain(8, self.actor)
+            writer.plain(7, self.owner)
+            writer.optional(6, self.status)
+            writer.plain(5, self.action)
+            writer.plain(4, self.at)
+            writer.plain(3, self.version)
+            writer.plain(2, self.caseID)
+            writer.plain(1, self.resumeToken)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.resumeToken = try reader.plain(1)
+            self.caseID = try reader.plain(2)
+            self.version = try reader.plain(3)
+            self.at = try reader.plain(4)
+            self.action = try reader.plain(5)
+            self.status = try reader.known(6)
+            self.owner = try reader.plain(7)
+            self.actor = try reader.plain(8)
+            self.gone = try reader.plain(9)
+            self.heartbeat = try reader.plain(10)
+            self.queue = try reader.plain(11)
+            self.team = try reader.plain(12)
+            self.before = try reader.optional(13)
+            self.needsYourHelp = try reader.plain(14)
+            self.problems = try reader.allKnown(20)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The token that resumes the watch after this event.
-    public var resumeToken: String = ""
+    public var resumeToken: String {
+        get { box.value.resumeToken }
+        _modify { Box.makeUnique(&box); yield &box.value.resumeToken }
+    }
     /// The case.
-    public var caseID: String = ""
+    public var caseID: String {
+        get { box.value.caseID }
+        _modify { Box.makeUnique(&box); yield &box.value.caseID }
+    }
     /// The case's version after the change.
-    public var version: UInt64 = 0
+    public var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The time of the change, by the shard's clock.
-    public var at: Int64 = 0
+    public var at: Int64 {
+        get { box.value.at }
+        _modify { Box.makeUnique(&box); yield &box.value.at }
+    }
     /// The action's name, as used by casectl.
-    public var action: String = ""
+    public var action: String {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
     /// The case's status after the change.
-    public var status: CaseStatus?
+    public var status: CaseStatus? {
+        get { box.value.status }
+        _modify { Box.makeUnique(&box); yield &box.value.status }
+    }
     /// The case's owner after the change. Empty if there is none.
-    public var owner: String = ""
+    public var owner: String {
+        get { box.value.owner }
+        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    }
     /// The principal who made the change.
-    public var actor: String = ""
+    public var actor: String {
+        get { box.value.actor }
+        _modify { Box.makeUnique(&box); yield &box.value.actor }
+    }
     /// True if the case left the watched list or is no longer visible to the caller. Only the ID and
     /// `before` are then set.
-    public var gone: Bool = false
+    public var gone: Bool {
+        get { box.value.gone }
+        _modify { Box.makeUnique(&box); yield &box.value.gone }
+    }
     /// True if the event carries no change. It only advances the token or shows that the connection is
     /// alive.
-    public var heartbeat: Bool = false
+    public var heartbeat: Bool {
+        get { box.value.heartbeat }
+        _modify { Box.makeUnique(&box); yield &box.value.heartbeat }
+    }
     /// The case's queue after the change. Staff only.
-    public var queue: String = ""
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// The queue's team. Staff only.
-    public var team: String = ""
+    public var team: String {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// True if the case needs help from the calling supervisor. The supervisor is alerted if `action`
     /// is also `call-for-help`.
-    public var needsYourHelp: Bool = false
+    public var needsYourHelp: Bool {
+        get { box.value.needsYourHelp }
+        _modify { Box.makeUnique(&box); yield &box.value.needsYourHelp }
+    }
     /// The case's previous status and assignment, if they changed. Empty if the case did not exist or
     /// was not visible to the caller. Staff only.
-    public var before: PBWatchPlace?
+    public var before: PBWatchPlace? {
+        get { box.value.before }
+        _modify { Box.makeUnique(&box); yield &box.value.before }
+    }
     /// The same list as StatusResponse.problems. Set in the heartbeats of a desk's watch. Staff only.
-    public var problems: [Problem] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(20, self.problems)
-        writer.plain(14, self.needsYourHelp)
-        writer.optional(13, self.before)
-        writer.plain(12, self.team)
-        writer.plain(11, self.queue)
-        writer.plain(10, self.heartbeat)
-        writer.plain(9, self.gone)
-        writer.plain(8, self.actor)
-        writer.plain(7, self.owner)
-        writer.optional(6, self.status)
-        writer.plain(5, self.action)
-        writer.plain(4, self.at)
-        writer.plain(3, self.version)
-        writer.plain(2, self.caseID)
-        writer.plain(1, self.resumeToken)
+    public var problems: [Problem] {
+        get { box.value.problems }
+        _modify { Box.makeUnique(&box); yield &box.value.problems }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.resumeToken = try reader.plain(1)
-        self.caseID = try reader.plain(2)
-        self.version = try reader.plain(3)
-        self.at = try reader.plain(4)
-        self.action = try reader.plain(5)
-        self.status = try reader.known(6)
-        self.owner = try reader.plain(7)
-        self.actor = try reader.plain(8)
-        self.gone = try reader.plain(9)
-        self.heartbeat = try reader.plain(10)
-        self.queue = try reader.plain(11)
-        self.team = try reader.plain(12)
-        self.before = try reader.optional(13)
-        self.needsYourHelp = try reader.plain(14)
-        self.problems = try reader.allKnown(20)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems"] }
 }
@@ -1442,56 +1762,112 @@ public struct PBDeskRequest: Hashable, Sendable, CallMessage {
 
 /// The data for one page of the agents' web UI. If the response would exceed the message size limit,
 /// fields 5 to 10 are omitted. The client must then read them with separate calls.
-public struct PBDeskResponse: Hashable, Sendable, CallMessage {
+public struct PBDeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var counts: [UInt64] = []
+        internal var waiting: [PBQueueCount] = []
+        internal var opened: PBCase?
+        internal var viewers: [String] = []
+        internal var lists: [PBListResponse] = []
+        internal var history: PBHistoryResponse = .init()
+        internal var customersCases: PBListResponse = .init()
+        internal var queues: PBListQueuesResponse?
+        internal var principals: PBListPrincipalsResponse = .init()
+        internal var replies: PBListRepliesResponse = .init()
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.unlessEmpty(10, self.replies)
+            writer.unlessEmpty(9, self.principals)
+            writer.optional(8, self.queues)
+            writer.unlessEmpty(7, self.customersCases)
+            writer.unlessEmpty(6, self.history)
+            writer.repeated(5, self.lists)
+            writer.repeated(4, self.viewers)
+            writer.optional(3, self.opened)
+            writer.repeated(2, self.waiting)
+            writer.repeated(1, self.counts)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.counts = try reader.repeated(1)
+            self.waiting = try reader.repeated(2)
+            self.opened = try reader.optional(3)
+            self.viewers = try reader.repeated(4)
+            self.lists = try reader.repeated(5)
+            if let value: PBHistoryResponse = try reader.optional(6) { self.history = value }
+            if let value: PBListResponse = try reader.optional(7) { self.customersCases = value }
+            self.queues = try reader.optional(8)
+            if let value: PBListPrincipalsResponse = try reader.optional(9) { self.principals = value }
+            if let value: PBListRepliesResponse = try reader.optional(10) { self.replies = value }
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The number of cases for each list in the request's `counts`, in the same order.
-    public var counts: [UInt64] = []
+    public var counts: [UInt64] {
+        get { box.value.counts }
+        _modify { Box.makeUnique(&box); yield &box.value.counts }
+    }
     /// The number of waiting cases in each queue of the caller's teams, for at most 40 queues. A
     /// supervisor gets the queues of all teams.
-    public var waiting: [PBQueueCount] = []
+    public var waiting: [PBQueueCount] {
+        get { box.value.waiting }
+        _modify { Box.makeUnique(&box); yield &box.value.waiting }
+    }
     /// The case named in the request's `case_id`.
-    public var opened: PBCase?
+    public var opened: PBCase? {
+        get { box.value.opened }
+        _modify { Box.makeUnique(&box); yield &box.value.opened }
+    }
     /// Colleagues who are viewing the opened case; empty while the cluster has no coordinator.
-    public var viewers: [String] = []
+    public var viewers: [String] {
+        get { box.value.viewers }
+        _modify { Box.makeUnique(&box); yield &box.value.viewers }
+    }
     /// One result for each of the request's `lists`, in the same order.
-    public var lists: [PBListResponse] = []
+    public var lists: [PBListResponse] {
+        get { box.value.lists }
+        _modify { Box.makeUnique(&box); yield &box.value.lists }
+    }
     /// The first page of the requested entries.
-    public var history: PBHistoryResponse = .init()
+    public var history: PBHistoryResponse {
+        get { box.value.history }
+        _modify { Box.makeUnique(&box); yield &box.value.history }
+    }
     /// The cases that have the same customer as `opened`, active cases first.
-    public var customersCases: PBListResponse = .init()
+    public var customersCases: PBListResponse {
+        get { box.value.customersCases }
+        _modify { Box.makeUnique(&box); yield &box.value.customersCases }
+    }
     /// The first page of all queues.
-    public var queues: PBListQueuesResponse?
+    public var queues: PBListQueuesResponse? {
+        get { box.value.queues }
+        _modify { Box.makeUnique(&box); yield &box.value.queues }
+    }
     /// The first page of people, if requested.
-    public var principals: PBListPrincipalsResponse = .init()
+    public var principals: PBListPrincipalsResponse {
+        get { box.value.principals }
+        _modify { Box.makeUnique(&box); yield &box.value.principals }
+    }
     /// The first page of canned replies. Set only if the request has a `case_id`.
-    public var replies: PBListRepliesResponse = .init()
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.unlessEmpty(10, self.replies)
-        writer.unlessEmpty(9, self.principals)
-        writer.optional(8, self.queues)
-        writer.unlessEmpty(7, self.customersCases)
-        writer.unlessEmpty(6, self.history)
-        writer.repeated(5, self.lists)
-        writer.repeated(4, self.viewers)
-        writer.optional(3, self.opened)
-        writer.repeated(2, self.waiting)
-        writer.repeated(1, self.counts)
+    public var replies: PBListRepliesResponse {
+        get { box.value.replies }
+        _modify { Box.makeUnique(&box); yield &box.value.replies }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.counts = try reader.repeated(1)
-        self.waiting = try reader.repeated(2)
-        self.opened = try reader.optional(3)
-        self.viewers = try reader.repeated(4)
-        self.lists = try reader.repeated(5)
-        if let value: PBHistoryResponse = try reader.optional(6) { self.history = value }
-        if let value: PBListResponse = try reader.optional(7) { self.customersCases = value }
-        self.queues = try reader.optional(8)
-        if let value: PBListPrincipalsResponse = try reader.optional(9) { self.principals = value }
-        if let value: PBListRepliesResponse = try reader.optional(10) { self.replies = value }
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies"] }
 }

@@ -5,95 +5,183 @@ import CaseModel
 import Primitives
 
 /// A person or program that can perform actions.
-public struct PBPrincipal: Hashable, Sendable, CallMessage {
+public struct PBPrincipal: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var name: String = ""
+        internal var role: Role?
+        internal var displayName: String = ""
+        internal var teams: [String] = []
+        internal var queues: [String] = []
+        internal var addresses: [String] = []
+        internal var phones: [String] = []
+        internal var presence: Presence?
+        internal var onlyCase: String = ""
+        internal var maximum: UInt32 = 0
+        internal var skills: [String] = []
+        internal var centre: String = ""
+        internal var draftKey: [UInt8] = []
+        internal var takesCases: Bool = false
+        internal var switchedBy: String = ""
+        internal var switchedAt: Int64 = 0
+        internal var restoreStage: PBRestoreStage?
+        internal var problems: [Problem] = []
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(30, self.problems)
+            writer.optional(24, self.restoreStage)
+            writer.plain(23, self.switchedAt)
+            writer.plain(22, self.switchedBy)
+            writer.plain(21, self.takesCases)
+            writer.plain(20, self.draftKey)
+            writer.plain(12, self.centre)
+            writer.repeated(11, self.skills)
+            writer.plain(10, self.maximum)
+            writer.plain(9, self.onlyCase)
+            writer.optional(8, self.presence)
+            writer.repeated(7, self.phones)
+            writer.repeated(6, self.addresses)
+            writer.repeated(5, self.queues)
+            writer.repeated(4, self.teams)
+            writer.plain(3, self.displayName)
+            writer.optional(2, self.role)
+            writer.plain(1, self.name)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.name = try reader.plain(1)
+            self.role = try reader.known(2)
+            self.displayName = try reader.plain(3)
+            self.teams = try reader.repeated(4)
+            self.queues = try reader.repeated(5)
+            self.addresses = try reader.repeated(6)
+            self.phones = try reader.repeated(7)
+            self.presence = try reader.known(8)
+            self.onlyCase = try reader.plain(9)
+            self.maximum = try reader.plain(10)
+            self.skills = try reader.repeated(11)
+            self.centre = try reader.plain(12)
+            self.draftKey = try reader.plain(20)
+            self.takesCases = try reader.plain(21)
+            self.switchedBy = try reader.plain(22)
+            self.switchedAt = try reader.plain(23)
+            self.restoreStage = try reader.known(24)
+            self.problems = try reader.allKnown(30)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// A unique name, at most 320 bytes. Required.
-    public var name: String = ""
+    public var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
     /// The principal's role: agent, supervisor, reviewer, AI agent, admin, intake or requester.
     /// Required.
-    public var role: Role?
+    public var role: Role? {
+        get { box.value.role }
+        _modify { Box.makeUnique(&box); yield &box.value.role }
+    }
     /// The display name.
-    public var displayName: String = ""
+    public var displayName: String {
+        get { box.value.displayName }
+        _modify { Box.makeUnique(&box); yield &box.value.displayName }
+    }
     /// A human's teams.
-    public var teams: [String] = []
+    public var teams: [String] {
+        get { box.value.teams }
+        _modify { Box.makeUnique(&box); yield &box.value.teams }
+    }
     /// An AI agent's queues.
-    public var queues: [String] = []
+    public var queues: [String] {
+        get { box.value.queues }
+        _modify { Box.makeUnique(&box); yield &box.value.queues }
+    }
     /// A requester's verified mail addresses.
-    public var addresses: [String] = []
+    public var addresses: [String] {
+        get { box.value.addresses }
+        _modify { Box.makeUnique(&box); yield &box.value.addresses }
+    }
     /// A requester's verified numbers, E.164.
-    public var phones: [String] = []
+    public var phones: [String] {
+        get { box.value.phones }
+        _modify { Box.makeUnique(&box); yield &box.value.phones }
+    }
     /// Whether the principal is present and accepts new cases. May be a few seconds stale. Output
     /// only.
-    public var presence: Presence?
+    public var presence: Presence? {
+        get { box.value.presence }
+        _modify { Box.makeUnique(&box); yield &box.value.presence }
+    }
     /// If the caller signed in through a link in a mail, this is the only case that they may access.
     /// Only the `Me` call sets this field.
-    public var onlyCase: String = ""
+    public var onlyCase: String {
+        get { box.value.onlyCase }
+        _modify { Box.makeUnique(&box); yield &box.value.onlyCase }
+    }
     /// The maximum number of assigned and open cases that the principal may own, from 1 to 1,000. 0
     /// selects the default of 20.
-    public var maximum: UInt32 = 0
+    public var maximum: UInt32 {
+        get { box.value.maximum }
+        _modify { Box.makeUnique(&box); yield &box.value.maximum }
+    }
     /// The principal's skills, which queues can require. At most 32.
-    public var skills: [String] = []
+    public var skills: [String] {
+        get { box.value.skills }
+        _modify { Box.makeUnique(&box); yield &box.value.skills }
+    }
     /// The help desk's name as shown to customers. Only the `Me` call sets this field.
-    public var centre: String = ""
+    public var centre: String {
+        get { box.value.centre }
+        _modify { Box.makeUnique(&box); yield &box.value.centre }
+    }
     /// A stable 32-byte key unique to this person. The browser encrypts their unsent drafts with it,
     /// because other people may share the browser. Only the `Me` call sets this field.
-    public var draftKey: [UInt8] = []
+    public var draftKey: [UInt8] {
+        get { box.value.draftKey }
+        _modify { Box.makeUnique(&box); yield &box.value.draftKey }
+    }
     /// True if the principal accepts new cases while present. Output only; change it with SetPresence.
-    public var takesCases: Bool = false
+    public var takesCases: Bool {
+        get { box.value.takesCases }
+        _modify { Box.makeUnique(&box); yield &box.value.takesCases }
+    }
     /// The person who last changed takes_cases. The value is "system" if the change was automatic,
     /// because the agent missed a call or chat. Output only.
-    public var switchedBy: String = ""
+    public var switchedBy: String {
+        get { box.value.switchedBy }
+        _modify { Box.makeUnique(&box); yield &box.value.switchedBy }
+    }
     /// The time at which takes_cases last changed, or 0 if never. Output only.
-    public var switchedAt: Int64 = 0
+    public var switchedAt: Int64 {
+        get { box.value.switchedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.switchedAt }
+    }
     /// Set while the cluster has been restored from a backup but not yet opened for normal use. Only
     /// the `Me` call sets this field.
-    public var restoreStage: PBRestoreStage?
+    public var restoreStage: PBRestoreStage? {
+        get { box.value.restoreStage }
+        _modify { Box.makeUnique(&box); yield &box.value.restoreStage }
+    }
     /// The same list as StatusResponse.problems. Only the `Me` call sets this field, and never for a
     /// requester.
-    public var problems: [Problem] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(30, self.problems)
-        writer.optional(24, self.restoreStage)
-        writer.plain(23, self.switchedAt)
-        writer.plain(22, self.switchedBy)
-        writer.plain(21, self.takesCases)
-        writer.plain(20, self.draftKey)
-        writer.plain(12, self.centre)
-        writer.repeated(11, self.skills)
-        writer.plain(10, self.maximum)
-        writer.plain(9, self.onlyCase)
-        writer.optional(8, self.presence)
-        writer.repeated(7, self.phones)
-        writer.repeated(6, self.addresses)
-        writer.repeated(5, self.queues)
-        writer.repeated(4, self.teams)
-        writer.plain(3, self.displayName)
-        writer.optional(2, self.role)
-        writer.plain(1, self.name)
+    public var problems: [Problem] {
+        get { box.value.problems }
+        _modify { Box.makeUnique(&box); yield &box.value.problems }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.role = try reader.known(2)
-        self.displayName = try reader.plain(3)
-        self.teams = try reader.repeated(4)
-        self.queues = try reader.repeated(5)
-        self.addresses = try reader.repeated(6)
-        self.phones = try reader.repeated(7)
-        self.presence = try reader.known(8)
-        self.onlyCase = try reader.plain(9)
-        self.maximum = try reader.plain(10)
-        self.skills = try reader.repeated(11)
-        self.centre = try reader.plain(12)
-        self.draftKey = try reader.plain(20)
-        self.takesCases = try reader.plain(21)
-        self.switchedBy = try reader.plain(22)
-        self.switchedAt = try reader.plain(23)
-        self.restoreStage = try reader.known(24)
-        self.problems = try reader.allKnown(30)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems"] }
 }
@@ -543,135 +631,243 @@ public struct PBListTeamsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A queue.
-public struct PBQueue: Hashable, Sendable, CallMessage {
+public struct PBQueue: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var name: String = ""
+        internal var team: String = ""
+        internal var displayName: String = ""
+        internal var addresses: [String] = []
+        internal var commentPends: Bool = false
+        internal var acknowledges: Bool = false
+        internal var signature: String = ""
+        internal var skills: [String] = []
+        internal var offerTime: String = ""
+        internal var aiFirst: Bool = false
+        internal var serviceLevels: [String] = []
+        internal var hours: String = ""
+        internal var holidays: [String] = []
+        internal var zone: String = ""
+        internal var callsForHelp: Bool = false
+        internal var absentTime: String = ""
+        internal var aiSendsUnseen: Bool = false
+        internal var remindAfter: String = ""
+        internal var reminder: String = ""
+        internal var silenceAfter: String = ""
+        internal var silenceSolves: Bool = false
+        internal var silenceMessage: String = ""
+        internal var helpers: [String] = []
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(26, self.helpers)
+            writer.plain(25, self.silenceMessage)
+            writer.plain(24, self.silenceSolves)
+            writer.plain(23, self.silenceAfter)
+            writer.plain(22, self.reminder)
+            writer.plain(21, self.remindAfter)
+            writer.plain(20, self.aiSendsUnseen)
+            writer.plain(16, self.absentTime)
+            writer.plain(15, self.callsForHelp)
+            writer.plain(14, self.zone)
+            writer.repeated(13, self.holidays)
+            writer.plain(12, self.hours)
+            writer.repeated(11, self.serviceLevels)
+            writer.plain(10, self.aiFirst)
+            writer.plain(9, self.offerTime)
+            writer.repeated(8, self.skills)
+            writer.plain(7, self.signature)
+            writer.plain(6, self.acknowledges)
+            writer.plain(5, self.commentPends)
+            writer.repeated(4, self.addresses)
+            writer.plain(3, self.displayName)
+            writer.plain(2, self.team)
+            writer.plain(1, self.name)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.name = try reader.plain(1)
+            self.team = try reader.plain(2)
+            self.displayName = try reader.plain(3)
+            self.addresses = try reader.repeated(4)
+            self.commentPends = try reader.plain(5)
+            self.acknowledges = try reader.plain(6)
+            self.signature = try reader.plain(7)
+            self.skills = try reader.repeated(8)
+            self.offerTime = try reader.plain(9)
+            self.aiFirst = try reader.plain(10)
+            self.serviceLevels = try reader.repeated(11)
+            self.hours = try reader.plain(12)
+            self.holidays = try reader.repeated(13)
+            self.zone = try reader.plain(14)
+            self.callsForHelp = try reader.plain(15)
+            self.absentTime = try reader.plain(16)
+            self.aiSendsUnseen = try reader.plain(20)
+            self.remindAfter = try reader.plain(21)
+            self.reminder = try reader.plain(22)
+            self.silenceAfter = try reader.plain(23)
+            self.silenceSolves = try reader.plain(24)
+            self.silenceMessage = try reader.plain(25)
+            self.helpers = try reader.repeated(26)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// A unique name. Required.
-    public var name: String = ""
+    public var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
     /// The team that the queue belongs to. Required.
-    public var team: String = ""
+    public var team: String {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// The display name.
-    public var displayName: String = ""
+    public var displayName: String {
+        get { box.value.displayName }
+        _modify { Box.makeUnique(&box); yield &box.value.displayName }
+    }
     /// The mail addresses, phone numbers and chat widgets routed to this queue.
-    public var addresses: [String] = []
+    public var addresses: [String] {
+        get { box.value.addresses }
+        _modify { Box.makeUnique(&box); yield &box.value.addresses }
+    }
     /// If true, a case changes to the status pending (waiting for the customer) when its owner adds a
     /// public comment.
-    public var commentPends: Bool = false
+    public var commentPends: Bool {
+        get { box.value.commentPends }
+        _modify { Box.makeUnique(&box); yield &box.value.commentPends }
+    }
     /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
     /// machine-generated.
-    public var acknowledges: Bool = false
+    public var acknowledges: Bool {
+        get { box.value.acknowledges }
+        _modify { Box.makeUnique(&box); yield &box.value.acknowledges }
+    }
     /// The signature appended to each mailed reply. At most 4,096 bytes.
-    public var signature: String = ""
+    public var signature: String {
+        get { box.value.signature }
+        _modify { Box.makeUnique(&box); yield &box.value.signature }
+    }
     /// The required skills, at most 32. The queue's cases are offered only to agents who have all of
     /// them.
-    public var skills: [String] = []
+    public var skills: [String] {
+        get { box.value.skills }
+        _modify { Box.makeUnique(&box); yield &box.value.skills }
+    }
     /// How long an agent has to accept a call or chat before it is offered to the next agent, for
     /// example 30s or 2m. The range is 5s to 7d; empty means 1m. Other cases are assigned directly.
-    public var offerTime: String = ""
+    public var offerTime: String {
+        get { box.value.offerTime }
+        _modify { Box.makeUnique(&box); yield &box.value.offerTime }
+    }
     /// If true, a new case is first reserved for the queue's AI agents, provided that one is
     /// available. The reservation lasts for offer_time. Requires ai_sends_unseen.
-    public var aiFirst: Bool = false
+    public var aiFirst: Bool {
+        get { box.value.aiFirst }
+        _modify { Box.makeUnique(&box); yield &box.value.aiFirst }
+    }
     /// The service-level targets, counted in opening hours. Examples: "first-answer 4h", "next-answer
     /// 8h", "solution 40h", or for one priority "urgent first-answer 30m". At most 15 targets, each
     /// from 1s to 90d.
-    public var serviceLevels: [String] = []
+    public var serviceLevels: [String] {
+        get { box.value.serviceLevels }
+        _modify { Box.makeUnique(&box); yield &box.value.serviceLevels }
+    }
     /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00". Empty means
     /// always open.
-    public var hours: String = ""
+    public var hours: String {
+        get { box.value.hours }
+        _modify { Box.makeUnique(&box); yield &box.value.hours }
+    }
     /// Non-working days, for example 2026-12-25. At most 200.
-    public var holidays: [String] = []
+    public var holidays: [String] {
+        get { box.value.holidays }
+        _modify { Box.makeUnique(&box); yield &box.value.holidays }
+    }
     /// The time zone of the hours and holidays, for example Europe/Stockholm. Empty selects the zone
     /// that the cluster has when the queue is saved.
-    public var zone: String = ""
+    public var zone: String {
+        get { box.value.zone }
+        _modify { Box.makeUnique(&box); yield &box.value.zone }
+    }
     /// If true, supervisors are alerted when a reply or solution is late. The case then appears in a
     /// separate list for supervisors, and is served before other cases of the same priority. The owner
     /// keeps the case. Urgent cases always raise the alert immediately, regardless of this setting.
-    public var callsForHelp: Bool = false
+    public var callsForHelp: Bool {
+        get { box.value.callsForHelp }
+        _modify { Box.makeUnique(&box); yield &box.value.callsForHelp }
+    }
     /// How long a case that needs attention stays with an absent owner before it returns to the front
     /// of the queue. A case needs attention if its customer is waiting or its parking time has ended.
     /// Only opening hours count. Examples: 30m, 2h. The range is 1s to 90d; empty means 30m.
-    public var absentTime: String = ""
+    public var absentTime: String {
+        get { box.value.absentTime }
+        _modify { Box.makeUnique(&box); yield &box.value.absentTime }
+    }
     /// If true, AI agents take new cases and reply in the queue's name without human review. Replies
     /// are sent even if the model invents facts or a customer manipulates it. If false, AI agents
     /// write drafts.
-    public var aiSendsUnseen: Bool = false
+    public var aiSendsUnseen: Bool {
+        get { box.value.aiSendsUnseen }
+        _modify { Box.makeUnique(&box); yield &box.value.aiSendsUnseen }
+    }
     /// How long to wait before reminding a customer who has not answered a question, for example 3d or
     /// "never". Empty means 3d. Only one reminder is sent.
     ///
     /// The wait starts when the question is delivered. Days are counted in the queue's working days,
     /// and any remaining hours in its opening hours.
-    public var remindAfter: String = ""
+    public var remindAfter: String {
+        get { box.value.remindAfter }
+        _modify { Box.makeUnique(&box); yield &box.value.remindAfter }
+    }
     /// The text of the reminder, at most 1,024 bytes. Empty selects the default text in the customer's
     /// language.
-    public var reminder: String = ""
+    public var reminder: String {
+        get { box.value.reminder }
+        _modify { Box.makeUnique(&box); yield &box.value.reminder }
+    }
     /// How long a case waits for an answer before it becomes active again for its owner. The same
     /// limit applies to a case that was parked (put on hold) without an end time. Days are counted in
     /// the queue's working days, and any remaining hours in its opening hours. The range is 1s to 90d;
     /// empty means 7d.
-    public var silenceAfter: String = ""
+    public var silenceAfter: String {
+        get { box.value.silenceAfter }
+        _modify { Box.makeUnique(&box); yield &box.value.silenceAfter }
+    }
     /// If true, a case is resolved automatically when the customer leaves a human agent's question
     /// unanswered for the time in `silence_after`. The customer is notified. Withdrawn in cluster
     /// version 5.
-    public var silenceSolves: Bool = false
+    public var silenceSolves: Bool {
+        get { box.value.silenceSolves }
+        _modify { Box.makeUnique(&box); yield &box.value.silenceSolves }
+    }
     /// The message sent to a customer whose case is resolved because they did not answer (see
     /// `silence_solves`). At most 1,024 bytes. Empty selects the default text in the customer's
     /// language.
-    public var silenceMessage: String = ""
+    public var silenceMessage: String {
+        get { box.value.silenceMessage }
+        _modify { Box.makeUnique(&box); yield &box.value.silenceMessage }
+    }
     /// The supervisors who are alerted about late or urgent cases, at most 32. Empty means all
     /// supervisors of the team.
-    public var helpers: [String] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(26, self.helpers)
-        writer.plain(25, self.silenceMessage)
-        writer.plain(24, self.silenceSolves)
-        writer.plain(23, self.silenceAfter)
-        writer.plain(22, self.reminder)
-        writer.plain(21, self.remindAfter)
-        writer.plain(20, self.aiSendsUnseen)
-        writer.plain(16, self.absentTime)
-        writer.plain(15, self.callsForHelp)
-        writer.plain(14, self.zone)
-        writer.repeated(13, self.holidays)
-        writer.plain(12, self.hours)
-        writer.repeated(11, self.serviceLevels)
-        writer.plain(10, self.aiFirst)
-        writer.plain(9, self.offerTime)
-        writer.repeated(8, self.skills)
-        writer.plain(7, self.signature)
-        writer.plain(6, self.acknowledges)
-        writer.plain(5, self.commentPends)
-        writer.repeated(4, self.addresses)
-        writer.plain(3, self.displayName)
-        writer.plain(2, self.team)
-        writer.plain(1, self.name)
+    public var helpers: [String] {
+        get { box.value.helpers }
+        _modify { Box.makeUnique(&box); yield &box.value.helpers }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.team = try reader.plain(2)
-        self.displayName = try reader.plain(3)
-        self.addresses = try reader.repeated(4)
-        self.commentPends = try reader.plain(5)
-        self.acknowledges = try reader.plain(6)
-        self.signature = try reader.plain(7)
-        self.skills = try reader.repeated(8)
-        self.offerTime = try reader.plain(9)
-        self.aiFirst = try reader.plain(10)
-        self.serviceLevels = try reader.repeated(11)
-        self.hours = try reader.plain(12)
-        self.holidays = try reader.repeated(13)
-        self.zone = try reader.plain(14)
-        self.callsForHelp = try reader.plain(15)
-        self.absentTime = try reader.plain(16)
-        self.aiSendsUnseen = try reader.plain(20)
-        self.remindAfter = try reader.plain(21)
-        self.reminder = try reader.plain(22)
-        self.silenceAfter = try reader.plain(23)
-        self.silenceSolves = try reader.plain(24)
-        self.silenceMessage = try reader.plain(25)
-        self.helpers = try reader.repeated(26)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers"] }
 }

@@ -5,76 +5,144 @@ import CaseModel
 import Primitives
 
 /// A connected mailbox.
-public struct PBMailbox: Hashable, Sendable, CallMessage {
+public struct PBMailbox: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var address: String = ""
+        internal var queue: String = ""
+        internal var imap: String = ""
+        internal var smtp: String = ""
+        internal var user: String = ""
+        internal var provider: String = ""
+        internal var connectedAt: Int64 = 0
+        internal var problem: String = ""
+        internal var takesTags: Bool = false
+        internal var smtpUser: String = ""
+        internal var usesRelay: Bool = false
+        internal var imports: String = ""
+        internal var inbox: PBInboxCounts = .init()
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.unlessEmpty(13, self.inbox)
+            writer.plain(12, self.imports)
+            writer.plain(11, self.usesRelay)
+            writer.plain(10, self.smtpUser)
+            writer.plain(9, self.takesTags)
+            writer.plain(8, self.problem)
+            writer.plain(7, self.connectedAt)
+            writer.plain(6, self.provider)
+            writer.plain(5, self.user)
+            writer.plain(4, self.smtp)
+            writer.plain(3, self.imap)
+            writer.plain(2, self.queue)
+            writer.plain(1, self.address)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.address = try reader.plain(1)
+            self.queue = try reader.plain(2)
+            self.imap = try reader.plain(3)
+            self.smtp = try reader.plain(4)
+            self.user = try reader.plain(5)
+            self.provider = try reader.plain(6)
+            self.connectedAt = try reader.plain(7)
+            self.problem = try reader.plain(8)
+            self.takesTags = try reader.plain(9)
+            self.smtpUser = try reader.plain(10)
+            self.usesRelay = try reader.plain(11)
+            self.imports = try reader.plain(12)
+            if let value: PBInboxCounts = try reader.optional(13) { self.inbox = value }
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The mailbox's mail address. Required.
-    public var address: String = ""
+    public var address: String {
+        get { box.value.address }
+        _modify { Box.makeUnique(&box); yield &box.value.address }
+    }
     /// The queue that receives the mailbox's mail. Empty selects the queue that already lists the
     /// address, or the default queue if none does.
-    public var queue: String = ""
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// `imaps://HOST[:PORT]`, or `imap://` for STARTTLS. A bare host means port 993.
-    public var imap: String = ""
+    public var imap: String {
+        get { box.value.imap }
+        _modify { Box.makeUnique(&box); yield &box.value.imap }
+    }
     /// `smtps://HOST[:PORT]`, or `smtp://` for STARTTLS. A bare host means port 587. Empty, for a
     /// mailbox with a password, sets `uses_relay`.
-    public var smtp: String = ""
+    public var smtp: String {
+        get { box.value.smtp }
+        _modify { Box.makeUnique(&box); yield &box.value.smtp }
+    }
     /// The user name for signing in. If empty, the mail address is used.
-    public var user: String = ""
+    public var user: String {
+        get { box.value.user }
+        _modify { Box.makeUnique(&box); yield &box.value.user }
+    }
     /// The name of the OAuth provider, which also determines the IMAP and SMTP servers. Empty if the
     /// mailbox uses a password.
-    public var provider: String = ""
+    public var provider: String {
+        get { box.value.provider }
+        _modify { Box.makeUnique(&box); yield &box.value.provider }
+    }
     /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
-    public var connectedAt: Int64 = 0
+    public var connectedAt: Int64 {
+        get { box.value.connectedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.connectedAt }
+    }
     /// The reasons why the mailbox cannot read, send or keep copies, in the server's own words. Empty
     /// if all of that works. Output only.
-    public var problem: String = ""
+    public var problem: String {
+        get { box.value.problem }
+        _modify { Box.makeUnique(&box); yield &box.value.problem }
+    }
     /// True if a test mail showed that the mailbox receives mail sent to `name+tag@domain`. Output
     /// only.
-    public var takesTags: Bool = false
+    public var takesTags: Bool {
+        get { box.value.takesTags }
+        _modify { Box.makeUnique(&box); yield &box.value.takesTags }
+    }
     /// The user name for sending, if it is not `user`. With OAuth, this person signs in. A shared
     /// mailbox at Microsoft needs it.
-    public var smtpUser: String = ""
+    public var smtpUser: String {
+        get { box.value.smtpUser }
+        _modify { Box.makeUnique(&box); yield &box.value.smtpUser }
+    }
     /// True if email leaves through the cluster's `mail-relay` and not through `smtp`.
-    public var usesRelay: Bool = false
+    public var usesRelay: Bool {
+        get { box.value.usesRelay }
+        _modify { Box.makeUnique(&box); yield &box.value.usesRelay }
+    }
     /// Which of the emails that were in the inbox at the first connection become cases: `all`,
     /// `unread` or `today`. Empty while the admin has not chosen: then only the unread ones since
     /// the day before do. Later emails always become cases.
-    public var imports: String = ""
+    public var imports: String {
+        get { box.value.imports }
+        _modify { Box.makeUnique(&box); yield &box.value.imports }
+    }
     /// The emails that were in the inbox at the first connection. All zero if none was left out.
     /// Output only.
-    public var inbox: PBInboxCounts = .init()
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.unlessEmpty(13, self.inbox)
-        writer.plain(12, self.imports)
-        writer.plain(11, self.usesRelay)
-        writer.plain(10, self.smtpUser)
-        writer.plain(9, self.takesTags)
-        writer.plain(8, self.problem)
-        writer.plain(7, self.connectedAt)
-        writer.plain(6, self.provider)
-        writer.plain(5, self.user)
-        writer.plain(4, self.smtp)
-        writer.plain(3, self.imap)
-        writer.plain(2, self.queue)
-        writer.plain(1, self.address)
+    public var inbox: PBInboxCounts {
+        get { box.value.inbox }
+        _modify { Box.makeUnique(&box); yield &box.value.inbox }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.address = try reader.plain(1)
-        self.queue = try reader.plain(2)
-        self.imap = try reader.plain(3)
-        self.smtp = try reader.plain(4)
-        self.user = try reader.plain(5)
-        self.provider = try reader.plain(6)
-        self.connectedAt = try reader.plain(7)
-        self.problem = try reader.plain(8)
-        self.takesTags = try reader.plain(9)
-        self.smtpUser = try reader.plain(10)
-        self.usesRelay = try reader.plain(11)
-        self.imports = try reader.plain(12)
-        if let value: PBInboxCounts = try reader.optional(13) { self.inbox = value }
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "queue", 3: "imap", 4: "smtp", 5: "user", 6: "provider", 7: "connected_at", 8: "problem", 9: "takes_tags", 10: "smtp_user", 11: "uses_relay", 12: "imports", 13: "inbox"] }
 }

@@ -102,222 +102,426 @@ public struct PBExternalWait: Hashable, Sendable, CallMessage {
 }
 
 /// One case, without its history.
-public struct PBCase: Hashable, Sendable, CallMessage {
+public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: String = ""
+        internal var version: UInt64 = 0
+        internal var status: CaseStatus?
+        internal var title: String = ""
+        internal var requester: Requester = .init()
+        internal var channel: Channel?
+        internal var channelInfo: [NamedValue] = []
+        internal var createdAt: Int64 = 0
+        internal var updatedAt: Int64 = 0
+        internal var owner: String = ""
+        internal var queue: String = ""
+        internal var team: String = ""
+        internal var priority: Priority?
+        internal var tags: [String] = []
+        internal var fields: [NamedValue] = []
+        internal var links: [PBCaseLink] = []
+        internal var escalation: Escalation?
+        internal var parkedReason: String = ""
+        internal var externalWait: PBExternalWait?
+        internal var resolvedAt: Int64 = 0
+        internal var dueAt: Int64 = 0
+        internal var closedAt: Int64 = 0
+        internal var archivedAt: Int64 = 0
+        internal var reopenCount: UInt32 = 0
+        internal var survey: Survey?
+        internal var entryCount: UInt64 = 0
+        internal var firstResponseAt: Int64 = 0
+        internal var deliveries: [PBDelivery] = []
+        internal var lastMessage: PBLastMessage?
+        internal var actions: [String] = []
+        internal var answersTo: String = ""
+        internal var noWay: Bool = false
+        internal var unread: Bool = false
+        internal var copies: [String] = []
+        internal var answerDue: Int64 = 0
+        internal var solutionDue: Int64 = 0
+        internal var queuedAt: Int64 = 0
+        internal var turn: UInt32 = 0
+        internal var helpCalls: [PBHelpCall] = []
+        internal var draft: PBDraft?
+        internal var isOutline: Bool = false
+        internal var noAnswer: Bool = false
+        internal var silenceSolves: Bool = false
+        internal var mayBeOver: Bool = false
+        internal var messageIsOptional: Bool = false
+        internal var senders: [Sender] = []
+        internal var review: Review?
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(56, self.review)
+            writer.repeated(55, self.senders)
+            writer.repeated(54, self.helpCalls)
+            writer.plain(53, self.messageIsOptional)
+            writer.plain(52, self.mayBeOver)
+            writer.plain(51, self.silenceSolves)
+            writer.plain(50, self.noAnswer)
+            writer.plain(46, self.unread)
+            writer.plain(45, self.noWay)
+            writer.repeated(44, self.copies)
+            writer.plain(43, self.isOutline)
+            writer.plain(42, self.turn)
+            writer.optional(41, self.draft)
+            writer.plain(40, self.queuedAt)
+            writer.plain(33, self.solutionDue)
+            writer.plain(32, self.answerDue)
+            writer.plain(31, self.answersTo)
+            writer.repeated(30, self.actions)
+            writer.optional(29, self.lastMessage)
+            writer.repeated(28, self.deliveries)
+            writer.plain(27, self.firstResponseAt)
+            writer.plain(26, self.entryCount)
+            writer.optional(25, self.survey)
+            writer.plain(24, self.reopenCount)
+            writer.plain(23, self.archivedAt)
+            writer.plain(22, self.closedAt)
+            writer.plain(21, self.dueAt)
+            writer.plain(20, self.resolvedAt)
+            writer.optional(19, self.externalWait)
+            writer.plain(18, self.parkedReason)
+            writer.optional(17, self.escalation)
+            writer.repeated(16, self.links)
+            writer.repeated(15, self.fields)
+            writer.repeated(14, self.tags)
+            writer.optional(13, self.priority)
+            writer.plain(12, self.team)
+            writer.plain(11, self.queue)
+            writer.plain(10, self.owner)
+            writer.plain(9, self.updatedAt)
+            writer.plain(8, self.createdAt)
+            writer.repeated(7, self.channelInfo)
+            writer.optional(6, self.channel)
+            writer.unlessEmpty(5, self.requester)
+            writer.plain(4, self.title)
+            writer.optional(3, self.status)
+            writer.plain(2, self.version)
+            writer.plain(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.version = try reader.plain(2)
+            self.status = try reader.known(3)
+            self.title = try reader.plain(4)
+            if let value: Requester = try reader.optional(5) { self.requester = value }
+            self.channel = try reader.known(6)
+            self.channelInfo = try reader.repeated(7)
+            self.createdAt = try reader.plain(8)
+            self.updatedAt = try reader.plain(9)
+            self.owner = try reader.plain(10)
+            self.queue = try reader.plain(11)
+            self.team = try reader.plain(12)
+            self.priority = try reader.known(13)
+            self.tags = try reader.repeated(14)
+            self.fields = try reader.repeated(15)
+            self.links = try reader.repeated(16)
+            self.escalation = try reader.known(17)
+            self.parkedReason = try reader.plain(18)
+            self.externalWait = try reader.optional(19)
+            self.resolvedAt = try reader.plain(20)
+            self.dueAt = try reader.plain(21)
+            self.closedAt = try reader.plain(22)
+            self.archivedAt = try reader.plain(23)
+            self.reopenCount = try reader.plain(24)
+            self.survey = try reader.optional(25)
+            self.entryCount = try reader.plain(26)
+            self.firstResponseAt = try reader.plain(27)
+            self.deliveries = try reader.repeated(28)
+            self.lastMessage = try reader.optional(29)
+            self.actions = try reader.repeated(30)
+            self.answersTo = try reader.plain(31)
+            self.answerDue = try reader.plain(32)
+            self.solutionDue = try reader.plain(33)
+            self.queuedAt = try reader.plain(40)
+            self.draft = try reader.optional(41)
+            self.turn = try reader.plain(42)
+            self.isOutline = try reader.plain(43)
+            self.copies = try reader.repeated(44)
+            self.noWay = try reader.plain(45)
+            self.unread = try reader.plain(46)
+            self.noAnswer = try reader.plain(50)
+            self.silenceSolves = try reader.plain(51)
+            self.mayBeOver = try reader.plain(52)
+            self.messageIsOptional = try reader.plain(53)
+            self.helpCalls = try reader.repeated(54)
+            self.senders = try reader.allKnown(55)
+            self.review = try reader.optional(56)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// 12 characters of Crockford base 32 and a check character.
-    public var id: String = ""
+    public var id: String {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
     /// Increases by one with every accepted command.
-    public var version: UInt64 = 0
+    public var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The current status.
-    public var status: CaseStatus?
+    public var status: CaseStatus? {
+        get { box.value.status }
+        _modify { Box.makeUnique(&box); yield &box.value.status }
+    }
     /// The case's title. If it was taken from an internal note or a former customer's message, the
     /// customer reads "Case ID" instead.
-    public var title: String = ""
+    public var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
     /// The case's customer.
-    public var requester: Requester = .init()
+    public var requester: Requester {
+        get { box.value.requester }
+        _modify { Box.makeUnique(&box); yield &box.value.requester }
+    }
     /// The channel of the first contact.
-    public var channel: Channel?
+    public var channel: Channel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
     /// Details of the first contact, such as the address, phone number or chat widget.
-    public var channelInfo: [NamedValue] = []
+    public var channelInfo: [NamedValue] {
+        get { box.value.channelInfo }
+        _modify { Box.makeUnique(&box); yield &box.value.channelInfo }
+    }
     /// The creation time.
-    public var createdAt: Int64 = 0
+    public var createdAt: Int64 {
+        get { box.value.createdAt }
+        _modify { Box.makeUnique(&box); yield &box.value.createdAt }
+    }
     /// The time of the last change.
-    public var updatedAt: Int64 = 0
+    public var updatedAt: Int64 {
+        get { box.value.updatedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedAt }
+    }
     /// The responsible agent. Empty if there is none.
-    public var owner: String = ""
+    public var owner: String {
+        get { box.value.owner }
+        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    }
     /// The queue that the case belongs to.
-    public var queue: String = ""
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// The queue's team.
-    public var team: String = ""
+    public var team: String {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// The case's priority.
-    public var priority: Priority?
+    public var priority: Priority? {
+        get { box.value.priority }
+        _modify { Box.makeUnique(&box); yield &box.value.priority }
+    }
     /// The tags, sorted.
-    public var tags: [String] = []
+    public var tags: [String] {
+        get { box.value.tags }
+        _modify { Box.makeUnique(&box); yield &box.value.tags }
+    }
     /// Custom fields, sorted by name.
-    public var fields: [NamedValue] = []
+    public var fields: [NamedValue] {
+        get { box.value.fields }
+        _modify { Box.makeUnique(&box); yield &box.value.fields }
+    }
     /// Links to other cases, in creation order.
-    public var links: [PBCaseLink] = []
+    public var links: [PBCaseLink] {
+        get { box.value.links }
+        _modify { Box.makeUnique(&box); yield &box.value.links }
+    }
     /// Set while the case is escalated, or assigned after an escalation. Staff only.
-    public var escalation: Escalation?
+    public var escalation: Escalation? {
+        get { box.value.escalation }
+        _modify { Box.makeUnique(&box); yield &box.value.escalation }
+    }
     /// The reason for parking the case. Staff only.
-    public var parkedReason: String = ""
+    public var parkedReason: String {
+        get { box.value.parkedReason }
+        _modify { Box.makeUnique(&box); yield &box.value.parkedReason }
+    }
     /// The external party that the case waits for, if any. Staff only.
-    public var externalWait: PBExternalWait?
+    public var externalWait: PBExternalWait? {
+        get { box.value.externalWait }
+        _modify { Box.makeUnique(&box); yield &box.value.externalWait }
+    }
     /// The time at which the current solution was proposed, or 0 if there is none.
-    public var resolvedAt: Int64 = 0
+    public var resolvedAt: Int64 {
+        get { box.value.resolvedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.resolvedAt }
+    }
     /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
     /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
     /// reply.
-    public var dueAt: Int64 = 0
+    public var dueAt: Int64 {
+        get { box.value.dueAt }
+        _modify { Box.makeUnique(&box); yield &box.value.dueAt }
+    }
     /// The time at which the case was closed, or 0.
-    public var closedAt: Int64 = 0
+    public var closedAt: Int64 {
+        get { box.value.closedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.closedAt }
+    }
     /// The time at which the case was archived, or 0.
-    public var archivedAt: Int64 = 0
+    public var archivedAt: Int64 {
+        get { box.value.archivedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.archivedAt }
+    }
     /// The number of times that the case was reopened after being resolved.
-    public var reopenCount: UInt32 = 0
+    public var reopenCount: UInt32 {
+        get { box.value.reopenCount }
+        _modify { Box.makeUnique(&box); yield &box.value.reopenCount }
+    }
     /// The requester's feedback after the case ended, if any.
-    public var survey: Survey?
+    public var survey: Survey? {
+        get { box.value.survey }
+        _modify { Box.makeUnique(&box); yield &box.value.survey }
+    }
     /// The number of history entries.
-    public var entryCount: UInt64 = 0
+    public var entryCount: UInt64 {
+        get { box.value.entryCount }
+        _modify { Box.makeUnique(&box); yield &box.value.entryCount }
+    }
     /// When staff first wrote to the requester; 0 if not yet.
-    public var firstResponseAt: Int64 = 0
+    public var firstResponseAt: Int64 {
+        get { box.value.firstResponseAt }
+        _modify { Box.makeUnique(&box); yield &box.value.firstResponseAt }
+    }
     /// The replies that await mail delivery. Returned only by Get. Staff only.
-    public var deliveries: [PBDelivery] = []
+    public var deliveries: [PBDelivery] {
+        get { box.value.deliveries }
+        _modify { Box.makeUnique(&box); yield &box.value.deliveries }
+    }
     /// The last public message. Staff only.
-    public var lastMessage: PBLastMessage?
+    public var lastMessage: PBLastMessage? {
+        get { box.value.lastMessage }
+        _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
+    }
     /// The actions that the caller may perform now, by their casectl names, such as "comment" or
     /// "propose-solution". Returned only by Get.
-    public var actions: [String] = []
+    public var actions: [String] {
+        get { box.value.actions }
+        _modify { Box.makeUnique(&box); yield &box.value.actions }
+    }
     /// The address that replies are mailed to. Empty if replies appear only on the customer's page.
     /// Returned only by Get. Staff only.
-    public var answersTo: String = ""
+    public var answersTo: String {
+        get { box.value.answersTo }
+        _modify { Box.makeUnique(&box); yield &box.value.answersTo }
+    }
     /// True if replies cannot reach the customer, who has neither a known mail address nor a customer
     /// page. Returned only by Get. Staff only.
-    public var noWay: Bool = false
+    public var noWay: Bool {
+        get { box.value.noWay }
+        _modify { Box.makeUnique(&box); yield &box.value.noWay }
+    }
     /// True if the customer added a comment when accepting the solution, and staff have not read it
     /// yet. Staff only.
-    public var unread: Bool = false
+    public var unread: Bool {
+        get { box.value.unread }
+        _modify { Box.makeUnique(&box); yield &box.value.unread }
+    }
     /// The CC addresses for replies. Returned only by Get. Staff only.
-    public var copies: [String] = []
+    public var copies: [String] {
+        get { box.value.copies }
+        _modify { Box.makeUnique(&box); yield &box.value.copies }
+    }
     /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
     /// level applies. Staff only.
-    public var answerDue: Int64 = 0
+    public var answerDue: Int64 {
+        get { box.value.answerDue }
+        _modify { Box.makeUnique(&box); yield &box.value.answerDue }
+    }
     /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
     /// pending. Staff only.
-    public var solutionDue: Int64 = 0
+    public var solutionDue: Int64 {
+        get { box.value.solutionDue }
+        _modify { Box.makeUnique(&box); yield &box.value.solutionDue }
+    }
     /// The time at which the case entered its queue, which determines its position. Staff only.
-    public var queuedAt: Int64 = 0
+    public var queuedAt: Int64 {
+        get { box.value.queuedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.queuedAt }
+    }
     /// The rank among waiting cases of equal priority; higher ranks are served first. The rank is 4 if
     /// the case has an active supervisor alert, 3 if it returned from an absent owner, 2 if it is
     /// escalated, and 1 otherwise. Staff only.
-    public var turn: UInt32 = 0
+    public var turn: UInt32 {
+        get { box.value.turn }
+        _modify { Box.makeUnique(&box); yield &box.value.turn }
+    }
     /// The active alerts to supervisors, oldest first. An alert ends when the awaited reply or
     /// solution is sent, or when a supervisor dismisses it. Staff only.
-    public var helpCalls: [PBHelpCall] = []
+    public var helpCalls: [PBHelpCall] {
+        get { box.value.helpCalls }
+        _modify { Box.makeUnique(&box); yield &box.value.helpCalls }
+    }
     /// An AI agent's latest draft, if any. It is cleared when a reply is sent. Returned only by Get.
     /// Staff only.
-    public var draft: PBDraft?
+    public var draft: PBDraft? {
+        get { box.value.draft }
+        _modify { Box.makeUnique(&box); yield &box.value.draft }
+    }
     /// True if this is only a summary of another team's case. The caller sees it because they serve
     /// the same customer. Only the ID, title, requester, creation time and end time are set.
-    public var isOutline: Bool = false
+    public var isOutline: Bool {
+        get { box.value.isOutline }
+        _modify { Box.makeUnique(&box); yield &box.value.isOutline }
+    }
     /// True if the case became active again because its wait for an answer timed out. The next message
     /// clears the flag. Staff only.
-    public var noAnswer: Bool = false
+    public var noAnswer: Bool {
+        get { box.value.noAnswer }
+        _modify { Box.makeUnique(&box); yield &box.value.noAnswer }
+    }
     /// True if the case will be resolved at due_at unless the customer replies. Staff only. Withdrawn
     /// in cluster version 5.
-    public var silenceSolves: Bool = false
+    public var silenceSolves: Bool {
+        get { box.value.silenceSolves }
+        _modify { Box.makeUnique(&box); yield &box.value.silenceSolves }
+    }
     /// Withdrawn: never set.
-    public var mayBeOver: Bool = false
+    public var mayBeOver: Bool {
+        get { box.value.mayBeOver }
+        _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
+    }
     /// True if an agent may resolve the case without writing a message. This requires that the
     /// customer has already had a reply, and that their last message did not reject a solution. Staff
     /// only.
-    public var messageIsOptional: Bool = false
+    public var messageIsOptional: Bool {
+        get { box.value.messageIsOptional }
+        _modify { Box.makeUnique(&box); yield &box.value.messageIsOptional }
+    }
     /// The mail addresses to which staff gave a role on this case, such as customer or participant.
     /// Staff only.
-    public var senders: [Sender] = []
+    public var senders: [Sender] {
+        get { box.value.senders }
+        _modify { Box.makeUnique(&box); yield &box.value.senders }
+    }
     /// The latest review; the history has all of them. Staff only.
-    public var review: Review?
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(56, self.review)
-        writer.repeated(55, self.senders)
-        writer.repeated(54, self.helpCalls)
-        writer.plain(53, self.messageIsOptional)
-        writer.plain(52, self.mayBeOver)
-        writer.plain(51, self.silenceSolves)
-        writer.plain(50, self.noAnswer)
-        writer.plain(46, self.unread)
-        writer.plain(45, self.noWay)
-        writer.repeated(44, self.copies)
-        writer.plain(43, self.isOutline)
-        writer.plain(42, self.turn)
-        writer.optional(41, self.draft)
-        writer.plain(40, self.queuedAt)
-        writer.plain(33, self.solutionDue)
-        writer.plain(32, self.answerDue)
-        writer.plain(31, self.answersTo)
-        writer.repeated(30, self.actions)
-        writer.optional(29, self.lastMessage)
-        writer.repeated(28, self.deliveries)
-        writer.plain(27, self.firstResponseAt)
-        writer.plain(26, self.entryCount)
-        writer.optional(25, self.survey)
-        writer.plain(24, self.reopenCount)
-        writer.plain(23, self.archivedAt)
-        writer.plain(22, self.closedAt)
-        writer.plain(21, self.dueAt)
-        writer.plain(20, self.resolvedAt)
-        writer.optional(19, self.externalWait)
-        writer.plain(18, self.parkedReason)
-        writer.optional(17, self.escalation)
-        writer.repeated(16, self.links)
-        writer.repeated(15, self.fields)
-        writer.repeated(14, self.tags)
-        writer.optional(13, self.priority)
-        writer.plain(12, self.team)
-        writer.plain(11, self.queue)
-        writer.plain(10, self.owner)
-        writer.plain(9, self.updatedAt)
-        writer.plain(8, self.createdAt)
-        writer.repeated(7, self.channelInfo)
-        writer.optional(6, self.channel)
-        writer.unlessEmpty(5, self.requester)
-        writer.plain(4, self.title)
-        writer.optional(3, self.status)
-        writer.plain(2, self.version)
-        writer.plain(1, self.id)
+    public var review: Review? {
+        get { box.value.review }
+        _modify { Box.makeUnique(&box); yield &box.value.review }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
-        self.version = try reader.plain(2)
-        self.status = try reader.known(3)
-        self.title = try reader.plain(4)
-        if let value: Requester = try reader.optional(5) { self.requester = value }
-        self.channel = try reader.known(6)
-        self.channelInfo = try reader.repeated(7)
-        self.createdAt = try reader.plain(8)
-        self.updatedAt = try reader.plain(9)
-        self.owner = try reader.plain(10)
-        self.queue = try reader.plain(11)
-        self.team = try reader.plain(12)
-        self.priority = try reader.known(13)
-        self.tags = try reader.repeated(14)
-        self.fields = try reader.repeated(15)
-        self.links = try reader.repeated(16)
-        self.escalation = try reader.known(17)
-        self.parkedReason = try reader.plain(18)
-        self.externalWait = try reader.optional(19)
-        self.resolvedAt = try reader.plain(20)
-        self.dueAt = try reader.plain(21)
-        self.closedAt = try reader.plain(22)
-        self.archivedAt = try reader.plain(23)
-        self.reopenCount = try reader.plain(24)
-        self.survey = try reader.optional(25)
-        self.entryCount = try reader.plain(26)
-        self.firstResponseAt = try reader.plain(27)
-        self.deliveries = try reader.repeated(28)
-        self.lastMessage = try reader.optional(29)
-        self.actions = try reader.repeated(30)
-        self.answersTo = try reader.plain(31)
-        self.answerDue = try reader.plain(32)
-        self.solutionDue = try reader.plain(33)
-        self.queuedAt = try reader.plain(40)
-        self.draft = try reader.optional(41)
-        self.turn = try reader.plain(42)
-        self.isOutline = try reader.plain(43)
-        self.copies = try reader.repeated(44)
-        self.noWay = try reader.plain(45)
-        self.unread = try reader.plain(46)
-        self.noAnswer = try reader.plain(50)
-        self.silenceSolves = try reader.plain(51)
-        self.mayBeOver = try reader.plain(52)
-        self.messageIsOptional = try reader.plain(53)
-        self.helpCalls = try reader.repeated(54)
-        self.senders = try reader.allKnown(55)
-        self.review = try reader.optional(56)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review"] }
 }
@@ -450,100 +654,196 @@ public struct PBDelivery: Hashable, Sendable, CallMessage {
 }
 
 /// One item of a case's history.
-public struct PBEntry: Hashable, Sendable, CallMessage {
+public struct PBEntry: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var number: UInt64 = 0
+        internal var version: UInt64 = 0
+        internal var kind: PBEntryKind?
+        internal var at: Int64 = 0
+        internal var actor: String = ""
+        internal var role: Role?
+        internal var action: String = ""
+        internal var staffOnly: Bool = false
+        internal var text: String = ""
+        internal var field: String = ""
+        internal var from: String = ""
+        internal var to: String = ""
+        internal var attachments: [Attachment] = []
+        internal var interaction: [NamedValue] = []
+        internal var hasRaw: Bool = false
+        internal var actorName: String = ""
+        internal var linkSentTo: String = ""
+        internal var chat: [PBChatLine] = []
+        internal var html: String = ""
+        internal var arrivedAt: Int64 = 0
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(28, self.arrivedAt)
+            writer.plain(27, self.html)
+            writer.repeated(26, self.chat)
+            writer.plain(25, self.linkSentTo)
+            writer.plain(16, self.actorName)
+            writer.plain(15, self.hasRaw)
+            writer.repeated(14, self.interaction)
+            writer.repeated(13, self.attachments)
+            writer.plain(12, self.to)
+            writer.plain(11, self.from)
+            writer.plain(10, self.field)
+            writer.plain(9, self.text)
+            writer.plain(8, self.staffOnly)
+            writer.plain(7, self.action)
+            writer.optional(6, self.role)
+            writer.plain(5, self.actor)
+            writer.plain(4, self.at)
+            writer.optional(3, self.kind)
+            writer.plain(2, self.version)
+            writer.plain(1, self.number)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.number = try reader.plain(1)
+            self.version = try reader.plain(2)
+            self.kind = try reader.known(3)
+            self.at = try reader.plain(4)
+            self.actor = try reader.plain(5)
+            self.role = try reader.known(6)
+            self.action = try reader.plain(7)
+            self.staffOnly = try reader.plain(8)
+            self.text = try reader.plain(9)
+            self.field = try reader.plain(10)
+            self.from = try reader.plain(11)
+            self.to = try reader.plain(12)
+            self.attachments = try reader.repeated(13)
+            self.interaction = try reader.repeated(14)
+            self.hasRaw = try reader.plain(15)
+            self.actorName = try reader.plain(16)
+            self.linkSentTo = try reader.plain(25)
+            self.chat = try reader.repeated(26)
+            self.html = try reader.plain(27)
+            self.arrivedAt = try reader.plain(28)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The entry's number within the case, starting at 1. A requester sees gaps where entries are
     /// hidden.
-    public var number: UInt64 = 0
+    public var number: UInt64 {
+        get { box.value.number }
+        _modify { Box.makeUnique(&box); yield &box.value.number }
+    }
     /// The case version that created the entry.
-    public var version: UInt64 = 0
+    public var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The kind of entry.
-    public var kind: PBEntryKind?
+    public var kind: PBEntryKind? {
+        get { box.value.kind }
+        _modify { Box.makeUnique(&box); yield &box.value.kind }
+    }
     /// The time of the entry, by the shard's clock.
-    public var at: Int64 = 0
+    public var at: Int64 {
+        get { box.value.at }
+        _modify { Box.makeUnique(&box); yield &box.value.at }
+    }
     /// The principal who performed the action.
-    public var actor: String = ""
+    public var actor: String {
+        get { box.value.actor }
+        _modify { Box.makeUnique(&box); yield &box.value.actor }
+    }
     /// The actor's role.
-    public var role: Role?
+    public var role: Role? {
+        get { box.value.role }
+        _modify { Box.makeUnique(&box); yield &box.value.role }
+    }
     /// The casectl name of the action that changed the case's status. Empty if the status did not
     /// change.
-    public var action: String = ""
+    public var action: String {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
     /// True if only staff may read the entry.
-    public var staffOnly: Bool = false
+    public var staffOnly: Bool {
+        get { box.value.staffOnly }
+        _modify { Box.makeUnique(&box); yield &box.value.staffOnly }
+    }
     /// The message text, or the reason for the action.
-    public var text: String = ""
+    public var text: String {
+        get { box.value.text }
+        _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
     /// The field, tag or link that changed, or empty.
-    public var field: String = ""
+    public var field: String {
+        get { box.value.field }
+        _modify { Box.makeUnique(&box); yield &box.value.field }
+    }
     /// The old value. A status is given by name.
-    public var from: String = ""
+    public var from: String {
+        get { box.value.from }
+        _modify { Box.makeUnique(&box); yield &box.value.from }
+    }
     /// The new value.
-    public var to: String = ""
+    public var to: String {
+        get { box.value.to }
+        _modify { Box.makeUnique(&box); yield &box.value.to }
+    }
     /// The files attached to the message.
-    public var attachments: [Attachment] = []
+    public var attachments: [Attachment] {
+        get { box.value.attachments }
+        _modify { Box.makeUnique(&box); yield &box.value.attachments }
+    }
     /// Details of the mail, chat or call in which the message arrived, such as its channel and
     /// Message-ID.
-    public var interaction: [NamedValue] = []
+    public var interaction: [NamedValue] {
+        get { box.value.interaction }
+        _modify { Box.makeUnique(&box); yield &box.value.interaction }
+    }
     /// The raw message can be fetched with GetRaw.
-    public var hasRaw: Bool = false
+    public var hasRaw: Bool {
+        get { box.value.hasRaw }
+        _modify { Box.makeUnique(&box); yield &box.value.hasRaw }
+    }
     /// The actor's display name, if the actor is a staff member who has one.
-    public var actorName: String = ""
+    public var actorName: String {
+        get { box.value.actorName }
+        _modify { Box.makeUnique(&box); yield &box.value.actorName }
+    }
     /// If the actor signed in through a link in a mail, this is the address that the mail was sent to.
     /// Otherwise empty. It does not prove the actor's identity, because mail can be forwarded.
-    public var linkSentTo: String = ""
+    public var linkSentTo: String {
+        get { box.value.linkSentTo }
+        _modify { Box.makeUnique(&box); yield &box.value.linkSentTo }
+    }
     /// The individual lines of a chat. `text` holds the same chat as a transcript.
-    public var chat: [PBChatLine] = []
+    public var chat: [PBChatLine] {
+        get { box.value.chat }
+        _modify { Box.makeUnique(&box); yield &box.value.chat }
+    }
     /// The text as HTML that is safe to embed. Empty for a plain-text message. Instead of `src`, each
     /// `img` element has `data-file` (an index into `attachments`) or `data-src` (a remote URL).
-    public var html: String = ""
+    public var html: String {
+        get { box.value.html }
+        _modify { Box.makeUnique(&box); yield &box.value.html }
+    }
     /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
-    public var arrivedAt: Int64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(28, self.arrivedAt)
-        writer.plain(27, self.html)
-        writer.repeated(26, self.chat)
-        writer.plain(25, self.linkSentTo)
-        writer.plain(16, self.actorName)
-        writer.plain(15, self.hasRaw)
-        writer.repeated(14, self.interaction)
-        writer.repeated(13, self.attachments)
-        writer.plain(12, self.to)
-        writer.plain(11, self.from)
-        writer.plain(10, self.field)
-        writer.plain(9, self.text)
-        writer.plain(8, self.staffOnly)
-        writer.plain(7, self.action)
-        writer.optional(6, self.role)
-        writer.plain(5, self.actor)
-        writer.plain(4, self.at)
-        writer.optional(3, self.kind)
-        writer.plain(2, self.version)
-        writer.plain(1, self.number)
+    public var arrivedAt: Int64 {
+        get { box.value.arrivedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.arrivedAt }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.number = try reader.plain(1)
-        self.version = try reader.plain(2)
-        self.kind = try reader.known(3)
-        self.at = try reader.plain(4)
-        self.actor = try reader.plain(5)
-        self.role = try reader.known(6)
-        self.action = try reader.plain(7)
-        self.staffOnly = try reader.plain(8)
-        self.text = try reader.plain(9)
-        self.field = try reader.plain(10)
-        self.from = try reader.plain(11)
-        self.to = try reader.plain(12)
-        self.attachments = try reader.repeated(13)
-        self.interaction = try reader.repeated(14)
-        self.hasRaw = try reader.plain(15)
-        self.actorName = try reader.plain(16)
-        self.linkSentTo = try reader.plain(25)
-        self.chat = try reader.repeated(26)
-        self.html = try reader.plain(27)
-        self.arrivedAt = try reader.plain(28)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at"] }
 }

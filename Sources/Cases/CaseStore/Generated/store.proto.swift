@@ -38,45 +38,226 @@ package enum CaseSort: UInt8, ProtoEnumeration {
 }
 
 /// The filter and sort order of a case list.
-package struct CaseQuery: Hashable, Sendable, ProtoMessage {
+package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var scope: Actor?
+        internal var statuses: [CaseStatus]
+        internal var queue: QueueID?
+        internal var team: TeamID?
+        internal var owner: PrincipalID?
+        internal var requesters: [PrincipalID]
+        internal var priorities: [Priority]
+        internal var needsHelpIn: QueueList?
+        internal var channel: Channel?
+        internal var tag: String?
+        internal var isUnread: Bool
+        internal var words: CaseWords?
+        internal var mayBeOver: Bool
+        internal var updatedSince: Timestamp?
+        internal var includesOthers: Bool
+        internal var sort: CaseSort
+        internal var after: CaseSortKey?
+        internal var limit: Int
+
+        internal init(
+            scope: Actor?,
+            statuses: [CaseStatus] = [],
+            queue: QueueID? = nil,
+            team: TeamID? = nil,
+            owner: PrincipalID? = nil,
+            requesters: [PrincipalID] = [],
+            priorities: [Priority] = [],
+            needsHelpIn: QueueList? = nil,
+            channel: Channel? = nil,
+            tag: String? = nil,
+            isUnread: Bool = false,
+            words: CaseWords? = nil,
+            mayBeOver: Bool = false,
+            updatedSince: Timestamp? = nil,
+            includesOthers: Bool = false,
+            sort: CaseSort = CaseSort.created,
+            after: CaseSortKey? = nil,
+            limit: Int = 100
+        ) {
+            self.scope = scope
+            self.statuses = statuses
+            self.queue = queue
+            self.team = team
+            self.owner = owner
+            self.requesters = requesters
+            self.priorities = priorities
+            self.needsHelpIn = needsHelpIn
+            self.channel = channel
+            self.tag = tag
+            self.isUnread = isUnread
+            self.words = words
+            self.mayBeOver = mayBeOver
+            self.updatedSince = updatedSince
+            self.includesOthers = includesOthers
+            self.sort = sort
+            self.after = after
+            self.limit = limit
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(18, self.limit)
+            writer.optional(17, self.after)
+            writer.plain(16, self.sort)
+            writer.plain(15, self.includesOthers)
+            writer.optional(14, self.updatedSince)
+            writer.plain(13, self.mayBeOver)
+            writer.optional(12, self.words)
+            writer.plain(11, self.isUnread)
+            writer.optional(10, self.tag)
+            writer.optional(9, self.channel)
+            writer.optional(8, self.needsHelpIn)
+            writer.repeated(7, self.priorities)
+            writer.repeated(6, self.requesters)
+            writer.optional(5, self.owner)
+            writer.optional(4, self.team)
+            writer.optional(3, self.queue)
+            writer.repeated(2, self.statuses)
+            writer.optional(1, self.scope)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.scope = try reader.optional(1)
+            self.statuses = try reader.repeated(2)
+            self.queue = try reader.optional(3)
+            self.team = try reader.optional(4)
+            self.owner = try reader.optional(5)
+            self.requesters = try reader.repeated(6)
+            self.priorities = try reader.repeated(7)
+            self.needsHelpIn = try reader.optional(8)
+            self.channel = try reader.optional(9)
+            self.tag = try reader.optional(10)
+            self.isUnread = try reader.plain(11)
+            self.words = try reader.optional(12)
+            self.mayBeOver = try reader.plain(13)
+            self.updatedSince = try reader.optional(14)
+            self.includesOthers = try reader.plain(15)
+            self.sort = try reader.plain(16)
+            self.after = try reader.optional(17)
+            self.limit = try reader.plain(18)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.scope == right.scope else { return false }
+            guard left.statuses == right.statuses else { return false }
+            guard left.queue == right.queue else { return false }
+            guard left.team == right.team else { return false }
+            guard left.owner == right.owner else { return false }
+            guard left.requesters == right.requesters else { return false }
+            guard left.priorities == right.priorities else { return false }
+            guard left.needsHelpIn == right.needsHelpIn else { return false }
+            guard left.channel == right.channel else { return false }
+            guard left.tag.hasSameBytes(as: right.tag) else { return false }
+            guard left.isUnread == right.isUnread else { return false }
+            guard left.words == right.words else { return false }
+            guard left.mayBeOver == right.mayBeOver else { return false }
+            guard left.updatedSince == right.updatedSince else { return false }
+            guard left.includesOthers == right.includesOthers else { return false }
+            guard left.sort == right.sort else { return false }
+            guard left.after == right.after else { return false }
+            guard left.limit == right.limit else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The caller. The list holds only cases that the caller may see, and is redacted for a requester.
     /// Nil for the node's internal queries.
-    package var scope: Actor?
+    package var scope: Actor? {
+        get { box.value.scope }
+        _modify { Box.makeUnique(&box); yield &box.value.scope }
+    }
     /// The statuses to match. Empty matches all except deleted.
-    package var statuses: [CaseStatus]
-    package var queue: QueueID?
+    package var statuses: [CaseStatus] {
+        get { box.value.statuses }
+        _modify { Box.makeUnique(&box); yield &box.value.statuses }
+    }
+    package var queue: QueueID? {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
     /// Matches only cases of this team.
-    package var team: TeamID?
+    package var team: TeamID? {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
     /// Matches only cases with this owner.
-    package var owner: PrincipalID?
+    package var owner: PrincipalID? {
+        get { box.value.owner }
+        _modify { Box.makeUnique(&box); yield &box.value.owner }
+    }
     /// The requesters to match. Empty matches all.
-    package var requesters: [PrincipalID]
+    package var requesters: [PrincipalID] {
+        get { box.value.requesters }
+        _modify { Box.makeUnique(&box); yield &box.value.requesters }
+    }
     /// The priorities to match. Empty matches all.
-    package var priorities: [Priority]
+    package var priorities: [Priority] {
+        get { box.value.priorities }
+        _modify { Box.makeUnique(&box); yield &box.value.priorities }
+    }
     /// Matches only cases that are in one of these queues and have an active alert to supervisors. Nil
     /// disables the filter.
-    package var needsHelpIn: QueueList?
+    package var needsHelpIn: QueueList? {
+        get { box.value.needsHelpIn }
+        _modify { Box.makeUnique(&box); yield &box.value.needsHelpIn }
+    }
     /// Matches only cases whose first contact arrived through this channel.
-    package var channel: Channel?
-    package var tag: String?
+    package var channel: Channel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
+    package var tag: String? {
+        get { box.value.tag }
+        _modify { Box.makeUnique(&box); yield &box.value.tag }
+    }
     /// Matches only cases in which the customer left a comment when closing the case, and staff have
     /// not read it.
-    package var isUnread: Bool
+    package var isUnread: Bool {
+        get { box.value.isUnread }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnread }
+    }
     /// Matches cases that have all of these words in the title or in the customer's name, address or
     /// phone number.
-    package var words: CaseWords?
+    package var words: CaseWords? {
+        get { box.value.words }
+        _modify { Box.makeUnique(&box); yield &box.value.words }
+    }
     /// Matches only cases whose customer may need no further help. See `CaseRecord.mayBeOver`.
-    package var mayBeOver: Bool
+    package var mayBeOver: Bool {
+        get { box.value.mayBeOver }
+        _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
+    }
     /// Matches only cases changed at or after this time.
-    package var updatedSince: Timestamp?
+    package var updatedSince: Timestamp? {
+        get { box.value.updatedSince }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedSince }
+    }
     /// Also returns cases that `scope` may not see. The calling code must redact them.
-    package var includesOthers: Bool
+    package var includesOthers: Bool {
+        get { box.value.includesOthers }
+        _modify { Box.makeUnique(&box); yield &box.value.includesOthers }
+    }
     /// The sort order.
-    package var sort: CaseSort
+    package var sort: CaseSort {
+        get { box.value.sort }
+        _modify { Box.makeUnique(&box); yield &box.value.sort }
+    }
     /// The last sort key of the previous page. The list continues after it.
-    package var after: CaseSortKey?
+    package var after: CaseSortKey? {
+        get { box.value.after }
+        _modify { Box.makeUnique(&box); yield &box.value.after }
+    }
     /// The page size, clamped to 1...`StoreLimits.readPageMax`.
-    package var limit: Int
+    package var limit: Int {
+        get { box.value.limit }
+        _modify { Box.makeUnique(&box); yield &box.value.limit }
+    }
 
     package init(
         scope: Actor?,
@@ -98,89 +279,14 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage {
         after: CaseSortKey? = nil,
         limit: Int = 100
     ) {
-        self.scope = scope
-        self.statuses = statuses
-        self.queue = queue
-        self.team = team
-        self.owner = owner
-        self.requesters = requesters
-        self.priorities = priorities
-        self.needsHelpIn = needsHelpIn
-        self.channel = channel
-        self.tag = tag
-        self.isUnread = isUnread
-        self.words = words
-        self.mayBeOver = mayBeOver
-        self.updatedSince = updatedSince
-        self.includesOthers = includesOthers
-        self.sort = sort
-        self.after = after
-        self.limit = limit
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, mayBeOver: mayBeOver, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(18, self.limit)
-        writer.optional(17, self.after)
-        writer.plain(16, self.sort)
-        writer.plain(15, self.includesOthers)
-        writer.optional(14, self.updatedSince)
-        writer.plain(13, self.mayBeOver)
-        writer.optional(12, self.words)
-        writer.plain(11, self.isUnread)
-        writer.optional(10, self.tag)
-        writer.optional(9, self.channel)
-        writer.optional(8, self.needsHelpIn)
-        writer.repeated(7, self.priorities)
-        writer.repeated(6, self.requesters)
-        writer.optional(5, self.owner)
-        writer.optional(4, self.team)
-        writer.optional(3, self.queue)
-        writer.repeated(2, self.statuses)
-        writer.optional(1, self.scope)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.scope = try reader.optional(1)
-        self.statuses = try reader.repeated(2)
-        self.queue = try reader.optional(3)
-        self.team = try reader.optional(4)
-        self.owner = try reader.optional(5)
-        self.requesters = try reader.repeated(6)
-        self.priorities = try reader.repeated(7)
-        self.needsHelpIn = try reader.optional(8)
-        self.channel = try reader.optional(9)
-        self.tag = try reader.optional(10)
-        self.isUnread = try reader.plain(11)
-        self.words = try reader.optional(12)
-        self.mayBeOver = try reader.plain(13)
-        self.updatedSince = try reader.optional(14)
-        self.includesOthers = try reader.plain(15)
-        self.sort = try reader.plain(16)
-        self.after = try reader.optional(17)
-        self.limit = try reader.plain(18)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.scope == right.scope else { return false }
-        guard left.statuses == right.statuses else { return false }
-        guard left.queue == right.queue else { return false }
-        guard left.team == right.team else { return false }
-        guard left.owner == right.owner else { return false }
-        guard left.requesters == right.requesters else { return false }
-        guard left.priorities == right.priorities else { return false }
-        guard left.needsHelpIn == right.needsHelpIn else { return false }
-        guard left.channel == right.channel else { return false }
-        guard left.tag.hasSameBytes(as: right.tag) else { return false }
-        guard left.isUnread == right.isUnread else { return false }
-        guard left.words == right.words else { return false }
-        guard left.mayBeOver == right.mayBeOver else { return false }
-        guard left.updatedSince == right.updatedSince else { return false }
-        guard left.includesOthers == right.includesOthers else { return false }
-        guard left.sort == right.sort else { return false }
-        guard left.after == right.after else { return false }
-        guard left.limit == right.limit else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// A case's position in a sorted list. It is used in page tokens and to merge the results of several

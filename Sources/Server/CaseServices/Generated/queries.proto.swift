@@ -523,35 +523,187 @@ package struct ReadLetter: Hashable, Sendable, ProtoMessage {
 }
 
 /// A message to a customer, with the case data needed to compose the mail.
-package struct Letter: Hashable, Sendable, ProtoMessage {
-    package var record: CaseRecord
-    package var text: String
+package struct Letter: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var record: CaseRecord
+        internal var text: String
+        internal var mail: Interaction
+        internal var copy: UInt32
+        internal var writtenTo: [String]
+        internal var references: [String]
+        internal var isAnswer: Bool
+        internal var isAutomatic: Bool
+        internal var notice: String?
+        internal var solves: Bool
+        internal var language: String?
+        internal var forwarded: ForwardedMessage?
+        internal var subject: String
+        internal var history: [ForwardedMessage]
+
+        internal init(
+            record: CaseRecord,
+            text: String = "",
+            mail: Interaction,
+            copy: UInt32 = 0,
+            writtenTo: [String] = [],
+            references: [String] = [],
+            isAnswer: Bool = false,
+            isAutomatic: Bool = false,
+            notice: String? = nil,
+            solves: Bool = false,
+            language: String? = nil,
+            forwarded: ForwardedMessage? = nil,
+            subject: String = "",
+            history: [ForwardedMessage] = []
+        ) {
+            self.record = record
+            self.text = text
+            self.mail = mail
+            self.copy = copy
+            self.writtenTo = writtenTo
+            self.references = references
+            self.isAnswer = isAnswer
+            self.isAutomatic = isAutomatic
+            self.notice = notice
+            self.solves = solves
+            self.language = language
+            self.forwarded = forwarded
+            self.subject = subject
+            self.history = history
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(14, self.history)
+            writer.plain(13, self.subject)
+            writer.optional(12, self.forwarded)
+            writer.optional(11, self.language)
+            writer.plain(10, self.solves)
+            writer.optional(9, self.notice)
+            writer.plain(8, self.isAutomatic)
+            writer.plain(7, self.isAnswer)
+            writer.repeated(6, self.references)
+            writer.repeated(5, self.writtenTo)
+            writer.plain(4, self.copy)
+            writer.plain(3, self.mail)
+            writer.plain(2, self.text)
+            writer.plain(1, self.record)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.record = try reader.plain(1)
+            self.text = try reader.plain(2)
+            self.mail = try reader.plain(3)
+            self.copy = try reader.plain(4)
+            self.writtenTo = try reader.repeated(5)
+            self.references = try reader.repeated(6)
+            self.isAnswer = try reader.plain(7)
+            self.isAutomatic = try reader.plain(8)
+            self.notice = try reader.optional(9)
+            self.solves = try reader.plain(10)
+            self.language = try reader.optional(11)
+            self.forwarded = try reader.optional(12)
+            self.subject = try reader.plain(13)
+            self.history = try reader.repeated(14)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.record == right.record else { return false }
+            guard left.text.hasSameBytes(as: right.text) else { return false }
+            guard left.mail == right.mail else { return false }
+            guard left.copy == right.copy else { return false }
+            guard left.writtenTo.hasSameBytes(as: right.writtenTo) else { return false }
+            guard left.references.hasSameBytes(as: right.references) else { return false }
+            guard left.isAnswer == right.isAnswer else { return false }
+            guard left.isAutomatic == right.isAutomatic else { return false }
+            guard left.notice.hasSameBytes(as: right.notice) else { return false }
+            guard left.solves == right.solves else { return false }
+            guard left.language.hasSameBytes(as: right.language) else { return false }
+            guard left.forwarded == right.forwarded else { return false }
+            guard left.subject.hasSameBytes(as: right.subject) else { return false }
+            guard left.history == right.history else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.record.versionNeeded)
+            needed = max(needed, self.mail.versionNeeded)
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var record: CaseRecord {
+        get { box.value.record }
+        _modify { Box.makeUnique(&box); yield &box.value.record }
+    }
+    package var text: String {
+        get { box.value.text }
+        _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
     /// Message-ID, time and addresses.
-    package var mail: Interaction
+    package var mail: Interaction {
+        get { box.value.mail }
+        _modify { Box.makeUnique(&box); yield &box.value.mail }
+    }
     /// Identifies the recipient: 0 for the customer, otherwise a CC address. See `SentMail.copy`.
-    package var copy: UInt32
+    package var copy: UInt32 {
+        get { box.value.copy }
+        _modify { Box.makeUnique(&box); yield &box.value.copy }
+    }
     /// The addresses to which the customer sent the mail that this one replies to. They are needed
     /// because a queue may have several addresses.
-    package var writtenTo: [String]
+    package var writtenTo: [String] {
+        get { box.value.writtenTo }
+        _modify { Box.makeUnique(&box); yield &box.value.writtenTo }
+    }
     /// The Message-IDs of the case's earlier mails that the customer knows, oldest first.
-    package var references: [String]
+    package var references: [String] {
+        get { box.value.references }
+        _modify { Box.makeUnique(&box); yield &box.value.references }
+    }
     /// True if the message is part of the conversation: staff wrote it, or a timer sent it on their
     /// behalf. False for an acknowledgement.
-    package var isAnswer: Bool
+    package var isAnswer: Bool {
+        get { box.value.isAnswer }
+        _modify { Box.makeUnique(&box); yield &box.value.isAnswer }
+    }
     /// True if the message was not sent by a human.
-    package var isAutomatic: Bool
+    package var isAutomatic: Bool {
+        get { box.value.isAutomatic }
+        _modify { Box.makeUnique(&box); yield &box.value.isAutomatic }
+    }
     /// The notice that an AI agent wrote the mail. Nil if a human wrote it.
-    package var notice: String?
+    package var notice: String? {
+        get { box.value.notice }
+        _modify { Box.makeUnique(&box); yield &box.value.notice }
+    }
     /// True if the message carries a solution that awaits the customer's response.
-    package var solves: Bool
+    package var solves: Bool {
+        get { box.value.solves }
+        _modify { Box.makeUnique(&box); yield &box.value.solves }
+    }
     /// The customer's language, if their first contact indicates it.
-    package var language: String?
+    package var language: String? {
+        get { box.value.language }
+        _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
     /// The forwarded message, if this mail forwards one to a third party.
-    package var forwarded: ForwardedMessage?
+    package var forwarded: ForwardedMessage? {
+        get { box.value.forwarded }
+        _modify { Box.makeUnique(&box); yield &box.value.forwarded }
+    }
     /// The subject of the customer's first email. Empty if the case's title serves.
-    package var subject: String
+    package var subject: String {
+        get { box.value.subject }
+        _modify { Box.makeUnique(&box); yield &box.value.subject }
+    }
     /// The earlier messages that a new Cc recipient gets, newest first.
-    package var history: [ForwardedMessage]
+    package var history: [ForwardedMessage] {
+        get { box.value.history }
+        _modify { Box.makeUnique(&box); yield &box.value.history }
+    }
 
     package init(
         record: CaseRecord,
@@ -569,80 +721,15 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         subject: String = "",
         history: [ForwardedMessage] = []
     ) {
-        self.record = record
-        self.text = text
-        self.mail = mail
-        self.copy = copy
-        self.writtenTo = writtenTo
-        self.references = references
-        self.isAnswer = isAnswer
-        self.isAutomatic = isAutomatic
-        self.notice = notice
-        self.solves = solves
-        self.language = language
-        self.forwarded = forwarded
-        self.subject = subject
-        self.history = history
+        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(14, self.history)
-        writer.plain(13, self.subject)
-        writer.optional(12, self.forwarded)
-        writer.optional(11, self.language)
-        writer.plain(10, self.solves)
-        writer.optional(9, self.notice)
-        writer.plain(8, self.isAutomatic)
-        writer.plain(7, self.isAnswer)
-        writer.repeated(6, self.references)
-        writer.repeated(5, self.writtenTo)
-        writer.plain(4, self.copy)
-        writer.plain(3, self.mail)
-        writer.plain(2, self.text)
-        writer.plain(1, self.record)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.record = try reader.plain(1)
-        self.text = try reader.plain(2)
-        self.mail = try reader.plain(3)
-        self.copy = try reader.plain(4)
-        self.writtenTo = try reader.repeated(5)
-        self.references = try reader.repeated(6)
-        self.isAnswer = try reader.plain(7)
-        self.isAutomatic = try reader.plain(8)
-        self.notice = try reader.optional(9)
-        self.solves = try reader.plain(10)
-        self.language = try reader.optional(11)
-        self.forwarded = try reader.optional(12)
-        self.subject = try reader.plain(13)
-        self.history = try reader.repeated(14)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.record == right.record else { return false }
-        guard left.text.hasSameBytes(as: right.text) else { return false }
-        guard left.mail == right.mail else { return false }
-        guard left.copy == right.copy else { return false }
-        guard left.writtenTo.hasSameBytes(as: right.writtenTo) else { return false }
-        guard left.references.hasSameBytes(as: right.references) else { return false }
-        guard left.isAnswer == right.isAnswer else { return false }
-        guard left.isAutomatic == right.isAutomatic else { return false }
-        guard left.notice.hasSameBytes(as: right.notice) else { return false }
-        guard left.solves == right.solves else { return false }
-        guard left.language.hasSameBytes(as: right.language) else { return false }
-        guard left.forwarded == right.forwarded else { return false }
-        guard left.subject.hasSameBytes(as: right.subject) else { return false }
-        guard left.history == right.history else { return false }
-        return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.record.versionNeeded)
-        needed = max(needed, self.mail.versionNeeded)
-        return needed
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Lists one shard's mails that await delivery.
@@ -703,27 +790,53 @@ package struct ReadFigures: Hashable, Sendable, ProtoMessage {
 }
 
 /// The statistics of one group.
-package struct FigureRow: Hashable, Sendable, ProtoMessage {
-    package var group: FigureGroup
-    package var figures: CaseFigures
+package struct FigureRow: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var group: FigureGroup
+        internal var figures: CaseFigures
+
+        internal init(
+            group: FigureGroup,
+            figures: CaseFigures
+        ) {
+            self.group = group
+            self.figures = figures
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.figures)
+            writer.plain(1, self.group)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.group = try reader.plain(1)
+            self.figures = try reader.plain(2)
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var group: FigureGroup {
+        get { box.value.group }
+        _modify { Box.makeUnique(&box); yield &box.value.group }
+    }
+    package var figures: CaseFigures {
+        get { box.value.figures }
+        _modify { Box.makeUnique(&box); yield &box.value.figures }
+    }
 
     package init(
         group: FigureGroup,
         figures: CaseFigures
     ) {
-        self.group = group
-        self.figures = figures
+        box = Box(Fields(group: group, figures: figures))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.figures)
-        writer.plain(1, self.group)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.group = try reader.plain(1)
-        self.figures = try reader.plain(2)
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
