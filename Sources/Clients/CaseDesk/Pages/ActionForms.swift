@@ -151,7 +151,7 @@ struct ActionForms {
             }
             return area(phrases.solutionNote, isRequired: false)
         case .reason, .party:
-            let title = field == .party ? phrases.whom : phrases.reason
+            let title = field == .party ? phrases.whom : phrases.reasonLabel
             return
                 #"<label>\#(title)<input name="\#(field.rawValue)" value="\#(value)" required></label>"#
         case .to:

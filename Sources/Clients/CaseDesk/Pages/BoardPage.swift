@@ -139,9 +139,9 @@ struct BoardPage {
 extension Phrases {
     func word(for presence: PrincipalPresence?) -> String {
         switch presence {
-        case .available: available
-        case .away: away
-        case .offline, nil: offline
+        case .available: self.available
+        case .away: self.away
+        case .offline, nil: self.offline
         }
     }
 }

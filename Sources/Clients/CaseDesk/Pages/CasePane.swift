@@ -43,7 +43,7 @@ struct CasePane {
             <main class="talk">\(header(facts))
             <div class="log" tabindex="0" role="region" aria-label="\(phrases.history)">
             <ol class="entries" id="log">\(cut)\(log.entries(opened.entries))</ol></div>\(notice(log))\(recipients.missing)\(composer)</main>
-            <aside class="about" id="about" aria-label="\(phrases.customer)"><a class="button icon bare close" href="#"
+            <aside class="about" id="about" aria-label="\(phrases.customerLabel)"><a class="button icon bare close" href="#"
             aria-label="\(phrases.hide)">\(Icon.close.html())</a>\(facts.html)</aside>
             """
     }
@@ -70,7 +70,7 @@ struct CasePane {
             <div class="facts">\(channel)\(Frame.status(record.status, phrases)) · <b class="cut">\(owner)</b>
             \(record.noAnswer ? #"<span class="soon">\#(phrases.noReplyCame)</span>"# as HTML : .nothing)
             \(record.helpCalls.isEmpty ? CaseRow.promise(record, phrases, at: session.now) : CaseRow.help(record, phrases))</div><div class="moves">\(moves.html)</div></div>
-            <a class="button icon bare about-case" href="#about" aria-label="\(phrases.customer)" title="\(phrases.customer)">\
+            <a class="button icon bare about-case" href="#about" aria-label="\(phrases.customerLabel)" title="\(phrases.customerLabel)">\
             \(Icon.person.html())</a>\(readers)</header>
             """
     }

@@ -238,9 +238,9 @@ extension Phrases {
 
     func word(for reason: CaseHelpReason?) -> String {
         switch reason {
-        case .answerLate: answerLate
-        case .solutionLate: solutionLate
-        case .urgent: isUrgent
+        case .answerLate: self.answerLate
+        case .solutionLate: self.solutionLate
+        case .urgent: self.isUrgent
         case nil: ""
         }
     }
@@ -249,6 +249,6 @@ extension Phrases {
     func customer(of record: CaseDetails) -> String {
         let requester = record.requester
         return [requester.name, requester.address, requester.phone, requester.principal.rawValue]
-            .first { !$0.isEmpty } ?? customer
+            .first { !$0.isEmpty } ?? self.customerLabel
     }
 }

@@ -65,7 +65,7 @@ struct CustomerDesk: Sendable {
     private var newCase: HTML {
         """
         <form class="composer ask-you" method="post" action="/my">\(Frame.hidden("key", client.makeKey()))
-        <h2>\(phrases.newCase)</h2><label>\(phrases.subject)<input name="title" required></label>
+        <h2>\(phrases.newCase)</h2><label>\(phrases.subjectLabel)<input name="title" required></label>
         <label>\(phrases.matter)<textarea name="text" required></textarea></label>
         <footer><button class="primary">\(phrases.send)</button></footer>\(MessageBody.filePicker(phrases, takesPhotos: true))</form>
         """

@@ -168,7 +168,7 @@ struct DeskPage {
             <details class="move"><summary>\(phrases.handOver)</summary>
             <form method="post" action="/relieve/\(path)"><label>\(phrases.whom)<select name="agent">
             <option value="">\(phrases.backToQueue)</option>\(options)</select></label>
-            <label>\(phrases.reason)<input name="reason"></label>
+            <label>\(phrases.reasonLabel)<input name="reason"></label>
             <button class="primary">\(phrases.handOver)</button></form></details>
             """
     }

@@ -223,10 +223,10 @@ extension Phrases {
 
     func word(for channel: CaseChannel?) -> String {
         switch channel {
-        case .email: byMail
-        case .chat: byChat
-        case .call: byCall
-        case .api, nil: byWeb
+        case .email: self.byMail
+        case .chat: self.byChat
+        case .call: self.byCall
+        case .api, nil: self.byWeb
         }
     }
 }

@@ -1,5 +1,5 @@
-extension Phrases {
-    static let english = Phrases(
+extension Catalogue {
+    static let english = Catalogue(
         code: "en",
         signIn: "Sign in",
         signOut: "Sign out",
@@ -53,7 +53,7 @@ extension Phrases {
         byCall: "Call",
         byWeb: "Web",
         earlier: "Show everything",
-        customer: "Customer",
+        customerLabel: "Customer",
         otherCases: "Other cases",
         history: "History",
         queue: "Queue",
@@ -115,7 +115,7 @@ extension Phrases {
         bin: "Bin",
         noWayBack: "There is no way back",
         erased: "will be erased",
-        reason: "Reason",
+        reasonLabel: "Reason",
         message: "Message to the customer",
         solutionNote: "Resolution note (internal, optional)",
         closeNotes: "Close notes (internal)",
@@ -167,7 +167,7 @@ extension Phrases {
         toRead: "To read",
         closedNow: "This case is closed. If you need more help, reply to one of our emails.",
         newCase: "New case",
-        subject: "Subject",
+        subjectLabel: "Subject",
         publicSubject: "Subject (the customer sees it)",
         howWasIt: "How did we do? 1 is bad, 5 is good.",
         thanks: "Thank you for your answer.",

@@ -34,22 +34,22 @@ extension Phrases {
     /// Describes a sender's role in a case.
     func words(for kind: CaseSenderKind?, sender: String, customer: String) -> String {
         switch kind {
-        case .customer: isCustomerToo.replacing("{name}", with: customer)
-        case .participant: belongsToThis.replacing("{name}", with: sender)
-        case .machine: aMachine
-        default: unmarked
+        case .customer: self.isCustomerToo.replacing("{name}", with: customer)
+        case .participant: self.belongsToThis.replacing("{name}", with: sender)
+        case .machine: self.aMachine
+        default: self.unmarked
         }
     }
 
     /// The label of a case field in the history. A custom field is shown by its own name.
     func title(ofField name: String) -> String {
         switch name {
-        case "title": subject
-        case "priority": priority
-        case "requester", "requester.name": customer
-        case "requester.address": address
-        case "requester.phone": phone
-        case "tag": tags
+        case "title": self.subjectLabel
+        case "priority": self.priority
+        case "requester", "requester.name": self.customerLabel
+        case "requester.address": self.address
+        case "requester.phone": self.phone
+        case "tag": self.tags
         default: name.hasPrefix("fields.") ? String(name.dropFirst(7)) : name
         }
     }
@@ -58,13 +58,13 @@ extension Phrases {
     func title(ofSetting name: String) -> String {
         switch name {
         case "name", "display_name": self.name
-        case "role": role
-        case "teams", "team": team
-        case "queues": queues
-        case "addresses": address
-        case "phones": phone
-        case "maximum": maximum
-        case "presence": presence
+        case "role": self.role
+        case "teams", "team": self.team
+        case "queues": self.queues
+        case "addresses": self.address
+        case "phones": self.phone
+        case "maximum": self.maximum
+        case "presence": self.presence
         default: name.replacing("_", with: "-")
         }
     }

@@ -1,5 +1,5 @@
 /// All user interface text in one language. A missing translation is a compile error.
-struct Phrases: Sendable {
+struct Catalogue: Sendable {
     let code: String
     // Signing in
     let signIn: String, signOut: String, tokenHint: String, tokenUnknown: String, signInAs: String
@@ -19,7 +19,7 @@ struct Phrases: Sendable {
     // A case
     let nobody: String, closes: String, back: String, noteMark: String
     let channel: String, byMail: String, byChat: String, byCall: String, byWeb: String
-    let earlier: String, customer: String, otherCases: String, history: String
+    let earlier: String, customerLabel: String, otherCases: String, history: String
     let queue: String, priority: String, tags: String, onItsWay: String, notDelivered: String
     let folded: String, files: String, delivered: String, acknowledged: String
     let change: String, changeCustomer: String, newTag: String, remove: String, search: String
@@ -42,7 +42,7 @@ struct Phrases: Sendable {
     let needsHelp: String, answerLate: String, solutionLate: String, isUrgent: String
     let bin: String, noWayBack: String
     let erased: String
-    let reason: String, message: String, solutionNote: String, closeNotes: String
+    let reasonLabel: String, message: String, solutionNote: String, closeNotes: String
     let whom: String, until: String
     let openEnd: String, aSupervisor: String
     let hours: String, days: String
@@ -62,7 +62,7 @@ struct Phrases: Sendable {
         you: String
     let find: String, phone: String, matter: String, cancel: String
     let withdraw: String, toRead: String
-    let closedNow: String, newCase: String, subject: String, publicSubject: String
+    let closedNow: String, newCase: String, subjectLabel: String, publicSubject: String
     let howWasIt: String, thanks: String
     // Assigning cases to agents
     let available: String, away: String, offline: String, presence: String, takeCases: String
@@ -85,6 +85,22 @@ struct Phrases: Sendable {
     let clockAhead: String, clockShows: String, timeInForce: String, clockHint: String
     let clockWrong: String, clockRight: String
     let isSwedish: Bool
+}
+
+/// A language's catalogue, by reference. Every page holds one, and a copy of the catalogue itself
+/// takes a retain for each text.
+@dynamicMemberLookup
+final class Phrases: Sendable {
+    static let english = Phrases(.english)
+    static let swedish = Phrases(.swedish)
+
+    private let catalogue: Catalogue
+
+    private init(_ catalogue: Catalogue) { self.catalogue = catalogue }
+
+    subscript(dynamicMember text: KeyPath<Catalogue, String>) -> String { catalogue[keyPath: text] }
+
+    var isSwedish: Bool { catalogue.isSwedish }
 
     static func of(_ acceptLanguage: String?) -> Phrases {
         let first = acceptLanguage?.prefix { $0 != "," && $0 != ";" && $0 != "-" }.lowercased()

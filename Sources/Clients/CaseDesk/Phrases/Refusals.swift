@@ -4,7 +4,7 @@ extension Phrases {
     /// Returns a message for the user, based on the error's kind. The error's own message is meant
     /// for programs and logs.
     func refusal(_ error: CaseClientError) -> String {
-        guard let kind = CaseErrorKind(rawValue: error.kind) else { return failed }
+        guard let kind = CaseErrorKind(rawValue: error.kind) else { return self.failed }
         let isMissing = kind == .invalidRequest && error.message.hasSuffix("is required")
         let words = Self.words(for: isMissing ? .missing : kind)
         let text = isSwedish ? words.1 : words.0
@@ -140,19 +140,19 @@ extension Phrases {
     /// Returns the form label for a request field, or nil if no form has that field.
     private func field(_ path: String) -> String? {
         switch path.split(separator: ".").last?.prefix(while: { $0 != "[" }) {
-        case "name", "display_name": name
-        case "address", "addresses", "requester_address": address
-        case "phone", "requester_phone": phone
-        case "title": subject
-        case "text", "message", "question": message
-        case "note": solutionNote
-        case "notes": closeNotes
-        case "requester": customer
-        case "reason": reason
-        case "party", "agent": whom
-        case "queue": queue
-        case "tag", "tags": tags
-        case "words": find
+        case "name", "display_name": self.name
+        case "address", "addresses", "requester_address": self.address
+        case "phone", "requester_phone": self.phone
+        case "title": self.subjectLabel
+        case "text", "message", "question": self.message
+        case "note": self.solutionNote
+        case "notes": self.closeNotes
+        case "requester": self.customerLabel
+        case "reason": self.reasonLabel
+        case "party", "agent": self.whom
+        case "queue": self.queue
+        case "tag", "tags": self.tags
+        case "words": self.find
         default: nil
         }
     }

@@ -1,5 +1,5 @@
-extension Phrases {
-    static let swedish = Phrases(
+extension Catalogue {
+    static let swedish = Catalogue(
         code: "sv",
         signIn: "Logga in",
         signOut: "Logga ut",
@@ -53,7 +53,7 @@ extension Phrases {
         byCall: "Samtal",
         byWeb: "Webb",
         earlier: "Visa allt",
-        customer: "Kund",
+        customerLabel: "Kund",
         otherCases: "Andra ärenden",
         history: "Historik",
         queue: "Kö",
@@ -116,7 +116,7 @@ extension Phrases {
         bin: "Papperskorg",
         noWayBack: "Det går inte att ångra",
         erased: "raderas för gott",
-        reason: "Orsak",
+        reasonLabel: "Orsak",
         message: "Meddelande till kunden",
         solutionNote: "Lösning (intern anteckning, valfri)",
         closeNotes: "Avslutsanteckning (intern)",
@@ -168,7 +168,7 @@ extension Phrases {
         toRead: "Att läsa",
         closedNow: "Ärendet är stängt. Svara på ett av våra mejl om du behöver mer hjälp.",
         newCase: "Nytt ärende",
-        subject: "Ämne",
+        subjectLabel: "Ämne",
         publicSubject: "Ämne (kunden ser det)",
         howWasIt: "Hur nöjd är du med hjälpen? 1 är missnöjd, 5 är nöjd.",
         thanks: "Tack för ditt svar.",
