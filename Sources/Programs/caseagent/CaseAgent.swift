@@ -1,6 +1,8 @@
 import ArgumentParser
 import CaseClient
-import Foundation
+import Dispatch
+import FoundationEssentials
+import Glibc
 import Primitives
 
 /// `caseagent`: a simple AI agent that serves as a starting point and as an example.
@@ -81,7 +83,7 @@ struct CaseAgent: AsyncParsableCommand {
         }
         let known = try Texts(folder: texts)
         let token = try Fault.reading(tokenFile)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
+            .filter { !$0.isWhitespace }
         let standard = "casenode-data/tls/ca.pem"
         let ca = ca ?? (FileManager.default.fileExists(atPath: standard) ? standard : nil)
         let client = try CaseClient(

@@ -1,5 +1,7 @@
 import CCurl
-import Foundation
+import Dispatch
+import FoundationEssentials
+import Glibc
 
 /// A client for the common chat completion API: `POST URL/chat/completions`.
 struct LanguageModel {

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// An error with a human-readable description.
 struct Fault: Error, CustomStringConvertible {
@@ -49,7 +49,8 @@ struct Texts {
             let path = "\(folder)/\(name)"
             let text = try Fault.reading(path)
             let lines = text.split(separator: "\n", maxSplits: 1, omittingEmptySubsequences: false)
-            let answer = lines.dropFirst().first?.trimmingCharacters(in: .whitespacesAndNewlines)
+            let answer = lines.dropFirst().first?.drop(while: \.isWhitespace)
+                .reversed().drop(while: \.isWhitespace).reversed()
             guard let about = lines.first, about.contains(where: { !$0.isWhitespace }),
                 let answer, !answer.isEmpty
             else {
@@ -58,7 +59,7 @@ struct Texts {
             guard text.utf8.count <= Self.bytesMax else {
                 throw Fault("\(path): has more than \(Self.bytesMax) bytes")
             }
-            return Text(path: path, words: Self.words(in: String(about)), answer: answer)
+            return Text(path: path, words: Self.words(in: String(about)), answer: String(answer))
         }
         guard !texts.isEmpty else { throw Fault("\(folder): there is no text in it") }
     }

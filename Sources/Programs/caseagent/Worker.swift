@@ -1,5 +1,6 @@
 import CaseClient
-import Foundation
+import FoundationEssentials
+import Glibc
 import Primitives
 
 /// Processes the agent's cases, one at a time.

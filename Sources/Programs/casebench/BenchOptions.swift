@@ -1,6 +1,6 @@
 import ArgumentParser
 import CaseClient
-import Foundation
+import FoundationEssentials
 import Primitives
 
 /// The options shared by all workloads.
@@ -103,7 +103,7 @@ struct BenchOptions: ParsableArguments {
             throw ValidationError("--admin-token-file: \(adminTokenFile) can't be read")
         }
         let token = String(decoding: bytes, as: UTF8.self)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
+            .filter { !$0.isWhitespace }
         let standard = "casenode-data/tls/ca.pem"
         let ca = ca ?? (FileManager.default.fileExists(atPath: standard) ? standard : nil)
         let security: CaseClientSecurity =

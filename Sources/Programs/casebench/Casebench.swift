@@ -1,6 +1,7 @@
 import ArgumentParser
 import CaseClient
-import Foundation
+import FoundationEssentials
+import Glibc
 import Primitives
 
 /// Generates load from a separate process, then verifies that the cluster stored every acknowledged
@@ -231,10 +232,7 @@ extension BenchOptions {
     }
 
     static func say(_ line: String) {
-        do {
-            try FileHandle.standardError.write(contentsOf: Data((line + "\n").utf8))
-        } catch {
-            // Progress output is optional, so write errors are ignored.
-        }
+        // Progress output is optional, so write errors are ignored.
+        _ = write(STDERR_FILENO, line + "\n", line.utf8.count + 1)
     }
 }

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// One measured round.
 struct Round: Codable, Sendable {
@@ -29,14 +29,9 @@ struct Round: Codable, Sendable {
 
     /// A human-readable summary of the round.
     var line: String {
-        let rate = String(format: "%.0f", operationsPerSecond)
-        let times = String(
-            format: "p50 %.2f ms, p99 %.2f ms, p99.9 %.2f ms, longest %.2f ms",
-            p50Ms,
-            p99Ms,
-            p999Ms,
-            maxMs
-        )
+        let rate = String(Int(operationsPerSecond.rounded()))
+        let times = [("p50", p50Ms), ("p99", p99Ms), ("p99.9", p999Ms), ("longest", maxMs)]
+            .map { "\($0) \(($1 * 100).rounded() / 100) ms" }.joined(separator: ", ")
         let failed = errors.values.reduce(0, +)
         return "\(rate) operations/s, \(times), \(failed) errors"
     }
@@ -143,6 +138,6 @@ struct Machine: Codable, Sendable {
         guard let line = lines.first(where: { $0.hasPrefix("model name") }),
             let colon = line.firstIndex(of: ":")
         else { return "" }
-        return line[line.index(after: colon)...].trimmingCharacters(in: .whitespaces)
+        return String(line[line.index(after: colon)...].drop(while: \.isWhitespace))
     }
 }
