@@ -59,7 +59,7 @@ package final class Node: Service, Sendable {
     private let work: Task<Void, Never>
     private let server: RPCServer
     private let health: HealthService
-    private let operations: Operations
+    let operations: Operations
 
     /// Opens or creates the data directory, recovers its state or bootstraps a new cluster, and
     /// starts listening.
@@ -199,7 +199,7 @@ package final class Node: Service, Sendable {
             system: context.system,
             clock: context.clock,
             peers: peers,
-            meters: parts.meters,
+            metrics: parts.metrics,
             logger: parts.logger,
             zones: ZoneFiles.rules,
             read: { [context] in context.readDispatch($0, from: $1, $2) }
@@ -220,7 +220,7 @@ package final class Node: Service, Sendable {
             mailSecretPath: configuration.mailSecretPath,
             scratchPath: parts.directory.scratchPath,
             machineProblems: { parts.machineProblems },
-            meters: parts.meters,
+            metrics: parts.metrics,
             logger: parts.logger
         )
         factory.hear(features.listeners + [coordinator])
@@ -271,7 +271,7 @@ package final class Node: Service, Sendable {
         )
         reconciler.start()
         work = Task { [features] in await features.work() }
-        let livenessCheck = LivenessCheck(loops: group, log: log, meters: parts.meters)
+        let livenessCheck = LivenessCheck(loops: group, log: log, metrics: parts.metrics)
         let readerCheck = LivenessCheck(readers: parts.readers)
         operations.health.started(
             NodeHealth.Running(
@@ -279,6 +279,7 @@ package final class Node: Service, Sendable {
                 readerCheck: readerCheck,
                 context: context,
                 metrics: MetricSources(
+                    registry: parts.metrics,
                     meters: parts.meters,
                     calls: parts.calls,
                     context: context,

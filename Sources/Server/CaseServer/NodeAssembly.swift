@@ -26,7 +26,8 @@ final class NodeAssembly: Sendable {
     let ticker: ReplicaTicker
     let phases: PhaseReport?
     let certificates: CertificateWatch
-    let meters = NodeMeters()
+    let metrics = MetricRegistry()
+    let meters: ReplicaMeters
     let calls: CallMeters
     let places: ListenerPlaces
     let receivers = ReceiverTable()
@@ -47,7 +48,8 @@ final class NodeAssembly: Sendable {
         self.directory = directory
         self.logger = logger
         certificates = CertificateWatch(logger: logger)
-        calls = CallMeters(log: RateLimitedLogger(logger))
+        meters = ReplicaMeters(metrics)
+        calls = CallMeters(metrics, log: RateLimitedLogger(logger))
         phases =
             configuration.phaseReportPath.isEmpty
             ? nil : PhaseReport(path: configuration.phaseReportPath)

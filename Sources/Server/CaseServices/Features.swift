@@ -42,7 +42,7 @@ package final class Features: Sendable {
     ///     none.
     ///   - scratchPath: the directory for temporary copies of stores.
     ///   - machineProblems: returns the problems of this node's disk and certificates.
-    ///   - meters: the metrics that count sent mail.
+    ///   - metrics: receives the features' meters.
     ///   - logger: receives messages for the operator.
     package init(
         _ context: ServiceContext,
@@ -51,7 +51,7 @@ package final class Features: Sendable {
         mailSecretPath: String,
         scratchPath: String,
         machineProblems: @escaping @Sendable () -> [Problem],
-        meters: NodeMeters,
+        metrics: MetricRegistry,
         logger: Logger
     ) {
         self.context = context
@@ -68,7 +68,7 @@ package final class Features: Sendable {
         mailboxes = MailboxReaders(
             accounts: accounts,
             intake: intake,
-            meters: meters,
+            metrics: metrics,
             log: RateLimitedLogger(logger)
         )
         coordinator.mailboxes.withLock { [mailboxes] in $0 = mailboxes }
@@ -77,7 +77,7 @@ package final class Features: Sendable {
             context: context,
             accounts: accounts,
             sentCopies: sentCopies,
-            meters: meters,
+            metrics: metrics,
             logger: logger
         )
         rules = ServiceRules(context: context, log: RateLimitedLogger(logger))

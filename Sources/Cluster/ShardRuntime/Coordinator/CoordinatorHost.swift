@@ -50,9 +50,23 @@ package final class CoordinatorHost: ShardListener {
     private let shards: [any CoordinatedShard]
     private let system: GroupRoute<SystemMachine>
     private let clock: SystemClock
+    private enum SweepOutcome: String, CaseIterable { case done, failed }
+
     private let logger: Logger
     private let peers: any PeerClient
-    private let meters: NodeMeters
+    private let sweeps = LabeledCounter<SweepOutcome>(
+        "casecluster_sweeps_total",
+        "Sweeps that the coordinator on this node told shards: done, or failed (told again later).",
+        by: "outcome"
+    )
+    private let sweptCases = Counter(
+        "casecluster_swept_cases_total",
+        "Cases that those sweeps closed or archived."
+    )
+    private let sweepLateness = Histogram(
+        "casecluster_sweep_lateness_seconds",
+        "Seconds from when a shard fell due to the end of the sweep, by the coordinator on this node."
+    )
     private let zones: @Sendable (String) -> ZoneRules?
     private let read: Reading
     private let presenceTimes: PresenceTimes
@@ -68,7 +82,7 @@ package final class CoordinatorHost: ShardListener {
     ///   - system: The system group, whose leader is the coordinator.
     ///   - clock: The node's clock.
     ///   - peers: The client for calling other nodes.
-    ///   - meters: The metrics that count sweeps.
+    ///   - metrics: Receives the meters of sweeps.
     ///   - logger: Logs coordinator changes.
     ///   - zones: Looks up a time zone's rules by name. Returns nil for an unknown zone.
     ///   - read: Reads a shard's cases, regardless of which node leads it.
@@ -79,7 +93,7 @@ package final class CoordinatorHost: ShardListener {
         system: GroupRoute<SystemMachine>,
         clock: SystemClock,
         peers: any PeerClient,
-        meters: NodeMeters,
+        metrics: MetricRegistry,
         logger: Logger,
         zones: @escaping @Sendable (String) -> ZoneRules?,
         read: @escaping Reading,
@@ -90,7 +104,7 @@ package final class CoordinatorHost: ShardListener {
         self.system = system
         self.clock = clock
         self.peers = peers
-        self.meters = meters
+        metrics.register(sweeps, sweptCases, sweepLateness)
         self.logger = logger
         self.zones = zones
         self.read = read
@@ -328,9 +342,9 @@ package final class CoordinatorHost: ShardListener {
         case .offer, .endReservations: return
         default: break
         }
-        guard case .page(let count, _, let next) = answer else { return meters.sweepsFailed.add() }
-        meters.sweepsTold.add()
-        meters.sweptCases.add(UInt64(count))
+        guard case .page(let count, _, let next) = answer else { return sweeps.add(.failed) }
+        sweeps.add(.done)
+        sweptCases.add(UInt64(count))
         switch command {
         case .sweep: break
         case .sweepReadMail(_, let asOf, _, _, _):
@@ -340,7 +354,7 @@ package final class CoordinatorHost: ShardListener {
         }
         if count > 0, let due = state.value.due[shard] {
             let late = max(0, clock.now().rawValue - due.rawValue)
-            meters.sweepLateness.observe(nanoseconds: UInt64(late) * 1_000_000)
+            sweepLateness.observe(nanoseconds: UInt64(late) * 1_000_000)
         }
         state.value.due[shard] = next
     }

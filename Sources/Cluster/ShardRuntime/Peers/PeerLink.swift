@@ -92,7 +92,7 @@ package final class PeerLink: Sendable {
     package var isOpen: Bool { shared.withLock { $0.isOpen } }
 
     /// The link's lifetime counters and its current state, for metrics.
-    package var figures: (sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool) {
+    package var statistics: (sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool) {
         shared.withLock { ($0.sentBytes, $0.opened, $0.outbox.dropped, $0.isOpen) }
     }
 

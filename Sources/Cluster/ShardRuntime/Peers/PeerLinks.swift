@@ -142,12 +142,14 @@ package final class PeerLinks: PeerTransport {
     }
 
     /// The metrics of each link, sorted by peer.
-    package var figures:
+    package var statistics:
         [(node: NodeID, sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool)]
     {
         state.withLock { $0.links }.sorted { $0.key < $1.key }.map { node, link in
-            let figures = link.figures
-            return (node, figures.sentBytes, figures.opened, figures.dropped, figures.isOpen)
+            let statistics = link.statistics
+            return (
+                node, statistics.sentBytes, statistics.opened, statistics.dropped, statistics.isOpen
+            )
         }
     }
 

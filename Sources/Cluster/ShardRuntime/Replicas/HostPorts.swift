@@ -50,7 +50,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     private let peers: any PeerTransport
     private let eventLoop: any EventLoop
     private let onFailure: @Sendable (any Error) -> Void
-    private let meters: NodeMeters
+    private let meters: ReplicaMeters
     private let observer: (any ReplicaObserver)?
     private let queue: Mutex<ApplyQueue<Ticket>>
     package let snapshots: SnapshotTraffic
@@ -113,7 +113,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     package func apply(_ entries: [DeliveredEntry<Ticket>]) {
         observer?.delivered(entries.map { $0.entry }, of: group)
-        let now = NodeMeters.now()
+        let now = SystemClock.monotonicNanoseconds()
         for entry in entries {
             guard case .command(_, at: let began) = entry.ticket else { continue }
             meters.commit.observe(nanoseconds: now - min(began, now))
@@ -190,12 +190,12 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     private func carryOut(_ batch: [DeliveredEntry<Ticket>]) throws {
         guard !batch.isEmpty else { return }
-        let began = NodeMeters.now()
+        let began = SystemClock.monotonicNanoseconds()
         let answers = try machine.apply(
             batch.map { $0.entry }
         )
         precondition(answers.count == batch.count, "one answer for each entry")
-        meters.apply.observe(nanoseconds: NodeMeters.now() - began)
+        meters.apply.observe(nanoseconds: SystemClock.monotonicNanoseconds() - began)
         meters.applied.add(UInt64(batch.count))
         // Record the batch as applied before replying. The caller may read its write right after
         // the reply. That read triggers a commit only if `queue` knows that the open transaction
@@ -355,7 +355,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     }
 
     package func failed(_ ticket: Ticket, _ failure: ReplicaFailure) {
-        meters.count(failure)
+        meters.failed.add(failure.reason)
         switch ticket {
         case .command(let reply, _): reply(.failure(failure))
         case .read(let reply): reply(failure)

@@ -117,7 +117,7 @@ extension ReplicaHost {
             return inbox.requests
         }
         guard count < Self.inboxMax else {
-            meters.count(.overloaded(inFlight: count, limit: Self.inboxMax))
+            meters.failed.add(.overloaded)
             return request.fail(.overloaded(inFlight: count, limit: Self.inboxMax))
         }
         submit(.request(request))

@@ -56,7 +56,7 @@ extension ReplicaHost {
         case .snapshotMade(let info): take(copy: info, &state)
         case .snapshotProgressed(let node): state.driver.snapshotProgressed(to: node)
         case .snapshotSent(let id, let node, let arrived):
-            (arrived ? meters.snapshotsArrived : meters.snapshotsFailed).add()
+            meters.snapshotsSent.add(arrived ? .arrived : .failed)
             state.driver.snapshotSent(id, to: node, arrived: arrived)
         case .unreachable(let node): state.driver.reportUnreachable(node)
         case .transfer(let node, let reply): reply(state.driver.transferLeadership(to: node))
@@ -231,7 +231,10 @@ extension ReplicaHost {
             state.lastStamp = max(state.lastStamp, clock.now(), machine.time)
             let payload = machine.encode(command, at: state.lastStamp)
             meters.proposed.add()
-            state.driver.propose(payload, ticket: .command(reply, at: NodeMeters.now()))
+            state.driver.propose(
+                payload,
+                ticket: .command(reply, at: SystemClock.monotonicNanoseconds())
+            )
         case .read(let reply): state.driver.read(ticket: .read(reply))
         case .readIndex(let reply): state.driver.readIndex(ticket: .readIndex(reply))
         case .change(let change, let reply): state.driver.propose(change, ticket: .change(reply))
@@ -282,7 +285,7 @@ extension ReplicaHost {
     }
 
     private func fail(_ request: Request, _ failure: ReplicaFailure) {
-        meters.count(failure)
+        meters.failed.add(failure.reason)
         request.fail(failure)
     }
 

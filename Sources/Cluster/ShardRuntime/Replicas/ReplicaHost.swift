@@ -164,7 +164,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     package let checkpointTicks: Int64
     package let ports: HostPorts<Machine>
     package let onCheckpoint: (@Sendable (LogPhaseEdge) -> Void)?
-    package let meters: NodeMeters
+    package let meters: ReplicaMeters
     package let observer: (any ReplicaObserver)?
     package let inbox = Mutex(Inbox())
     package let state: NIOLoopBoundBox<LoopCell?>
@@ -202,7 +202,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         package var checkpointMilliseconds: Int
         /// Called when a checkpoint begins and when it ends.
         package var onCheckpoint: (@Sendable (LogPhaseEdge) -> Void)?
-        package var meters: NodeMeters
+        package var meters: ReplicaMeters
         package var observer: (any ReplicaObserver)?
         package var onFailure: @Sendable (any Error) -> Void
 
@@ -218,7 +218,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
             checkpointEntries: Int,
             checkpointMilliseconds: Int,
             onCheckpoint: (@Sendable (LogPhaseEdge) -> Void)? = nil,
-            meters: NodeMeters = NodeMeters(),
+            meters: ReplicaMeters = ReplicaMeters(),
             observer: (any ReplicaObserver)? = nil,
             onFailure: @escaping @Sendable (any Error) -> Void
         ) {

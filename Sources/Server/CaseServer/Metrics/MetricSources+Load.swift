@@ -6,16 +6,16 @@ extension MetricSources {
     /// Returns the node's main load statistics for display to an operator. They are a subset of
     /// `/metrics`.
     func load() async throws -> PBLoadResponse {
-        let groups = try await context.figures()
+        let groups = try await context.groupStatistics()
         let (commit, sync) = (meters.commit.value, meters.logSync.value)
-        let process = ProcessFigures(dataDirectory: dataDirectory)
-        let now = NodeMeters.now()
+        let process = ProcessStatistics(dataDirectory: dataDirectory)
+        let now = SystemClock.monotonicNanoseconds()
         return PBLoadResponse.with {
             $0.nodeID = context.node.rawValue
             $0.clockNs = now
             $0.uptimeMs = UInt64(max(0, Double(SystemClock.wall().rawValue) - startedAt * 1_000))
             $0.objections = health.objections
-            $0.calls = calls.all.reduce(0) { $0 + $1.method.ended.value.count }
+            $0.calls = calls.ended
             $0.callsOpen = calls.open
             $0.connections = UInt64(connections())
             $0.commands = meters.proposed.value
@@ -34,22 +34,22 @@ extension MetricSources {
 }
 
 extension PBGroupLoad {
-    init(_ figures: GroupFigures) {
+    init(_ statistics: GroupStatistics) {
         self.init()
-        let status = figures.status
+        let status = statistics.status
         group = status.group.rawValue
         leader = status.lead.rawValue
-        leads = figures.isReady && status.lead == status.id
+        leads = statistics.isReady && status.lead == status.id
         term = status.term.rawValue
         commitIndex = status.commit.rawValue
         appliedIndex = status.applied.rawValue
-        lags = figures.lags.map { lag in
+        lags = statistics.lags.map { lag in
             PBMemberLag.with {
                 $0.nodeID = lag.node.rawValue
                 $0.entries = lag.entries
             }
         }
-        storeBytes = figures.storeBytes + figures.storeWALBytes
-        silentMs = figures.silentMilliseconds ?? -1
+        storeBytes = statistics.storeBytes + statistics.storeWALBytes
+        silentMs = statistics.silentMilliseconds ?? -1
     }
 }

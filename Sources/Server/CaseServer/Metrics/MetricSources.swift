@@ -3,15 +3,14 @@ import CaseModel
 import CaseServices
 import HTTP2Transport
 import Primitives
-import RPC
 import RaftCore
-import ReplicaDriver
 import ShardRuntime
 
-/// The sources of metrics: counters that are updated as events happen, and state that is read on
-/// request.
+/// Builds the `/metrics` page from the registered meters and from gauges, which read the node's
+/// state on request. A gauge is declared where its value is read: here, or in an extension.
 struct MetricSources: Sendable {
-    let meters: NodeMeters
+    let registry: MetricRegistry
+    let meters: ReplicaMeters
     let calls: CallMeters
     let context: ServiceContext
     let log: LogWriter
@@ -26,171 +25,159 @@ struct MetricSources: Sendable {
     /// When the node started, in seconds since 1970.
     let startedAt: Double
 
-    /// Renders the `/metrics` page.
-    func page() async throws -> String {
+    func page() async throws -> MetricPage {
         var page = MetricPage()
-        let groups = try await context.figures()
-        addNode(&page)
-        for group in groups { add(group, &page) }
-        addReplication(&page)
-        addCommands(&page)
-        addCalls(&page)
-        addStorage(groups, &page)
-        addCoordination(&page)
-        page.add(.mails, "taken", value: meters.mailsTaken.value)
-        page.add(.mails, "refused", value: meters.mailsRefused.value)
-        page.add(.mails, "postponed", value: meters.mailsPostponed.value)
-        page.add(.mailboxProblems, "unreadable", value: meters.mailboxFailures.value)
-        page.add(.mailboxProblems, "refused", value: meters.mailboxRefusals.value)
-        page.add(.relayFailures, value: meters.relayFailures.value)
-        let mailboxes = context.system.machine.state.mailboxes
-        page.add(.mailboxesFailing, value: mailboxes.count { !$0.problem.isEmpty })
-        await addBacklog(&page)
-        addBackup(&page)
-        addPeers(&page)
-        addProcess(&page)
-        return page.text
+        let groups = try await context.groupStatistics()
+        addNode(to: &page)
+        addBackup(to: &page)
+        addReplication(of: groups, to: &page)
+        addStorage(of: groups, to: &page)
+        addCases(in: groups, to: &page)
+        await addBacklog(to: &page)
+        addCoordination(to: &page)
+        addPeers(to: &page)
+        addProcess(to: &page)
+        registry.write(to: &page)
+        return page
     }
 
-    private func addBackup(_ page: inout MetricPage) {
+    private func addNode(to page: inout MetricPage) {
         let state = context.system.machine.state
-        page.add(.backupAge, value: backup.ageSeconds ?? -1)
-        page.add(
-            .backupFailing,
-            value: state.backup?.problems.count { $0.node == context.node } ?? 0
+        let identity = Series([state.cluster?.id ?? []], by: "node", "cluster", "version") {
+            ["\(context.node)", Hex.encode($0), ProgramVersion.text]
+        }
+        page.gauge(
+            "casecluster_node_info",
+            "Always 1; the labels say which node this is.",
+            identity
+        ) { _ in 1 }
+        page.gauge(
+            "casecluster_node_ready",
+            "1 while calls may be sent here, as /readyz says; else 0.",
+            health.objections.isEmpty ? 1 : 0
         )
-        page.add(.backupDrillFailed, value: state.backup?.drill.problem.isEmpty == false ? 1 : 0)
-        page.add(.onHold, value: state.isOnHold ? 1 : 0)
-    }
-
-    private func addNode(_ page: inout MetricPage) {
-        let cluster = Hex.encode(context.system.machine.state.cluster?.id ?? [])
-        page.add(.info, "\(context.node)", cluster, ProgramVersion.text, value: 1)
-        page.add(.ready, value: health.objections.isEmpty ? 1 : 0)
-        page.add(.loopDelay, histogram: meters.loopDelay.value)
-        page.add(.drained, value: context.system.machine.state.drainedNode == context.node ? 1 : 0)
+        page.gauge(
+            "casecluster_node_drained",
+            "1 while an admin has drained this node; else 0.",
+            state.drainedNode == context.node ? 1 : 0
+        )
+        page.gauge(
+            "casecluster_connections_open",
+            "Connections of clients and browsers.",
+            connections()
+        )
+        page.gauge("casecluster_watches_open", "Watches that this node serves.", watches())
         let now = SystemClock.wall().rawValue / 1_000
-        for one in certificates.validities {
-            page.add(.certificateLeft, one.file, one.subject, value: one.notAfter - now)
-            page.add(
-                .certificateLifetime,
-                one.file,
-                one.subject,
-                value: one.notAfter - one.notBefore
-            )
+        let files = Series(certificates.validities, by: "file", "subject") {
+            [$0.file, $0.subject]
         }
+        page.gauge(
+            "casecluster_certificate_left_seconds",
+            "Seconds until a certificate that the node shows or trusts expires; negative afterwards.",
+            files
+        ) { $0.notAfter - now }
+        page.gauge(
+            "casecluster_certificate_lifetime_seconds",
+            "Seconds for which that certificate was issued.",
+            files
+        ) { $0.notAfter - $0.notBefore }
     }
 
-    private func add(_ group: GroupFigures, _ page: inout MetricPage) {
-        let (status, label) = (group.status, group.label)
-        page.add(.groupLeader, label, value: status.lead.rawValue)
-        let leads = group.isReady && status.lead == status.id
-        page.add(.groupLeads, label, value: leads ? 1 : 0)
-        page.add(.groupTerm, label, value: status.term.rawValue)
-        page.add(.groupCommit, label, value: status.commit.rawValue)
-        page.add(.groupApplied, label, value: status.applied.rawValue)
-        page.add(.groupLast, label, value: status.lastIndex.rawValue)
-        for (node, lag) in group.lags { page.add(.groupLag, label, "\(node)", value: lag) }
-        if status.role == .leader {
-            page.add(.groupUncommitted, label, value: status.uncommittedBytes)
-        }
-        let silence = group.silentMilliseconds.map { Double($0) / 1_000 } ?? -1
-        page.add(.groupSilence, label, value: silence)
-    }
-
-    private func addReplication(_ page: inout MetricPage) {
-        page.add(.leadershipChanges, value: meters.leadershipChanges.value)
-        page.add(.snapshotsInstalled, value: meters.snapshotsInstalled.value)
-        page.add(.snapshotsSent, "arrived", value: meters.snapshotsArrived.value)
-        page.add(.snapshotsSent, "failed", value: meters.snapshotsFailed.value)
-    }
-
-    private func addCommands(_ page: inout MetricPage) {
-        page.add(.proposed, value: meters.proposed.value)
-        let failed = meters.failed
-        for label in ReplicaFailure.labels { page.add(.failed, label, value: failed[label] ?? 0) }
-        page.add(.commit, histogram: meters.commit.value)
-        page.add(.apply, histogram: meters.apply.value)
-        page.add(.appliedEntries, value: meters.applied.value)
-    }
-
-    private func addCalls(_ page: inout MetricPage) {
-        for (path, method) in calls.all {
-            // Drop the leading slash to get the gRPC method name.
-            let name = String(path.dropFirst())
-            for (code, counter) in method.codes.enumerated() where counter.value > 0 {
-                page.add(
-                    .callsEnded,
-                    name,
-                    "\(RPCStatusCode(rawValue: code))",
-                    value: counter.value
-                )
-            }
-            page.add(.callSeconds, name, histogram: method.ended.value)
-        }
-        page.add(.callsOpen, value: calls.open)
-        page.add(.connections, value: connections())
-        page.add(.connectionsCut, value: calls.connectionsCut.value)
-        page.add(.watches, value: watches())
-    }
-
-    private func addStorage(_ groups: [GroupFigures], _ page: inout MetricPage) {
-        page.add(.logSync, histogram: meters.logSync.value)
-        page.add(.logWrite, histogram: meters.logWrite.value)
-        page.add(.logSegments, value: log.segmentsKnown)
-        page.add(.logBytes, value: log.segmentsKnown * log.segmentBytesEach)
-        page.add(.logFull, value: log.lacksRoom ? 1 : 0)
-        for group in groups {
-            page.add(.storeBytes, group.label, value: group.storeBytes)
-            page.add(.storeWAL, group.label, value: group.storeWALBytes)
-            page.add(.checkpointIndex, group.label, value: group.checkpointIndex.rawValue)
-            let age = Double(group.uncoveredMilliseconds) / 1_000
-            page.add(.checkpointAge, group.label, value: age)
-        }
-        let led = groups.filter { $0.status.lead == $0.status.id && !$0.cases.isEmpty }
-        for (index, status) in CaseStatus.allCases.enumerated() {
-            page.add(.cases, status.label, value: led.reduce(0) { $0 + $1.cases[index] })
-        }
-    }
-
-    private func addCoordination(_ page: inout MetricPage) {
+    private func addBackup(to page: inout MetricPage) {
         let state = context.system.machine.state
-        let leader = context.system.replica.leadership.leader?.rawValue ?? 0
-        page.add(.coordinator, value: leader)
-        page.add(.incarnation, value: state.epoch.incarnation)
-        page.add(.epochTerm, value: state.epoch.term.rawValue)
-        page.add(.sweeps, "done", value: meters.sweepsTold.value)
-        page.add(.sweeps, "failed", value: meters.sweepsFailed.value)
-        page.add(.swept, value: meters.sweptCases.value)
-        page.add(.lateness, histogram: meters.sweepLateness.value)
-        let finished = state.nights.last { $0.finishedAt != nil }
-        page.add(.nightsFinished, value: finished?.number ?? 0)
-        page.add(.eraseAfter, value: state.settings.eraseAfterYears)
-        page.add(.clockOffset, value: Double(clocks?.offset.milliseconds ?? 0) / 1_000)
-        page.add(.clockBehind, value: Double(context.clock.alarm.milliseconds) / 1_000)
-        page.add(
-            .clockAhead,
-            value: Double(context.clock.step?.ahead.milliseconds ?? 0) / 1_000
+        page.gauge(
+            "casecluster_backup_age_seconds",
+            "Seconds since the latest time that the backup can restore; -1 if there is no backup.",
+            backup.ageSeconds ?? -1
+        )
+        page.gauge(
+            "casecluster_backup_failing",
+            "1 while this node can't write entries or copies to the backup; else 0.",
+            state.backup?.problems.count { $0.node == context.node } ?? 0
+        )
+        page.gauge(
+            "casecluster_backup_drill_failed",
+            "1 if the backup's last drill failed; else 0.",
+            state.backup?.drill.problem.isEmpty == false ? 1 : 0
+        )
+        page.gauge(
+            "casecluster_restored_not_open",
+            "1 while a restored cluster sends no mail and fires no timer; else 0.",
+            state.isOnHold ? 1 : 0
         )
     }
 
-    private func addPeers(_ page: inout MetricPage) {
-        for peer in links?.figures ?? [] {
-            page.add(.peerUp, "\(peer.node)", value: peer.isOpen ? 1 : 0)
-            page.add(.peerSent, "\(peer.node)", value: peer.sentBytes)
-            page.add(.peerConnects, "\(peer.node)", value: peer.opened)
-            page.add(.peerDropped, "\(peer.node)", value: peer.dropped)
-        }
+    private func addCoordination(to page: inout MetricPage) {
+        let state = context.system.machine.state
+        page.gauge(
+            "casecluster_coordinator",
+            "The node that leads the system group, as this node knows it; 0 if it knows none.",
+            context.system.replica.leadership.leader?.rawValue ?? 0
+        )
+        page.gauge(
+            "casecluster_epoch_incarnation",
+            "First half of the coordinator's epoch: grows with a restore from a backup.",
+            state.epoch.incarnation
+        )
+        page.gauge(
+            "casecluster_epoch_term",
+            "Second half: the system group's term under which the coordinator commands.",
+            state.epoch.term.rawValue
+        )
+        page.gauge(
+            "casecluster_night_last_finished",
+            "Number of the last nightly run that is finished; 0 before the first.",
+            state.nights.last { $0.finishedAt != nil }?.number ?? 0
+        )
+        page.gauge(
+            "casecluster_clock_offset_seconds",
+            "How far the median of the members' clocks is ahead of this machine's, in seconds.",
+            Double(clocks?.offset.milliseconds ?? 0) / 1_000
+        )
+        page.gauge(
+            "casecluster_clock_behind_seconds",
+            "Seconds by which this machine's clock has fallen behind the time that the node keeps.",
+            Double(context.clock.alarm.milliseconds) / 1_000
+        )
+        page.gauge(
+            "casecluster_clock_ahead_seconds",
+            "Seconds by which this machine's clock has stepped ahead while an admin has to say if it is right; else 0.",
+            Double(context.clock.step?.ahead.milliseconds ?? 0) / 1_000
+        )
     }
 
-    private func addProcess(_ page: inout MetricPage) {
-        let figures = ProcessFigures(dataDirectory: dataDirectory)
-        page.add(.memory, value: figures.residentBytes)
-        page.add(.processor, value: figures.processorSeconds)
-        page.add(.descriptors, value: figures.openDescriptors)
-        page.add(.descriptorsMax, value: figures.descriptorsMax)
-        page.add(.startTime, value: startedAt)
-        page.add(.diskFree, value: figures.diskFreeBytes)
-        page.add(.diskSize, value: figures.diskSizeBytes)
+    private func addProcess(to page: inout MetricPage) {
+        let process = ProcessStatistics(dataDirectory: dataDirectory)
+        page.gauge(
+            "process_resident_memory_bytes",
+            "Bytes of memory that the process has in use.",
+            process.residentBytes
+        )
+        page.counter(
+            "process_cpu_seconds_total",
+            "Seconds of processor time, user and system.",
+            process.processorSeconds
+        )
+        page.gauge("process_open_fds", "Open file descriptors.", process.openDescriptors)
+        page.gauge(
+            "process_max_fds",
+            "File descriptors that the process may have open.",
+            process.descriptorsMax
+        )
+        page.gauge(
+            "process_start_time_seconds",
+            "When the node started, in seconds since 1970.",
+            startedAt
+        )
+        page.gauge(
+            "casecluster_disk_free_bytes",
+            "Bytes that the file system of the data directory has left for this process.",
+            process.diskFreeBytes
+        )
+        page.gauge(
+            "casecluster_disk_size_bytes",
+            "Bytes of that file system.",
+            process.diskSizeBytes
+        )
     }
 }

@@ -24,12 +24,17 @@ final class LivenessCheck: Sendable {
     }
 
     /// Monitors the event loops and the thread that writes and syncs the log.
-    convenience init(loops: any EventLoopGroup, log: LogWriter, meters: NodeMeters) {
+    convenience init(loops: any EventLoopGroup, log: LogWriter, metrics: MetricRegistry) {
+        let delay = Histogram(
+            "casecluster_event_loop_delay_seconds",
+            "Seconds that an event loop took to get to what it was given; each is asked once a second."
+        )
+        metrics.register(delay)
         var beats = loops.makeIterator().enumerated().map { index, loop in
             Beat(name: "event loop \(index)") { answer in
-                let asked = NodeMeters.now()
+                let asked = SystemClock.monotonicNanoseconds()
                 loop.execute {
-                    meters.loopDelay.observe(nanoseconds: NodeMeters.now() - asked)
+                    delay.observe(nanoseconds: SystemClock.monotonicNanoseconds() - asked)
                     answer()
                 }
             }

@@ -83,7 +83,7 @@ final class NodeHealth: Sendable {
     }
 
     /// The page of metrics; nil before the node runs.
-    func metrics() async throws -> String? { try await sources?.page() }
+    func metrics() async throws -> String? { try await sources?.page().text }
 
     /// The sources of metrics, or nil before the node is running.
     var sources: MetricSources? { known?.metrics }

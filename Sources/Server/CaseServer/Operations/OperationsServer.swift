@@ -4,6 +4,7 @@ import Hummingbird
 import Logging
 import NIOCore
 import NIOPosix
+import ShardRuntime
 
 /// Serves `/livez`, `/readyz` and `/metrics` over HTTP/1.1. It has its own port and event loop, so
 /// it can still report when one of the node's loops stalls.

@@ -93,7 +93,7 @@ extension ServiceContext {
             actor.id,
             cost: Self.dearMethods.contains(call.path) ? CallRates.dearCost : 1,
             perSecond: actor.role == .requester ? settings.requesterRate : settings.staffRate,
-            now: Int64(NodeMeters.now())
+            now: Int64(SystemClock.monotonicNanoseconds())
         )
         if let wait { throw .tooManyCalls(retryAfterMilliseconds: wait) }
         if actor.role == .requester {

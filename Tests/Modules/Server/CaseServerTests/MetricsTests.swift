@@ -10,34 +10,41 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(2))) struct MetricsTests {
 
     /// The documentation lists exactly the exported metrics, with the same descriptions.
-    @Test func documentationMatchesTheExportedMetrics() throws {
+    private static func checkDocumentation(of families: [MetricPage.Family]) throws {
         let text = try Checkout.text("Deploy/Guide/metrics.md")
         let rows = text.split(separator: "\n").filter { line in
             ["| `casecluster_", "| `process_"].contains { line.hasPrefix($0) }
         }
-        #expect(rows.map(String.init) == MetricFamily.all.map(\.row))
-        #expect(Set(MetricFamily.all.map(\.name)).count == MetricFamily.all.count)
-        for family in MetricFamily.all {
+        let wanted = families.map { family in
+            let labels = family.labels.map { "`\($0)`" }.joined(separator: ", ")
+            return "| `\(family.name)` | \(family.type) | \(labels) | \(family.help) |"
+        }
+        #expect(Array(wanted.sorted().difference(from: rows.map(String.init).sorted())) == [])
+        #expect(Set(families.map(\.name)).count == families.count)
+        for family in families {
             #expect(family.help.hasSuffix(".") && !family.help.contains("\n"), "\(family.name)")
-            #expect(family.name.hasSuffix("_total") == (family.kind == .counter), "\(family.name)")
+            #expect(family.name.hasSuffix("_total") == (family.type == "counter"), "\(family.name)")
         }
     }
 
-    /// After some activity, three nodes together export exactly the metrics in `MetricFamily.all`.
-    @Test func aLiveNodeExportsEachMetric() async throws {
+    /// After some activity, three nodes together export exactly the documented metrics.
+    @Test func liveNodesExportExactlyTheDocumentedMetrics() async throws {
         let rig = try await ClusterRig.start(shards: 2)
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         for node in rig.nodes {
             for number in 0..<4 { _ = try await node.create("case \(number)", token: supervisor) }
         }
+        let families = try await #require(rig.nodes[0].node.operations.health.sources).page()
+            .families
+        try Self.checkDocumentation(of: families)
         var exported: Set<String> = []
         for node in rig.nodes {
             let page = try await Self.page(of: node.node)
-            try Self.check(page)
+            try Self.check(page, has: families)
             exported.formUnion(page.samples.map(\.family))
         }
-        #expect(exported == Set(MetricFamily.all.map(\.name)))
+        #expect(exported == Set(families.map(\.name)))
         // Poll until the metrics count all cases. A case is counted only after its SQLite
         // transaction commits, which a leader may delay briefly.
         var pages = try await rig.nodes.asyncMap { try await Self.page(of: $0.node) }
@@ -76,12 +83,12 @@ import Testing
     }
 
     @Test func aHistogramCountsEachOnceInItsBucket() {
-        let histogram = Histogram()
+        let histogram = Histogram("test_seconds", "A test.")
         let bounds = Histogram.boundsNanoseconds
         #expect(bounds == bounds.sorted() && Set(bounds).count == bounds.count)
         histogram.observe(nanoseconds: 0)
         histogram.observe(nanoseconds: bounds[0])
-        histogram.observe(nanoseconds: bounds[0] + 1, times: 3)
+        for _ in 0..<3 { histogram.observe(nanoseconds: bounds[0] + 1) }
         histogram.observe(nanoseconds: .max / 2)
         let counts = histogram.value
         #expect(counts.buckets.first == 2 && counts.buckets[1] == 3 && counts.buckets.last == 1)
@@ -90,8 +97,10 @@ import Testing
 
     @Test func labelsAreEscaped() {
         var page = MetricPage()
-        page.add(.info, "1", "a\"b\\c\nd", "v", value: 1)
-        #expect(page.text.contains(#"{node="1",cluster="a\"b\\c\nd",version="v"} 1"#))
+        page.gauge("test", "A test.", Series(["a\"b\\c\nd"], by: "node", "cluster") { ["1", $0] }) {
+            _ in 1
+        }
+        #expect(page.text.contains(#"{node="1",cluster="a\"b\\c\nd"} 1"#))
     }
 
     // MARK: A page as a scraper reads it
@@ -142,10 +151,10 @@ import Testing
         return page
     }
 
-    private static func check(_ page: Page) throws {
-        #expect(Set(page.types.keys) == Set(MetricFamily.all.map(\.name)))
-        for family in MetricFamily.all {
-            #expect(page.types[family.name] == family.kind.rawValue)
+    private static func check(_ page: Page, has families: [MetricPage.Family]) throws {
+        #expect(Set(page.types.keys) == Set(families.map(\.name)))
+        for family in families {
+            #expect(page.types[family.name] == family.type)
             #expect(page.helps[family.name] == family.help)
         }
         let lines = page.samples.map { $0.line.prefix { $0 != "}" } }

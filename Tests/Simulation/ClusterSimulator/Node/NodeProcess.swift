@@ -26,7 +26,7 @@ final class NodeProcess: @unchecked Sendable {
     let opened: ReplicationLog
     /// The last synced log index of each group.
     private var durable: [GroupID: LogIndex] = [:]
-    private let meters = NodeMeters()
+    private let meters = ReplicaMeters()
     private let transferTargets = TransferTargets()
     private(set) lazy var peers = SimulatedPeers(self)
     private(set) lazy var log = LogWriter(
@@ -182,7 +182,7 @@ final class NodeProcess: @unchecked Sendable {
             system: system,
             clock: clock,
             peers: peers,
-            meters: meters,
+            metrics: MetricRegistry(),
             logger: logger,
             zones: { _ in .utc },
             read: { [weak self] in self?.readDispatch($0, $1, $2) },
@@ -504,8 +504,8 @@ final class NodeProcess: @unchecked Sendable {
     /// Terminates the process. Its scheduled actions no longer run.
     func end() {
         isAlive = false
-        world.coverage[.proposalRefused] += meters.failed["overloaded"] ?? 0
-        world.coverage[.outcomeUnknown] += meters.failed["outcome-unknown"] ?? 0
+        world.coverage[.proposalRefused] += meters.failed[.overloaded]
+        world.coverage[.outcomeUnknown] += meters.failed[.outcomeUnknown]
         world.bury(replicas + retired)
         system = nil
         (shards, shardReplicas, retired) = ([], [], [])

@@ -58,7 +58,7 @@ struct FilesService: Sendable {
                 PrincipalID(holder),
                 cost: Int64(request.content.count >> 10) + 1,
                 perSecond: Self.customerKibibytesPerSecond,
-                now: Int64(NodeMeters.now())
+                now: Int64(SystemClock.monotonicNanoseconds())
             )
         {
             // Clients don't retry this error. The desk would hold the file in memory while it

@@ -12,6 +12,8 @@ import Synchronization
 
 /// Sends the mail of the shards that this node leads to the SMTP relay.
 final class MailSender: ShardListener, MailTransport {
+    private enum Outcome: String, CaseIterable { case taken, refused, postponed }
+
     /// The maximum time between proposing a delivery attempt to the Raft log and passing the mail
     /// to the SMTP relay.
     static let patience = TimeAmount.seconds(8)
@@ -25,7 +27,15 @@ final class MailSender: ShardListener, MailTransport {
     /// The total size of the attachments being sent, in bytes. Sending a mail needs about four
     /// times the size of its attachments in memory.
     private let fileBytesInFlight = Atomic<UInt64>(0)
-    private let meters: NodeMeters
+    private let mails = LabeledCounter<Outcome>(
+        "casecluster_mails_total",
+        "Mails to customers that this node gave to the relay: taken, refused for good, or postponed.",
+        by: "outcome"
+    )
+    private let relayFailures = Counter(
+        "casecluster_mail_relay_failures_total",
+        "Attempts in which this node could not reach a relay, or sign in to it."
+    )
     private let log: RateLimitedLogger
     private let senders = NIOThreadPool(numberOfThreads: OutboxScheduler<MailSender>.mailsMax)
     private let rounds = Mutex<OutboxScheduler<MailSender>?>(nil)
@@ -34,13 +44,13 @@ final class MailSender: ShardListener, MailTransport {
         context: ServiceContext,
         accounts: MailAccounts,
         sentCopies: SentCopies,
-        meters: NodeMeters,
+        metrics: MetricRegistry,
         logger: Logger
     ) {
         self.context = context
         self.accounts = accounts
         self.sentCopies = sentCopies
-        self.meters = meters
+        metrics.register(mails, relayFailures)
         log = RateLimitedLogger(logger)
     }
 
@@ -249,17 +259,17 @@ final class MailSender: ShardListener, MailTransport {
         context.nodeProblems.noteSending(outcome, to: letter.recipient, through: mailbox)
         switch outcome {
         case .taken:
-            meters.mailsTaken.add()
+            mails.add(.taken)
             return (.arrived, false)
         case .refused(let words):
-            meters.mailsRefused.add()
+            mails.add(.refused)
             return (.refused(words), false)
         case .postponed(let words):
-            meters.mailsPostponed.add()
+            mails.add(.postponed)
             return (.postponed(words, pause: Self.pause(after: attempt)), false)
         case .unavailable(let reason), .denied(let reason):
-            meters.mailsPostponed.add()
-            meters.relayFailures.add()
+            mails.add(.postponed)
+            relayFailures.add()
             log.notice("the mail relay takes no mail just now: it is tried again")
             // If the mailbox that failed is not the only way to send mail, postpone just this mail
             // instead of pausing all sending.

@@ -25,9 +25,15 @@ final class MailImporter: Sendable {
     /// mailbox was connected. Staff may have answered such an email long ago.
     private static let backlogAge = TimeSpan.seconds(3_600)
 
+    enum ProblemKind: String, CaseIterable { case unreadable, refused }
+
     let accounts: MailAccounts
     private let intake: IntakeService
-    private let meters: NodeMeters
+    let problems = LabeledCounter<ProblemKind>(
+        "casecluster_mailbox_problems_total",
+        "Failed reads of a mailbox (unreadable), and mails that became no case (refused).",
+        by: "kind"
+    )
     private let log: RateLimitedLogger
     /// Across all mailboxes, one large email is in memory at a time, and one second attempt runs.
     private let turns = KeyedLock()
@@ -38,9 +44,14 @@ final class MailImporter: Sendable {
     private let isParserSuspect = Atomic(false)
     private var context: ServiceContext { accounts.context }
 
-    init(accounts: MailAccounts, intake: IntakeService, meters: NodeMeters, log: RateLimitedLogger)
-    {
-        (self.accounts, self.intake, self.meters, self.log) = (accounts, intake, meters, log)
+    init(
+        accounts: MailAccounts,
+        intake: IntakeService,
+        metrics: MetricRegistry,
+        log: RateLimitedLogger
+    ) {
+        (self.accounts, self.intake, self.log) = (accounts, intake, log)
+        metrics.register(problems)
     }
 
     /// Fetches one email and submits it. Throws if the cluster cannot accept the email now, in which
@@ -208,7 +219,7 @@ final class MailImporter: Sendable {
     }
 
     private func refused(by mailbox: Mailbox) -> IMAPFolder {
-        meters.mailboxRefusals.add()
+        problems.add(.refused)
         log.notice(
             "an email became no case: see the folder Refused",
             metadata: ["mailbox": "\(mailbox.address)"]

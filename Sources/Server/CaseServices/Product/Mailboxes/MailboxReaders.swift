@@ -39,15 +39,18 @@ final class MailboxReaders: MailboxProgress {
 
     private let accounts: MailAccounts
     private let importer: MailImporter
-    private let meters: NodeMeters
     private let log: RateLimitedLogger
     private let state = Mutex(State())
     private var context: ServiceContext { accounts.context }
 
-    init(accounts: MailAccounts, intake: IntakeService, meters: NodeMeters, log: RateLimitedLogger)
-    {
-        (self.accounts, self.meters, self.log) = (accounts, meters, log)
-        importer = MailImporter(accounts: accounts, intake: intake, meters: meters, log: log)
+    init(
+        accounts: MailAccounts,
+        intake: IntakeService,
+        metrics: MetricRegistry,
+        log: RateLimitedLogger
+    ) {
+        (self.accounts, self.log) = (accounts, log)
+        importer = MailImporter(accounts: accounts, intake: intake, metrics: metrics, log: log)
     }
 
     var awaitsMail: Bool {
@@ -182,7 +185,7 @@ final class MailboxReaders: MailboxProgress {
 
     private func report(_ problem: String, of address: String, readAt: Timestamp = .zero) async {
         if !problem.isEmpty {
-            meters.mailboxFailures.add()
+            importer.problems.add(.unreadable)
             log.notice(
                 "a mailbox can't be read",
                 metadata: ["mailbox": "\(address)", "reason": "\(problem)"]

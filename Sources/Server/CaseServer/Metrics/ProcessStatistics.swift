@@ -3,7 +3,7 @@ import Glibc
 
 /// Operating system statistics of this process and its data disk. Reading them from /proc takes
 /// tens of microseconds.
-struct ProcessFigures: Sendable {
+struct ProcessStatistics: Sendable {
     var residentBytes: UInt64 = 0
     var processorSeconds = 0.0
     var openDescriptors = 0

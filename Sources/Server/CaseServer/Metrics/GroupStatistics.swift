@@ -6,7 +6,7 @@ import ShardRuntime
 import Synchronization
 
 /// Statistics of one local replica, for metrics and for `casectl cluster top`.
-struct GroupFigures: Sendable {
+struct GroupStatistics: Sendable {
     var status: RaftStatus
     var isReady: Bool
     var silentMilliseconds: Int64?
@@ -30,10 +30,10 @@ struct GroupFigures: Sendable {
     }
 
     /// Bytes of the group's SQLite file.
-    var storeBytes: UInt64 { ProcessFigures.bytes(of: storePath) }
+    var storeBytes: UInt64 { ProcessStatistics.bytes(of: storePath) }
 
     /// The size of SQLite's write-ahead log in bytes.
-    var storeWALBytes: UInt64 { ProcessFigures.bytes(of: storePath + "-wal") }
+    var storeWALBytes: UInt64 { ProcessStatistics.bytes(of: storePath + "-wal") }
 
     static func label(_ group: GroupID) -> String {
         group.shard.map { "shard-\($0)" } ?? "system"
@@ -43,19 +43,19 @@ struct GroupFigures: Sendable {
 extension ServiceContext {
     /// How long to wait for the replicas' status, in milliseconds. If an event loop stalls, the
     /// metrics page is served without that loop's replicas.
-    static let figuresMillisecondsMax: Int64 = 1_000
+    static let statisticsTimeoutMilliseconds: Int64 = 1_000
     /// The interval for checking whether all replicas have responded, in milliseconds.
-    private static let figuresLookMilliseconds: Int64 = 2
+    private static let statisticsPollMilliseconds: Int64 = 2
 
     /// Collects the status of each local replica on its event loop, sorted by group. Needs no Raft
     /// round trip and no database read.
-    func figures() async throws -> [GroupFigures] {
-        let box = FiguresBox()
+    func groupStatistics() async throws -> [GroupStatistics] {
+        let box = StatisticsBox()
         var wanted = 1
         let system = system.replica
         system.status { status in
             box.add(
-                GroupFigures(
+                GroupStatistics(
                     status: status,
                     isReady: system.leadership.isReady,
                     silentMilliseconds: system.silentMilliseconds,
@@ -72,7 +72,7 @@ extension ServiceContext {
             replica.status { status in
                 let state = replica.machine.store.state
                 box.add(
-                    GroupFigures(
+                    GroupStatistics(
                         status: status,
                         isReady: replica.leadership.isReady,
                         silentMilliseconds: replica.silentMilliseconds,
@@ -84,22 +84,22 @@ extension ServiceContext {
                 )
             }
         }
-        let end = SystemClock.monotonicMilliseconds() + Self.figuresMillisecondsMax
+        let end = SystemClock.monotonicMilliseconds() + Self.statisticsTimeoutMilliseconds
         while box.count < wanted, SystemClock.monotonicMilliseconds() < end {
-            try await Task.sleep(for: .milliseconds(Self.figuresLookMilliseconds))
+            try await Task.sleep(for: .milliseconds(Self.statisticsPollMilliseconds))
         }
         return box.all
     }
 }
 
-private final class FiguresBox: Sendable {
-    private let figures = Mutex<[GroupFigures]>([])
+private final class StatisticsBox: Sendable {
+    private let statistics = Mutex<[GroupStatistics]>([])
 
-    var count: Int { figures.withLock { $0.count } }
+    var count: Int { statistics.withLock { $0.count } }
 
-    var all: [GroupFigures] {
-        figures.withLock { $0 }.sorted { $0.status.group < $1.status.group }
+    var all: [GroupStatistics] {
+        statistics.withLock { $0 }.sorted { $0.status.group < $1.status.group }
     }
 
-    func add(_ one: GroupFigures) { figures.withLock { $0.append(one) } }
+    func add(_ one: GroupStatistics) { statistics.withLock { $0.append(one) } }
 }

@@ -1,0 +1,81 @@
+import CaseDirectory
+import CaseModel
+import CaseServices
+import CaseStore
+import NIOCore
+import NIOPosix
+import Primitives
+import ShardRuntime
+
+/// Gauges of cases and email.
+extension MetricSources {
+    func addCases(in groups: [GroupStatistics], to page: inout MetricPage) {
+        let state = context.system.machine.state
+        let led = groups.filter { $0.status.lead == $0.status.id && !$0.cases.isEmpty }
+        page.gauge(
+            "casecluster_cases",
+            "Cases in the shards that this node leads, by status: the sum over all nodes counts each once.",
+            Series(CaseStatus.allCases.enumerated(), by: "status") { [$1.label] }
+        ) { index, _ in led.reduce(0) { $0 + $1.cases[index] } }
+        page.gauge(
+            "casecluster_erase_after_years",
+            "The setting erase-after; 0 for never.",
+            state.settings.eraseAfterYears
+        )
+        page.gauge(
+            "casecluster_mailboxes_failing",
+            "Mailboxes of the cluster whose last read failed.",
+            state.mailboxes.count { !$0.problem.isEmpty }
+        )
+    }
+
+    /// Adds metrics for the unsent mails and waiting cases in the shards that this node leads.
+    func addBacklog(to page: inout MetricPage) async {
+        // If the read fails because the disk is stalled or all readers are busy, these metrics have
+        // no samples and the rest is served. Their absence shows the failure.
+        let backlog = try? await readBacklog().get()
+        let now = context.clock.now()
+        func age(_ since: Timestamp?) -> Int64 {
+            max(0, (now - (since ?? now)).milliseconds / 1_000)
+        }
+        let known = backlog == nil ? [] : context.system.machine.state.queues.map(\.id)
+        let queues = Series(known, by: "queue") { [$0.rawValue] }
+        page.gauge(
+            "casecluster_cases_waiting",
+            "New and escalated cases in the shards that this node leads.",
+            queues
+        ) { backlog?.cases[$0]?.count ?? 0 }
+        page.gauge(
+            "casecluster_case_oldest_waiting_seconds",
+            "Seconds since the oldest of them entered its queue, closed hours included; 0 if none waits.",
+            queues
+        ) { age(backlog?.cases[$0]?.oldest) }
+        page.gauge(
+            "casecluster_mails_waiting",
+            "Mails that have not left yet, in the shards that this node leads.",
+            Series(backlog)
+        ) { $0.mails.count }
+        page.gauge(
+            "casecluster_mail_oldest_waiting_seconds",
+            "Seconds since the oldest of them was written; 0 if none waits.",
+            Series(backlog)
+        ) { age($0.mails.oldest) }
+    }
+
+    private func readBacklog() -> EventLoopFuture<WaitingWork> {
+        let loop = MultiThreadedEventLoopGroup.singleton.next()
+        let result = loop.makePromise(of: WaitingWork.self)
+        loop.scheduleTask(in: .milliseconds(ServiceContext.statisticsTimeoutMilliseconds)) {
+            result.fail(CancellationError())
+        }
+        context.readers.runIfActive(eventLoop: loop) { [context] () throws -> WaitingWork in
+            var backlog = WaitingWork()
+            for shard in context.shards where shard.isLeader {
+                try shard.local?.machine.read { reader throws(StoreError) in try backlog.add(reader)
+                }
+            }
+            return backlog
+        }.cascade(to: result)
+        return result.futureResult
+    }
+}
