@@ -64,12 +64,6 @@ struct PreparedStatement {
         assert(code == SQLITE_OK, "no parameter \(position)")
     }
 
-    /// Binds bytes; nil is NULL.
-    func bind(_ position: Int32, optional value: [UInt8]?) {
-        guard let value else { return bind(position, Int64?.none) }
-        bind(position, value)
-    }
-
     /// Binds a string, or NULL for nil. Passes the length so that an embedded NUL does not truncate
     /// the string.
     func bind(_ position: Int32, _ value: String?) {

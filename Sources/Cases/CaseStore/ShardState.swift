@@ -66,7 +66,6 @@ package struct ShardState: Hashable, Sendable {
         }
         counts[Int(new.rawValue)] += 1
     }
-
 }
 
 /// Reads and writes the row of `ShardState`.
@@ -76,44 +75,35 @@ struct StateTable {
         epoch_term, night, night_boundary, cluster_version, feed_position, feed_floor, counts, \
         configuration, retention, closed_queues, reservations_ended, erased_index
         """
-    static let selectSQL = "SELECT \(columns) FROM meta WHERE id = 1"
-    private let replace: PreparedStatement
+    private static let select = "SELECT \(columns) FROM meta WHERE id = 1"
+    private static let replace = """
+        INSERT OR REPLACE INTO meta (id, \(columns))
+        VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        """
 
-    init(_ db: Database) throws(StoreError) {
-        replace = try PreparedStatement(
-            db,
-            """
-            INSERT OR REPLACE INTO meta (id, \(Self.columns))
-            VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            """
-        )
-    }
+    let sql: SQLConnection
 
     func save(_ state: ShardState, shard: ShardID) throws(StoreError) {
-        replace.bind(1, UInt64(shard.rawValue))
-        replace.bind(2, state.appliedIndex.rawValue)
-        replace.bind(3, state.appliedTerm.rawValue)
-        replace.bind(4, state.shardTime)
-        replace.bind(5, state.lastCaseID.map { Int64($0.rawValue) })
-        replace.bind(6, state.epoch.incarnation)
-        replace.bind(7, state.epoch.term.rawValue)
-        replace.bind(8, state.night)
-        replace.bind(9, state.nightBoundary)
-        replace.bind(10, UInt64(state.version.rawValue))
-        replace.bind(11, state.feedPosition)
-        replace.bind(12, state.feedFloor)
-        replace.bind(13, StatusCounts(counts: state.counts).encodedBytes)
-        replace.bind(14, state.configuration)
-        replace.bind(15, optional: state.retention?.encodedBytes)
-        replace.bind(16, ClosedQueues(queues: state.closedQueues).encodedBytes)
-        replace.bind(17, state.reservationsEnded)
-        replace.bind(18, state.erasedIndex.rawValue)
-        try replace.run()
+        let values: [any SQLValue] = [
+            shard.rawValue, state.appliedIndex.rawValue, state.appliedTerm.rawValue,
+            state.shardTime, state.lastCaseID, state.epoch.incarnation, state.epoch.term.rawValue,
+            state.night, state.nightBoundary, state.version.rawValue, state.feedPosition,
+            state.feedFloor, StatusCounts(counts: state.counts).encodedBytes, state.configuration,
+            state.retention?.encodedBytes, ClosedQueues(queues: state.closedQueues).encodedBytes,
+            state.reservationsEnded, state.erasedIndex.rawValue,
+        ]
+        try sql.run(Self.replace, with: values)
+    }
+
+    /// Saves the queues' SLA targets, which have a table of their own because they rarely change.
+    func saveService(of state: ShardState) throws(StoreError) {
+        let replace = "INSERT OR REPLACE INTO service (id, version, queues) VALUES (1, ?, ?)"
+        try sql.run(replace, state.serviceVersion, QueueServices(state.service).encodedBytes)
     }
 
     /// Loads the state. Returns nil if the file was just created.
-    static func load(_ db: Database) throws(StoreError) -> (shard: ShardID, state: ShardState)? {
-        let select = try PreparedStatement(db, selectSQL)
+    func load() throws(StoreError) -> (shard: ShardID, state: ShardState)? {
+        let select = try sql.statement(Self.select, [])
         defer { select.reset() }
         guard try select.step() else { return nil }
         guard let shard = UInt16(exactly: select.integer(0)) else {
@@ -139,33 +129,10 @@ struct StateTable {
         state.reservationsEnded = select.bits(16)
         state.erasedIndex = LogIndex(select.bits(17))
         state.closedQueues = try select.value(15, as: ClosedQueues.self).queues
-        try ServiceTable.load(into: &state, db)
+        let service = try sql.first("SELECT version, queues FROM service WHERE id = 1") {
+            ($0.bits(0), try $0.value(1, as: QueueServices.self).byQueue)
+        }
+        if let service { (state.serviceVersion, state.service) = service }
         return (ShardID(shard), state)
-    }
-}
-
-/// Reads and writes the row that holds the queues' service targets.
-struct ServiceTable {
-    private let replace: PreparedStatement
-
-    init(_ db: Database) throws(StoreError) {
-        replace = try PreparedStatement(
-            db,
-            "INSERT OR REPLACE INTO service (id, version, queues) VALUES (1, ?, ?)"
-        )
-    }
-
-    func save(_ state: ShardState) throws(StoreError) {
-        replace.bind(1, state.serviceVersion)
-        replace.bind(2, QueueServices(state.service).encodedBytes)
-        try replace.run()
-    }
-
-    static func load(into state: inout ShardState, _ db: Database) throws(StoreError) {
-        let select = try PreparedStatement(db, "SELECT version, queues FROM service WHERE id = 1")
-        defer { select.reset() }
-        guard try select.step() else { return }
-        state.serviceVersion = select.bits(0)
-        state.service = try select.value(1, as: QueueServices.self).byQueue
     }
 }

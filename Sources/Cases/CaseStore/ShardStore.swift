@@ -71,8 +71,9 @@ package final class ShardStore: Sendable {
         shard: ShardID
     ) throws(StoreError) -> ShardState {
         try file.write { db throws(StoreError) in
-            guard let (found, state) = try StateTable.load(db) else {
-                try StateTable(db).save(ShardState(), shard: shard)
+            let table = StateTable(sql: SQLConnection(db))
+            guard let (found, state) = try table.load() else {
+                try table.save(ShardState(), shard: shard)
                 return ShardState()
             }
             guard found == shard else { throw .wrongShard(expected: shard, found: found) }

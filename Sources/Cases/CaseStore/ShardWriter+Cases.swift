@@ -133,7 +133,7 @@ extension ShardWriter {
 
     /// Whether an entry is a message that may leave the help desk. Internal notes never do.
     private func isForwardable(_ number: UInt64, of record: CaseRecord) throws(StoreError) -> Bool {
-        let found = try ShardReader(db: db)
+        let found = try ShardReader(db: sql.db)
             .entries(of: record.id, after: number - 1, limit: 1, includeStaff: true).first
         return switch found?.event {
         case .created: found?.role.isStaff == false && record.publicAfter == 0
@@ -150,7 +150,7 @@ extension ShardWriter {
         defaultQueue: QueueFacts,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
-        let reader = ShardReader(db: db)
+        let reader = ShardReader(db: sql.db)
         guard
             let entry = try reader.entries(
                 of: record.id,
@@ -237,7 +237,7 @@ extension ShardWriter {
 
     func load(_ id: CaseID) throws(StoreError) -> StoredCase? {
         if let known = cache.find(id) ?? unwritten.find(id) { return known }
-        return try cases.load(id)
+        return try CaseTable.load(id, sql)
     }
 
     func save(_ stored: StoredCase, over old: StoredCase?) throws(StoreError) {

@@ -50,7 +50,9 @@ extension ShardWriter {
             return try ownerGone(principal, limit: limit, &changes)
         case .ownerBack(let epoch, let principal):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            if memory.gone.remove(principal) != nil { try gone.delete(principal) }
+            if memory.gone.remove(principal) != nil {
+                try RemovedPrincipals(sql: sql).delete(principal)
+            }
             return try answer(count: 0, more: false)
         case .offer(let epoch, let id, let agent, let reservation, let time):
             guard admit(epoch) else { return .refused(.staleEpoch) }
@@ -222,7 +224,7 @@ extension ShardWriter {
         }
         memory.state.serviceVersion = version
         memory.state.service = queues
-        try service.save(memory.state)
+        try StateTable(sql: sql).saveService(of: memory.state)
         return try answer(count: UInt32(count), more: false)
     }
 
@@ -239,7 +241,7 @@ extension ShardWriter {
             memory.state.nightBoundary = boundary
             memory.state.shardTime = max(memory.state.shardTime, boundary)
             let oldest = boundary.rawValue - StoreLimits.figuresLifetime.milliseconds
-            try figures.remove(before: oldest / FigureKey.quarterMilliseconds)
+            try FigureTable(sql: sql).remove(before: oldest / FigureKey.quarterMilliseconds)
         }
         // A repeated command for a nightly run leaves the stored cutoff time unchanged. New or
         // repeated, the response says whether cases remain to be archived.
@@ -299,7 +301,9 @@ extension ShardWriter {
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
-        if memory.gone.insert(principal).inserted { try gone.insert(principal) }
+        if memory.gone.insert(principal).inserted {
+            try RemovedPrincipals(sql: sql).insert(principal)
+        }
         var count: UInt32 = 0
         for id in try cases.owned(by: principal, limit: limit)
         where try carryOutBySystem(.release(note: Self.releaseNote), on: id, &changes) {

@@ -109,12 +109,12 @@ extension ShardWriter {
     func allowAutomatic(_ address: String, perHour limit: UInt32) throws(StoreError) -> ShardResult
     {
         let now = memory.state.shardTime
-        return try done(try automatic.take(address, at: now, limit: limit) ? 1 : 0)
+        return try done(try AutomaticTable(sql: sql).take(address, at: now, limit: limit) ? 1 : 0)
     }
 
     /// Records a refused incoming mail. A redelivered mail is recorded only once.
     func refuse(_ mail: RefusedMail, under key: String) throws(StoreError) -> ShardResult {
-        let isNew = try refused.add(
+        let isNew = try RefusedTable(sql: sql).add(
             mail,
             key: key,
             at: memory.state.shardTime,

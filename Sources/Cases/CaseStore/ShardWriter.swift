@@ -56,26 +56,19 @@ final class ShardWriter {
     var memory: Memory
     /// The newest cluster version that this program supports.
     let versionKnown: ClusterVersion
-    let db: Database
+    let sql: SQLConnection
     private(set) var cases: CaseTable
-    let history: ChangeTable
     var cache = RecordCache()
     var unwritten = UnwrittenCases()
     let keys: KeyTable
     let contactKeys: KeyTable
-    let claims: ClaimTable
-    let timers: TimerTable
-    let deliveries: DeliveryTable
-    let automatic: AutomaticTable
-    let refused: RefusedTable
-    let gone: RemovedPrincipals
-    let figures: FigureTable
-    let service: ServiceTable
-    let tallies: TallyTable
-    private let states: StateTable
+    var claims: ClaimTable { ClaimTable(sql: sql) }
+    var timers: TimerTable { TimerTable(sql: sql) }
+    var deliveries: DeliveryTable { DeliveryTable(sql: sql) }
+    var history: ChangeTable { ChangeTable(sql: sql) }
     var files: FileTable? {
         guard memory.state.version >= 3 else { return nil }
-        return FileTable(db: db, uploads: memory.state.version >= 5 ? UploadTable(db: db) : nil)
+        return FileTable(sql: sql, uploads: memory.state.version >= 5 ? UploadTable(sql: sql) : nil)
     }
 
     init(
@@ -85,31 +78,20 @@ final class ShardWriter {
         retention: StoreRetention,
         versionKnown: ClusterVersion
     ) throws(StoreError) {
-        self.db = db
+        sql = SQLConnection(db, isLongLived: true)
         self.versionKnown = versionKnown
         self.shard = shard
         self.retention = retention
-        cases = try CaseTable(db, version: state.version)
-        history = try ChangeTable(db)
-        keys = try KeyTable(db, name: "keys")
-        contactKeys = try KeyTable(db, name: "contact_keys")
-        claims = try ClaimTable(db)
-        timers = try TimerTable(db)
-        deliveries = try DeliveryTable(db)
-        automatic = try AutomaticTable(db)
-        refused = try RefusedTable(db)
-        gone = try RemovedPrincipals(db)
-        figures = try FigureTable(db)
-        service = try ServiceTable(db)
-        tallies = try TallyTable(db)
-        states = try StateTable(db)
+        cases = CaseTable(sql, version: state.version)
+        keys = KeyTable(sql, name: "keys")
+        contactKeys = KeyTable(sql, name: "contact_keys")
         var state = state
-        state.nextDeliveryAt = try deliveries.first()
+        state.nextDeliveryAt = try DeliveryTable(sql: sql).first()
         memory = Memory(
             state: state,
-            gone: try RemovedPrincipals.load(db),
+            gone: try RemovedPrincipals(sql: sql).load(),
             oldestKey: try keys.oldest(),
-            oldestFeedItem: try history.time(after: state.feedFloor)
+            oldestFeedItem: try ChangeTable(sql: sql).time(after: state.feedFloor)
         )
     }
 
@@ -121,7 +103,7 @@ final class ShardWriter {
         // Rebuild the SQL statements if they were prepared for another cluster version. This
         // happens when a transaction that raised the version is rolled back.
         if cases.version != memory.state.version {
-            cases = try CaseTable(db, version: memory.state.version)
+            cases = CaseTable(sql, version: memory.state.version)
         }
         let before = memory.state.appliedIndex
         for entry in batch {
@@ -198,10 +180,10 @@ final class ShardWriter {
         try writeCounts()
         for migration in ShardSchema.migrations
         where migration.version > memory.state.version && migration.version <= version {
-            try translating { try db.execute(sql: migration.sql) }
+            try translating { try sql.db.execute(sql: migration.sql) }
         }
         memory.state.version = version
-        cases = try CaseTable(db, version: version)
+        cases = CaseTable(sql, version: version)
     }
 
     /// Flushes the writes deferred until commit: case rows, statistics, and the shard's state with
@@ -218,10 +200,11 @@ final class ShardWriter {
             state.appliedIndex = before.state.appliedIndex
         }
         #endif
-        try states.save(state, shard: shard)
+        try StateTable(sql: sql).save(state, shard: shard)
     }
 
     private func writeCounts() throws(StoreError) {
+        let (figures, tallies) = (FigureTable(sql: sql), TallyTable(sql: sql))
         for key in memory.figures.keys.sorted() {
             if let more = memory.figures[key] { try figures.add(more, key) }
         }

@@ -92,19 +92,11 @@ package final class SystemStore: Sendable {
         guard !batch.isEmpty else { return }
         let state = try file.write { db throws(StoreError) in
             var state = try Self.loadState(db)
-            let put = try PreparedStatement(
-                db,
-                "INSERT OR REPLACE INTO records (kind, key, value) VALUES (?, ?, ?)"
-            )
-            let delete = try PreparedStatement(
-                db,
-                "DELETE FROM records WHERE kind = ? AND key = ?"
-            )
             for (entry, mutations) in batch where entry.index > state.appliedIndex {
                 guard entry.index == state.appliedIndex.next else {
                     throw .gap(expected: state.appliedIndex.next, got: entry.index)
                 }
-                for mutation in mutations { try Self.carryOut(mutation, put, delete) }
+                for mutation in mutations { try Self.carryOut(mutation, SQLConnection(db)) }
                 state.appliedIndex = entry.index
                 state.appliedTerm = entry.term
                 if let configuration = entry.configuration { state.configuration = configuration }
@@ -115,62 +107,46 @@ package final class SystemStore: Sendable {
         published.withLock { $0 = state }
     }
 
-    private static func carryOut(
-        _ mutation: SystemMutation,
-        _ put: PreparedStatement,
-        _ delete: PreparedStatement
-    ) throws(StoreError) {
-        let statement = mutation.value == nil ? delete : put
-        statement.bind(1, UInt64(mutation.key.kind))
-        statement.bind(2, mutation.key.key)
-        if let value = mutation.value { statement.bind(3, value) }
-        try statement.run()
+    private static func carryOut(_ change: SystemMutation, _ sql: SQLConnection) throws(StoreError)
+    {
+        let (kind, key) = (change.key.kind, change.key.key)
+        guard let value = change.value else {
+            return try sql.run("DELETE FROM records WHERE kind = ? AND key = ?", kind, key)
+        }
+        let replace = "INSERT OR REPLACE INTO records (kind, key, value) VALUES (?, ?, ?)"
+        try sql.run(replace, kind, key, value)
     }
 
     static func loadState(_ db: Database) throws(StoreError) -> SystemStoreState {
-        let select = try PreparedStatement(
-            db,
-            "SELECT applied_index, applied_term, configuration FROM meta WHERE id = 1"
-        )
-        defer { select.reset() }
-        guard try select.step() else { return SystemStoreState() }
-        return SystemStoreState(
-            appliedIndex: LogIndex(select.bits(0)),
-            appliedTerm: Term(select.bits(1)),
-            configuration: select.bytes(2)
-        )
+        let select = "SELECT applied_index, applied_term, configuration FROM meta WHERE id = 1"
+        let state = try SQLConnection(db).first(select) {
+            SystemStoreState(
+                appliedIndex: LogIndex($0.bits(0)),
+                appliedTerm: Term($0.bits(1)),
+                configuration: $0.bytes(2)
+            )
+        }
+        return state ?? SystemStoreState()
     }
 
     private static func save(_ state: SystemStoreState, _ db: Database) throws(StoreError) {
-        let replace = try PreparedStatement(
-            db,
-            """
+        let replace = """
             INSERT OR REPLACE INTO meta (id, applied_index, applied_term, configuration)
             VALUES (1, ?, ?, ?)
             """
-        )
-        replace.bind(1, state.appliedIndex.rawValue)
-        replace.bind(2, state.appliedTerm.rawValue)
-        replace.bind(3, state.configuration)
-        try replace.run()
+        let (index, term) = (state.appliedIndex.rawValue, state.appliedTerm.rawValue)
+        try SQLConnection(db).run(replace, index, term, state.configuration)
     }
 
     /// Loads all records for `SystemState(records:)`, at startup or after a snapshot is installed.
     package func loadAll() throws(StoreError) -> SystemImage {
         try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in
-            let select = try PreparedStatement(
-                db,
-                "SELECT kind, key, value FROM records ORDER BY kind, key"
-            )
-            defer { select.reset() }
-            var records: [(SystemRecordKey, [UInt8])] = []
-            while try select.step() {
-                guard let kind = UInt8(exactly: select.integer(0)) else {
-                    throw .corrupt(detail: "a record's kind is out of range")
+            let select = "SELECT kind, key, value FROM records ORDER BY kind, key"
+            let records = try SQLConnection(db).all(select) { row in
+                guard let kind = UInt8(exactly: row.integer(0)) else {
+                    throw StoreError.corrupt(detail: "a record's kind is out of range")
                 }
-                records.append(
-                    (SystemRecordKey(kind: kind, key: select.text(1)), select.bytes(2))
-                )
+                return (SystemRecordKey(kind: kind, key: row.text(1)), row.bytes(2))
             }
             return SystemImage(state: try Self.loadState(db), records: records)
         }
@@ -183,19 +159,11 @@ package final class SystemStore: Sendable {
         limit: Int
     ) throws(StoreError) -> [(SystemRecordKey, [UInt8])] {
         try file.read { db throws(StoreError) in
-            let select = try PreparedStatement(
-                db,
+            let select =
                 "SELECT key, value FROM records WHERE kind = ? AND key < ? ORDER BY key DESC LIMIT ?"
-            )
-            defer { select.reset() }
-            select.bind(1, UInt64(kind))
-            select.bind(2, key)
-            select.bind(3, Int64(limit))
-            var records: [(SystemRecordKey, [UInt8])] = []
-            while try select.step() {
-                records.append((SystemRecordKey(kind: kind, key: select.text(0)), select.bytes(1)))
+            return try SQLConnection(db).all(select, kind, key, limit) {
+                (SystemRecordKey(kind: kind, key: $0.text(0)), $0.bytes(1))
             }
-            return records
         }
     }
 

@@ -31,16 +31,9 @@ extension ShardReader {
         _ first: Int64,
         _ second: Int64
     ) throws(StoreError) -> [CaseID] {
-        let select = try PreparedStatement(
-            db,
+        let select =
             "SELECT id FROM cases WHERE \(condition) UNION ALL SELECT id FROM archived WHERE \(condition) \(order)"
-        )
-        defer { select.reset() }
-        select.bind(1, first)
-        select.bind(2, second)
-        var ids: [CaseID] = []
-        while try select.step() { ids.append(try select.caseID(0)) }
-        return ids
+        return try sql.all(select, first, second) { try $0.caseID(0) }
     }
 
     /// Counts the work that is paused after a restore. `waiting` counts unsent mails created up to
@@ -50,18 +43,15 @@ extension ShardReader {
         latest: Timestamp,
         now: Timestamp
     ) throws(StoreError) -> (waiting: UInt64, new: UInt64, timers: UInt64) {
-        let select = try PreparedStatement(
-            db,
-            """
+        let select = """
             SELECT sum(since <= ?1), sum(since > ?1),
                 (SELECT count(*) FROM timers WHERE at <= ?2 AND (1 << kind) & ?3)
             FROM deliveries
             """
-        )
-        defer { select.reset() }
-        select.bind(1, latest)
-        select.bind(2, now)
-        select.bind(3, TimerTable.Hold.afterRestore(through: now).mask)
-        return try select.step() ? (select.bits(0), select.bits(1), select.bits(2)) : (0, 0, 0)
+        let kinds = TimerTable.Hold.afterRestore(through: now).mask
+        let counts = try sql.first(select, latest, now, kinds) {
+            ($0.bits(0), $0.bits(1), $0.bits(2))
+        }
+        return counts ?? (0, 0, 0)
     }
 }

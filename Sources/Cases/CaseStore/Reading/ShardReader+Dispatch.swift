@@ -36,16 +36,10 @@ extension ShardReader {
             return DispatchPage(next: .start)
         }
         let end = min(position + UInt64(Self.dispatchPageMax), state.feedPosition)
-        let select = try PreparedStatement(
-            db,
+        let select =
             "SELECT head FROM changes WHERE position > ? AND position <= ? AND moves = 1 ORDER BY position"
-        )
-        defer { select.reset() }
-        select.bind(1, position)
-        select.bind(2, end)
-        var cases: [DispatchCase] = []
-        while try select.step() {
-            cases.append(DispatchCase(try select.value(0, as: AuditEntry.self)))
+        let cases = try sql.all(select, position, end) {
+            DispatchCase(try $0.value(0, as: AuditEntry.self))
         }
         return DispatchPage(
             cases: cases,
@@ -55,16 +49,9 @@ extension ShardReader {
     }
 
     private func dispatchable(after: CaseID?, limit: Int) throws(StoreError) -> [CaseRecord] {
-        let select = try PreparedStatement(
-            db,
-            "SELECT record FROM cases WHERE id > ? AND status <= 4 ORDER BY id LIMIT ?"
-        )
-        defer { select.reset() }
-        select.bind(1, after.map { Int64($0.rawValue) } ?? -1)
-        select.bind(2, Int64(Self.page(limit)))
-        var found: [CaseRecord] = []
-        while try select.step() { found.append(try select.value(0)) }
-        return found
+        let select = "SELECT record FROM cases WHERE id > ? AND status <= 4 ORDER BY id LIMIT ?"
+        let last = after.map { Int64($0.rawValue) } ?? -1
+        return try sql.all(select, last, Self.page(limit)) { try $0.value(0) }
     }
 }
 

@@ -17,16 +17,14 @@ extension ShardReader {
         includeStaff: Bool
     ) throws(StoreError) -> [HistoryEntry] {
         let after = includeStaff ? after : max(after, try publicAfter(id))
-        let select = try PreparedStatement(
-            db,
+        let select = try sql.statement(
             """
             SELECT head, names, public, \(includeStaff ? "staff" : "x''") FROM changes
             WHERE case_id = ? AND last_entry > ? ORDER BY last_entry
-            """
+            """,
+            [id, Int64(clamping: after)]
         )
         defer { select.reset() }
-        select.bind(1, id)
-        select.bind(2, Int64(clamping: after))
         var (found, bytes): ([HistoryEntry], Int) = ([], 0)
         while found.count < Self.page(limit), try select.step() {
             let size = select.byteCount(2) + select.byteCount(3)
@@ -49,12 +47,11 @@ extension ShardReader {
     private func publicAfter(_ id: CaseID) throws(StoreError) -> UInt64 {
         guard let record = try record(id) else { return 0 }
         guard record.publicAfter == 0 else { return record.publicAfter }
-        let select = try PreparedStatement(
-            db,
-            "SELECT head, names FROM changes WHERE case_id = ? ORDER BY last_entry"
+        let select = try sql.statement(
+            "SELECT head, names FROM changes WHERE case_id = ? ORDER BY last_entry",
+            [id]
         )
         defer { select.reset() }
-        select.bind(1, id)
         var hidden: UInt64 = 0
         while try select.step() {
             let (head, names): (AuditEntry, CustomerNames) = try (select.value(0), select.value(1))
@@ -81,14 +78,8 @@ extension ShardReader {
     }
 
     private func raw(_ digest: SHA256Digest, of id: CaseID) throws(StoreError) -> [UInt8]? {
-        let select = try PreparedStatement(
-            db,
-            "SELECT message FROM raw WHERE case_id = ? AND digest = ?"
-        )
-        defer { select.reset() }
-        select.bind(1, id)
-        select.bind(2, digest.bytes)
-        return try select.step() ? select.bytes(0) : nil
+        let select = "SELECT message FROM raw WHERE case_id = ? AND digest = ?"
+        return try sql.first(select, id, digest.bytes) { $0.bytes(0) }
     }
 
     /// A case's audit entries from version 1.
@@ -97,15 +88,9 @@ extension ShardReader {
     }
 
     private func heads(of id: CaseID) throws(StoreError) -> [[UInt8]] {
-        let select = try PreparedStatement(
-            db,
-            "SELECT head FROM changes WHERE case_id = ? ORDER BY last_entry"
-        )
-        defer { select.reset() }
-        select.bind(1, id)
-        var heads: [[UInt8]] = []
-        while try select.step() { heads.append(select.bytes(0)) }
-        return heads
+        try sql.all("SELECT head FROM changes WHERE case_id = ? ORDER BY last_entry", id) {
+            $0.bytes(0)
+        }
     }
 
     /// Verifies a case's whole audit chain. Also verifies the stored contents and raw messages,
@@ -113,12 +98,11 @@ extension ShardReader {
     /// - Returns: nil if the shard has no such case.
     package func verify(_ id: CaseID) throws(StoreError) -> AuditVerdict? {
         guard let record = try record(id) else { return nil }
-        let select = try PreparedStatement(
-            db,
-            "SELECT names, salt, public, staff FROM changes WHERE case_id = ? ORDER BY last_entry"
+        let select = try sql.statement(
+            "SELECT names, salt, public, staff FROM changes WHERE case_id = ? ORDER BY last_entry",
+            [id]
         )
         defer { select.reset() }
-        select.bind(1, id)
         let verdict = try AuditChain.verify(heads(of: id), head: record.auditHead) {
             _ throws(StoreError) in
             var row = ChangeRow()

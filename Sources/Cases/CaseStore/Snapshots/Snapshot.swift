@@ -43,7 +43,8 @@ extension ShardStore {
     package func snapshot(to destination: StoreLocation) throws(StoreError) -> SnapshotInfo {
         let shard = self.shard
         return try file.copy(to: destination) { db throws(StoreError) in
-            guard let (found, state) = try StateTable.load(db), found == shard else {
+            guard let (found, state) = try StateTable(sql: SQLConnection(db)).load(), found == shard
+            else {
                 throw .corrupt(detail: "a copy holds something else than its shard")
             }
             #if CASECLUSTER_FAULTS
@@ -97,7 +98,7 @@ package enum StoreKind: Hashable, Sendable {
         case .system:
             return SnapshotInfo(try SystemStore.loadState(db))
         case .shard(let shard):
-            guard let (found, state) = try StateTable.load(db) else {
+            guard let (found, state) = try StateTable(sql: SQLConnection(db)).load() else {
                 throw .corrupt(detail: "a received snapshot is empty")
             }
             guard found == shard else { throw .wrongShard(expected: shard, found: found) }

@@ -1,5 +1,4 @@
 import CaseModel
-import GRDB
 import Primitives
 
 /// A case record, and whether it is in the `archived` table. This is a class for speed: copying a
@@ -60,95 +59,36 @@ private struct CaseColumn: Sendable {
 
 /// The rows of live, ended and archived cases.
 final class CaseTable {
-    /// The cluster version whose columns the prepared statements use.
+    /// The cluster version whose columns the statements use.
     let version: ClusterVersion
+    private let sql: SQLConnection
     private let columns: [CaseColumn]
-    private let select: PreparedStatement
-    private let selectArchived: PreparedStatement
-    private let insert: PreparedStatement
-    private let update: PreparedStatement
-    private let touch: PreparedStatement
-    private let updateArchived: PreparedStatement
-    private let delete: PreparedStatement
-    private let insertArchived: PreparedStatement
-    private let selectClosed: PreparedStatement
-    private let selectExpired: PreparedStatement
-    private let selectOwned: PreparedStatement
-    private let selectOfQueue: PreparedStatement
-
-    private let countQueued: PreparedStatement
+    private let insert, insertArchived, update, updateArchived: String
 
     /// Matches unfinished cases, and deleted cases that can still be restored. The text must equal
     /// the condition of the partial index `cases_of_queue`, so that SQLite uses that index.
     private static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
-    static let selectSQL = "SELECT record FROM cases WHERE id = ?"
-    static let selectArchivedSQL = "SELECT record FROM archived WHERE id = ?"
 
-    init(_ db: Database, version: ClusterVersion) throws(StoreError) {
-        self.version = version
+    init(_ sql: SQLConnection, version: ClusterVersion) {
+        (self.sql, self.version) = (sql, version)
         columns = CaseColumn.all.filter { $0.since <= version }
-        select = try PreparedStatement(db, Self.selectSQL)
-        selectArchived = try PreparedStatement(db, Self.selectArchivedSQL)
         let names = (["updated_at", "record"] + columns.map(\.name)).joined(separator: ", ")
-        let places = (2...columns.count + 3).map { "?\($0)" }.joined(separator: ", ")
-        let (values, set) = ("(id, \(names)) VALUES (?1, \(places))", "(\(names)) = (\(places))")
-        insert = try PreparedStatement(db, "INSERT INTO cases \(values)")
-        insertArchived = try PreparedStatement(db, "INSERT INTO archived \(values)")
-        update = try PreparedStatement(db, "UPDATE cases SET \(set) WHERE id = ?1")
-        updateArchived = try PreparedStatement(db, "UPDATE archived SET \(set) WHERE id = ?1")
-        touch = try PreparedStatement(
-            db,
-            "UPDATE cases SET updated_at = ?2, record = ?3 WHERE id = ?1"
-        )
-        delete = try PreparedStatement(db, "DELETE FROM cases WHERE id = ?")
-        countQueued = try PreparedStatement(
-            db,
-            "SELECT count(*) FROM cases WHERE queue = ? AND \(Self.notEnded)"
-        )
-        selectOfQueue = try PreparedStatement(
-            db,
-            """
-            SELECT id FROM cases WHERE queue = ? AND team = ? \
-            AND \(Self.notEnded) ORDER BY id LIMIT ?
-            """
-        )
-        selectClosed = try PreparedStatement(
-            db,
-            """
-            SELECT id FROM cases WHERE status = 8 AND closed_at < ?
-            ORDER BY closed_at, id LIMIT ?
-            """
-        )
-        selectExpired = try PreparedStatement(
-            db,
-            "SELECT id FROM archived WHERE status = 9 AND closed_at < ? ORDER BY closed_at, id LIMIT ?"
-        )
-        selectOwned = try PreparedStatement(
-            db,
-            """
-            SELECT id FROM cases WHERE owner = ? AND status BETWEEN 3 AND 6
-            ORDER BY status, id LIMIT ?
-            """
-        )
+        let marks = (2...columns.count + 3).map { "?\($0)" }.joined(separator: ", ")
+        let (values, set) = ("(id, \(names)) VALUES (?1, \(marks))", "(\(names)) = (\(marks))")
+        insert = "INSERT INTO cases \(values)"
+        insertArchived = "INSERT INTO archived \(values)"
+        update = "UPDATE cases SET \(set) WHERE id = ?1"
+        updateArchived = "UPDATE archived SET \(set) WHERE id = ?1"
     }
 
-    func load(_ id: CaseID) throws(StoreError) -> StoredCase? {
-        if let live = try Self.load(id, select, isArchived: false) { return live }
-        return try Self.load(id, selectArchived, isArchived: true)
-    }
-
-    static func load(
-        _ id: CaseID,
-        _ select: PreparedStatement,
-        isArchived: Bool
-    ) throws(StoreError) -> StoredCase? {
-        select.bind(1, id)
-        guard try select.step() else { return nil }
-        defer { select.reset() }
-        return StoredCase(
-            record: try select.value(0),
-            isArchived: isArchived
-        )
+    static func load(_ id: CaseID, _ sql: SQLConnection) throws(StoreError) -> StoredCase? {
+        let live = try sql.first("SELECT record FROM cases WHERE id = ?", id) {
+            StoredCase(record: try $0.value(0), isArchived: false)
+        }
+        if let live { return live }
+        return try sql.first("SELECT record FROM archived WHERE id = ?", id) {
+            StoredCase(record: try $0.value(0), isArchived: true)
+        }
     }
 
     func insert(_ stored: StoredCase) throws(StoreError) {
@@ -163,24 +103,25 @@ final class CaseTable {
         // comment. SQLite rewrites the index of every column that an UPDATE sets, even if the value
         // is the same.
         let isUnmoved = columns.allSatisfy { $0.value(stored) == $0.value(old) }
+        let touch = "UPDATE cases SET updated_at = ?2, record = ?3 WHERE id = ?1"
         try run(isUnmoved ? touch : update, stored, isUnmoved ? [] : columns)
     }
 
     /// Moves a case's record to the `archived` table. Its history stays in `changes`.
     func archive(_ stored: StoredCase) throws(StoreError) {
-        delete.bind(1, stored.record.id)
-        try delete.run()
+        try sql.run("DELETE FROM cases WHERE id = ?", stored.record.id)
         try run(insertArchived, stored, columns)
     }
 
     private func run(
-        _ statement: PreparedStatement,
+        _ text: String,
         _ stored: StoredCase,
         _ columns: [CaseColumn]
     ) throws(StoreError) {
-        statement.bind(1, stored.record.id)
-        statement.bind(2, stored.record.updatedAt)
-        statement.bind(3, stored.record.encodedBytes)
+        let values: [any SQLValue] = [
+            stored.record.id, stored.record.updatedAt, stored.record.encodedBytes,
+        ]
+        let statement = try sql.statement(text, values)
         for (position, column) in zip(Int32(4)..., columns) {
             switch column.value(stored) {
             case .integer(let number): statement.bind(position, number)
@@ -193,46 +134,38 @@ final class CaseTable {
 
     /// Counts a queue's unfinished cases, plus its deleted cases that can still be restored.
     func countLive(in queue: QueueID) throws(StoreError) -> UInt32 {
-        countQueued.bind(1, queue.rawValue)
-        defer { countQueued.reset() }
-        return try countQueued.step() ? UInt32(clamping: countQueued.integer(0)) : 0
+        let select = "SELECT count(*) FROM cases WHERE queue = ? AND \(Self.notEnded)"
+        return try sql.first(select, queue.rawValue) { UInt32(clamping: $0.integer(0)) } ?? 0
     }
 
     /// Returns up to `limit` cases closed before `instant`, earliest first.
     func closed(before instant: Timestamp, limit: Int) throws(StoreError) -> [CaseID] {
-        selectClosed.bind(1, instant)
-        selectClosed.bind(2, Int64(limit))
-        return try ids(selectClosed)
+        let select =
+            "SELECT id FROM cases WHERE status = 8 AND closed_at < ? ORDER BY closed_at, id LIMIT ?"
+        return try sql.all(select, instant, limit) { try $0.caseID(0) }
     }
 
     /// Returns archived cases that were closed before `instant`, oldest first. Deleted and erased
     /// cases are excluded.
     func archived(closedBefore instant: Timestamp, limit: Int) throws(StoreError) -> [CaseID] {
-        selectExpired.bind(1, instant)
-        selectExpired.bind(2, Int64(limit))
-        return try ids(selectExpired)
+        let select =
+            "SELECT id FROM archived WHERE status = 9 AND closed_at < ? ORDER BY closed_at, id LIMIT ?"
+        return try sql.all(select, instant, limit) { try $0.caseID(0) }
     }
 
     /// Returns up to `limit` of a principal's cases that can be released (statuses `assigned`
     /// through `pending`).
     func owned(by principal: PrincipalID, limit: Int) throws(StoreError) -> [CaseID] {
-        selectOwned.bind(1, principal.rawValue)
-        selectOwned.bind(2, Int64(limit))
-        return try ids(selectOwned)
+        let select =
+            "SELECT id FROM cases WHERE owner = ? AND status BETWEEN 3 AND 6 ORDER BY status, id LIMIT ?"
+        return try sql.all(select, principal.rawValue, limit) { try $0.caseID(0) }
     }
 
     /// Returns up to `limit` cases of the given queue and team. Includes only unfinished cases, and
     /// deleted cases that can still be restored.
     func live(in queue: QueueID, of team: TeamID, limit: Int) throws(StoreError) -> [CaseID] {
-        selectOfQueue.bind(1, queue.rawValue)
-        selectOfQueue.bind(2, team.rawValue)
-        selectOfQueue.bind(3, Int64(limit))
-        return try ids(selectOfQueue)
-    }
-
-    private func ids(_ statement: PreparedStatement) throws(StoreError) -> [CaseID] {
-        var ids: [CaseID] = []
-        while try statement.step() { ids.append(try statement.caseID(0)) }
-        return ids
+        let select =
+            "SELECT id FROM cases WHERE queue = ? AND team = ? AND \(Self.notEnded) ORDER BY id LIMIT ?"
+        return try sql.all(select, queue.rawValue, team.rawValue, limit) { try $0.caseID(0) }
     }
 }

@@ -1,83 +1,48 @@
 import CaseModel
-import GRDB
 import Primitives
 
 /// Stores one row per change of a case, plus the raw messages that the rows refer to. The rows are
 /// keyed by feed position and are never deleted.
 struct ChangeTable {
-    private let insert: PreparedStatement
-    private let insertRaw: PreparedStatement
-    private let emptyContents: PreparedStatement
-    private let deleteRaws: PreparedStatement
-    private let emptyNames: PreparedStatement
-    private let selectTimes: PreparedStatement
+    let sql: SQLConnection
 
-    init(_ db: Database) throws(StoreError) {
-        insert = try PreparedStatement(
-            db,
-            """
+    func append(_ step: CaseStep, at position: UInt64) throws(StoreError) {
+        let insert = """
             INSERT INTO changes (position, at, case_id, last_entry, head, names, salt, public, staff, moves)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """
-        )
-        insertRaw = try PreparedStatement(
-            db,
-            "INSERT OR IGNORE INTO raw (case_id, digest, message) VALUES (?, ?, ?)"
-        )
-        emptyContents = try PreparedStatement(
-            db,
-            "UPDATE changes SET salt = x'', public = x'', staff = x'' WHERE case_id = ?"
-        )
-        deleteRaws = try PreparedStatement(db, "DELETE FROM raw WHERE case_id = ?")
-        emptyNames = try PreparedStatement(db, "UPDATE changes SET names = x'' WHERE case_id = ?")
-        selectTimes = try PreparedStatement(
-            db,
-            "SELECT position, at FROM changes WHERE position > ? ORDER BY position LIMIT ?"
-        )
-    }
-
-    func append(_ step: CaseStep, at position: UInt64) throws(StoreError) {
-        insert.bind(1, position)
-        insert.bind(2, step.audit.at)
-        insert.bind(3, step.record.id)
-        insert.bind(4, step.record.entryCount)
-        insert.bind(5, step.row.head)
-        insert.bind(6, step.row.names)
-        insert.bind(7, step.row.salt)
-        insert.bind(8, step.row.publicContents)
-        insert.bind(9, step.row.staffContents)
-        insert.bind(10, Int64(step.audit.version == 1 || step.audit.before != nil ? 1 : 0))
-        try insert.run()
+        let (id, row) = (step.record.id, step.row)
+        let values: [any SQLValue] = [
+            position, step.audit.at, id, step.record.entryCount, row.head, row.names, row.salt,
+            row.publicContents, row.staffContents,
+            step.audit.version == 1 || step.audit.before != nil,
+        ]
+        try sql.run(insert, with: values)
         for raw in step.raws {
-            insertRaw.bind(1, step.record.id)
-            insertRaw.bind(2, raw.digest.bytes)
-            insertRaw.bind(3, raw.bytes)
-            try insertRaw.run()
-            insertRaw.clear()
+            let insert = "INSERT OR IGNORE INTO raw (case_id, digest, message) VALUES (?, ?, ?)"
+            try sql.run(insert, id, raw.digest.bytes, raw.bytes)
         }
     }
 
     /// Erases a case's contents, salts and raw messages. The audit entries in the `head` column are
     /// kept.
     func erase(_ id: CaseID) throws(StoreError) {
-        for statement in [emptyContents, deleteRaws] {
-            statement.bind(1, id)
-            try statement.run()
-        }
+        try sql.run(
+            "UPDATE changes SET salt = x'', public = x'', staff = x'' WHERE case_id = ?",
+            id
+        )
+        try sql.run("DELETE FROM raw WHERE case_id = ?", id)
     }
 
     /// Drops the names of an erased case's customers.
     func forgetCustomers(of id: CaseID) throws(StoreError) {
-        emptyNames.bind(1, id)
-        try emptyNames.run()
+        try sql.run("UPDATE changes SET names = x'' WHERE case_id = ?", id)
     }
 
     /// Returns the time of the first row after `position`, or nil if there is none.
     func time(after position: UInt64) throws(StoreError) -> Timestamp? {
-        selectTimes.bind(1, position)
-        selectTimes.bind(2, UInt64(1))
-        defer { selectTimes.reset() }
-        return try selectTimes.step() ? selectTimes.instant(1) : nil
+        let select = "SELECT at FROM changes WHERE position > ? ORDER BY position LIMIT 1"
+        return try sql.first(select, position) { $0.instant(0) }
     }
 
     /// Scans up to `limit` rows after `floor` and returns the last position written at or before
@@ -87,13 +52,8 @@ struct ChangeTable {
         after floor: UInt64,
         limit: UInt64
     ) throws(StoreError) -> UInt64 {
-        selectTimes.bind(1, floor)
-        selectTimes.bind(2, limit)
-        defer { selectTimes.reset() }
-        var last = floor
-        while try selectTimes.step(), selectTimes.instant(1) <= instant {
-            last = selectTimes.bits(0)
-        }
-        return last
+        let select = "SELECT position, at FROM changes WHERE position > ? ORDER BY position LIMIT ?"
+        let rows = try sql.all(select, floor, limit) { (position: $0.bits(0), at: $0.instant(1)) }
+        return rows.prefix { $0.at <= instant }.last?.position ?? floor
     }
 }

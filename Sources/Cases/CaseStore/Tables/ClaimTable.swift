@@ -1,5 +1,4 @@
 import CaseModel
-import GRDB
 import Primitives
 
 /// Records that a mail, chat or call has been received, so that duplicates can be detected by their
@@ -24,44 +23,18 @@ package struct Claim: Hashable, Sendable {
 /// Maps the keys of incoming mails, chats and calls, such as Message-IDs, to their cases. The rows
 /// never expire.
 struct ClaimTable {
-    static let selectSQL =
-        "SELECT digest, content_hash, at, case_id, seq FROM claims WHERE prefix = ?"
-    private let select: PreparedStatement
-    private let insert: PreparedStatement
-    private let update: PreparedStatement
-
-    init(_ db: Database) throws(StoreError) {
-        select = try PreparedStatement(db, Self.selectSQL)
-        insert = try PreparedStatement(
-            db,
-            "INSERT INTO claims (seq, prefix, at, digest, content_hash) VALUES (?, ?, ?, ?, ?)"
-        )
-        update = try PreparedStatement(db, "UPDATE claims SET case_id = ? WHERE seq = ?")
-    }
+    let sql: SQLConnection
 
     func find(_ digest: SHA256Digest) throws(StoreError) -> (seq: UInt64, claim: Claim)? {
-        try Self.find(select, digest)
-    }
-
-    static func find(
-        _ select: PreparedStatement,
-        _ digest: SHA256Digest
-    ) throws(StoreError) -> (seq: UInt64, claim: Claim)? {
-        select.bind(1, digest.prefix64)
-        while try select.step() {
-            guard select.bytes(0) == digest.bytes else { continue }
-            defer { select.reset() }
-            guard let content = SHA256Digest(bytes: select.bytes(1)) else {
-                throw .corrupt(detail: "a claim's content hash has not 32 bytes")
+        let select = "SELECT digest, content_hash, at, case_id, seq FROM claims WHERE prefix = ?"
+        return try sql.first(select, digest.prefix64) { row in
+            guard row.bytes(0) == digest.bytes else { return nil }
+            guard let content = SHA256Digest(bytes: row.bytes(1)) else {
+                throw StoreError.corrupt(detail: "a claim's content hash has not 32 bytes")
             }
-            let claim = Claim(
-                contentHash: content,
-                at: select.instant(2),
-                caseID: select.isNull(3) ? nil : try select.caseID(3)
-            )
-            return (select.bits(4), claim)
+            let id = row.isNull(3) ? nil : try row.caseID(3)
+            return (row.bits(4), Claim(contentHash: content, at: row.instant(2), caseID: id))
         }
-        return nil
     }
 
     func insert(
@@ -70,17 +43,12 @@ struct ClaimTable {
         at time: Timestamp,
         index: LogIndex
     ) throws(StoreError) {
-        insert.bind(1, index.rawValue)
-        insert.bind(2, digest.prefix64)
-        insert.bind(3, time)
-        insert.bind(4, digest.bytes)
-        insert.bind(5, contentHash.bytes)
-        try insert.run()
+        let insert =
+            "INSERT INTO claims (seq, prefix, at, digest, content_hash) VALUES (?, ?, ?, ?, ?)"
+        try sql.run(insert, index.rawValue, digest.prefix64, time, digest.bytes, contentHash.bytes)
     }
 
     func record(_ caseID: CaseID, seq: UInt64) throws(StoreError) {
-        update.bind(1, caseID)
-        update.bind(2, seq)
-        try update.run()
+        try sql.run("UPDATE claims SET case_id = ? WHERE seq = ?", caseID, seq)
     }
 }

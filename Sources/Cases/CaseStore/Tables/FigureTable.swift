@@ -1,57 +1,38 @@
 import CaseModel
-import GRDB
 import Primitives
 
 /// The shard's case statistics per quarter hour, queue, team, agent and channel.
 struct FigureTable {
-    private let select: PreparedStatement
-    private let replace: PreparedStatement
-    private let delete: PreparedStatement
-    private let deleteOne: PreparedStatement
+    let sql: SQLConnection
 
     private static let key = "quarter = ? AND queue = ? AND team = ? AND agent = ? AND channel = ?"
-
-    init(_ db: Database) throws(StoreError) {
-        select = try PreparedStatement(db, "SELECT figures FROM figures WHERE \(Self.key)")
-        delete = try PreparedStatement(db, "DELETE FROM figures WHERE quarter < ?")
-        deleteOne = try PreparedStatement(db, "DELETE FROM figures WHERE \(Self.key)")
-        replace = try PreparedStatement(
-            db,
-            """
-            INSERT OR REPLACE INTO figures (quarter, queue, team, agent, channel, figures)
-            VALUES (?, ?, ?, ?, ?, ?)
-            """
-        )
-    }
+    private static let select = "SELECT figures FROM figures WHERE \(key)"
 
     /// Removes statistics that are too old to be queried.
     func remove(before quarter: Int64) throws(StoreError) {
-        delete.bind(1, quarter)
-        try delete.run()
+        try sql.run("DELETE FROM figures WHERE quarter < ?", quarter)
     }
 
     /// Adds to the stored statistics. Removes the row if all its values become zero.
     func add(_ more: CaseFigures, _ key: FigureKey) throws(StoreError) {
-        var figures = CaseFigures()
-        bind(key, select)
-        if try select.step() { figures = try select.value(0) }
+        let agent: String = key.agent?.rawValue ?? ""
+        let row: [any SQLValue] = [
+            key.quarter, key.queue.rawValue, key.team.rawValue, agent,
+            key.channel.rawValue,
+        ]
+        let select = try sql.statement(Self.select, row)
+        defer { select.reset() }
+        var sum = try select.step() ? select.value(0) : CaseFigures()
         select.reset()
-        figures.add(more)
-        guard figures != CaseFigures() else {
-            bind(key, deleteOne)
-            return try deleteOne.run()
+        sum.add(more)
+        guard sum != CaseFigures() else {
+            return try sql.run("DELETE FROM figures WHERE \(Self.key)", with: row)
         }
-        bind(key, replace)
-        replace.bind(6, figures.encodedBytes)
-        try replace.run()
-    }
-
-    private func bind(_ key: FigureKey, _ statement: PreparedStatement) {
-        statement.bind(1, key.quarter)
-        statement.bind(2, key.queue.rawValue)
-        statement.bind(3, key.team.rawValue)
-        statement.bind(4, key.agent?.rawValue ?? "")
-        statement.bind(5, UInt64(key.channel.rawValue))
+        let replace = """
+            INSERT OR REPLACE INTO figures (quarter, queue, team, agent, channel, figures)
+            VALUES (?, ?, ?, ?, ?, ?)
+            """
+        try sql.run(replace, with: row + [sum.encodedBytes])
     }
 }
 
@@ -63,17 +44,14 @@ extension ShardReader {
         groupsMax: Int = .max
     ) throws(StoreError) -> [FigureGroup: CaseFigures]? {
         guard let first = query.bounds.first, let end = query.bounds.last else { return [:] }
-        let select = try PreparedStatement(
-            db,
+        let select = try sql.statement(
             """
             SELECT quarter, queue, team, agent, channel, figures FROM figures
             WHERE quarter >= ? AND quarter < ? OR quarter = ?
-            """
+            """,
+            [first, end, FigureKey.now]
         )
         defer { select.reset() }
-        select.bind(1, first)
-        select.bind(2, end)
-        select.bind(3, FigureKey.now)
         var found: [FigureGroup: CaseFigures] = [:]
         while try select.step() {
             let quarter = select.integer(0)

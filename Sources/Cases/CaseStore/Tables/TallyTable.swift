@@ -1,5 +1,4 @@
 import CaseModel
-import GRDB
 import Primitives
 
 /// The attributes by which cases are counted.
@@ -28,35 +27,20 @@ struct TallyKey: Hashable, Comparable {
 /// Maintains the number of cases per queue, team and status. Every agent's web UI requests these
 /// counts after every change, so counting rows each time would be too slow.
 struct TallyTable {
-    private let add: PreparedStatement
-    private let tidy: PreparedStatement
-
-    init(_ db: Database) throws(StoreError) {
-        add = try PreparedStatement(
-            db,
-            """
-            INSERT INTO tallies (queue, team, status, count) VALUES (?, ?, ?, ?)
-            ON CONFLICT DO UPDATE SET count = count + excluded.count
-            """
-        )
-        tidy = try PreparedStatement(
-            db,
-            "DELETE FROM tallies WHERE queue = ? AND team = ? AND status = ? AND count = 0"
-        )
-    }
+    let sql: SQLConnection
 
     func add(_ more: Int64, _ key: TallyKey) throws(StoreError) {
         guard more != 0 else { return }
-        for statement in [add, tidy] {
-            statement.bind(1, key.queue.rawValue)
-            statement.bind(2, key.team.rawValue)
-            statement.bind(3, UInt64(key.status.rawValue))
-        }
-        add.bind(4, more)
-        try add.run()
+        let row: [any SQLValue] = [key.queue.rawValue, key.team.rawValue, key.status.rawValue]
+        let add = """
+            INSERT INTO tallies (queue, team, status, count) VALUES (?, ?, ?, ?)
+            ON CONFLICT DO UPDATE SET count = count + excluded.count
+            """
+        try sql.run(add, with: row + [more])
         // Delete rows whose count is zero, to keep replicas identical. Another replica may apply
         // the +1 and the -1 in one transaction, and then never creates the row.
-        if more < 0 { try tidy.run() }
+        let tidy = "DELETE FROM tallies WHERE queue = ? AND team = ? AND status = ? AND count = 0"
+        if more < 0 { try sql.run(tidy, with: row) }
     }
 }
 
@@ -82,8 +66,8 @@ extension ShardReader {
         var conditions = ["status IN (1, 2)"]
         var names: [String] = []
         func narrow(_ column: String, _ texts: [String]) {
-            let places = texts.map { _ in "?" }.joined(separator: ", ")
-            conditions.append("\(column) IN (\(places))")
+            let marks = texts.map { _ in "?" }.joined(separator: ", ")
+            conditions.append("\(column) IN (\(marks))")
             names += texts
         }
         if !query.statuses.isEmpty {

@@ -1,5 +1,4 @@
 import CaseModel
-import GRDB
 import Primitives
 
 /// Stores the case timers, one row per timer, ordered by due time. The coordinator requests that
@@ -50,32 +49,7 @@ struct TimerTable {
         }
     }
 
-    static let firstSQL = "SELECT min(at) FROM timers"
-    private let insert: PreparedStatement
-    private let delete: PreparedStatement
-    private let selectDue: PreparedStatement
-    private let selectFirst: PreparedStatement
-    private let selectQueue: PreparedStatement
-
-    init(_ db: Database) throws(StoreError) {
-        insert = try PreparedStatement(
-            db,
-            "INSERT OR IGNORE INTO timers (at, case_id, kind) VALUES (?, ?, ?)"
-        )
-        delete = try PreparedStatement(
-            db,
-            "DELETE FROM timers WHERE at = ? AND case_id = ? AND kind = ?"
-        )
-        selectDue = try PreparedStatement(
-            db,
-            """
-            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (at > ?3 OR (1 << kind) & ?2 = 0)
-            ORDER BY at, case_id, kind
-            """
-        )
-        selectFirst = try PreparedStatement(db, Self.firstSQL)
-        selectQueue = try PreparedStatement(db, "SELECT queue FROM cases WHERE id = ?")
-    }
+    let sql: SQLConnection
 
     /// Replaces a case's timers.
     func replace(
@@ -88,19 +62,14 @@ struct TimerTable {
         for timer in new { try add(timer, of: id) }
     }
 
-    func add(_ timer: CaseTimer, of id: CaseID) throws(StoreError) { try run(insert, timer, id) }
+    func add(_ timer: CaseTimer, of id: CaseID) throws(StoreError) {
+        let insert = "INSERT OR IGNORE INTO timers (at, case_id, kind) VALUES (?, ?, ?)"
+        try sql.run(insert, timer.at, id, timer.kind.rawValue)
+    }
 
-    func remove(_ timer: CaseTimer, of id: CaseID) throws(StoreError) { try run(delete, timer, id) }
-
-    private func run(
-        _ statement: PreparedStatement,
-        _ timer: CaseTimer,
-        _ id: CaseID
-    ) throws(StoreError) {
-        statement.bind(1, timer.at)
-        statement.bind(2, id)
-        statement.bind(3, UInt64(timer.kind.rawValue))
-        try statement.run()
+    func remove(_ timer: CaseTimer, of id: CaseID) throws(StoreError) {
+        let delete = "DELETE FROM timers WHERE at = ? AND case_id = ? AND kind = ?"
+        try sql.run(delete, timer.at, id, timer.kind.rawValue)
     }
 
     /// Returns up to `limit` timers that are due, earliest first.
@@ -110,19 +79,23 @@ struct TimerTable {
         hold: Hold,
         unread: inout UnreadMail
     ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
-        defer { selectDue.reset() }
-        selectDue.bind(1, instant)
         // Skip the timers selected by `hold`. They assume that the customer has not replied, but a
         // reply may still be unread in a mailbox.
-        selectDue.bind(2, hold.mask)
-        selectDue.bind(3, hold.through)
+        let row = try sql.statement(
+            """
+            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (at > ?3 OR (1 << kind) & ?2 = 0)
+            ORDER BY at, case_id, kind
+            """,
+            [instant, hold.mask, hold.through]
+        )
+        defer { row.reset() }
         var found: [(timer: CaseTimer, id: CaseID)] = []
-        while found.count < limit, try selectDue.step() {
-            guard let kind = CaseTimer.Kind(rawValue: UInt8(clamping: selectDue.integer(2))) else {
+        while found.count < limit, try row.step() {
+            guard let kind = CaseTimer.Kind(rawValue: UInt8(clamping: row.integer(2))) else {
                 throw .corrupt(detail: "a timer of an unknown kind")
             }
-            let timer = CaseTimer(at: selectDue.instant(0), kind: kind)
-            let id = try selectDue.caseID(1)
+            let timer = CaseTimer(at: row.instant(0), kind: kind)
+            let id = try row.caseID(1)
             if unread.mayHold(timer), unread.holds(timer, in: try queue(of: id)) { continue }
             found.append((timer, id))
         }
@@ -130,15 +103,11 @@ struct TimerTable {
     }
 
     private func queue(of id: CaseID) throws(StoreError) -> String {
-        defer { selectQueue.reset() }
-        selectQueue.bind(1, id)
-        return try selectQueue.step() ? selectQueue.text(0) : ""
+        try sql.first("SELECT queue FROM cases WHERE id = ?", id) { $0.text(0) } ?? ""
     }
 
     /// Returns the due time of the earliest timer.
     func first() throws(StoreError) -> Timestamp? {
-        defer { selectFirst.reset() }
-        guard try selectFirst.step(), !selectFirst.isNull(0) else { return nil }
-        return selectFirst.instant(0)
+        try sql.first("SELECT min(at) FROM timers") { $0.isNull(0) ? nil : $0.instant(0) }
     }
 }

@@ -137,7 +137,7 @@ import Testing
         }
         let hash = SHA256Digest(hashing: [])
         let found = try fixture.store.file.write { db throws(StoreError) in
-            let table = try KeyTable(db, name: "keys")
+            let table = KeyTable(SQLConnection(db), name: "keys")
             for (offset, digest) in digests.dropLast().enumerated() {
                 try table.remember(
                     .claimed(caseID: CaseID(rawValue: UInt64(offset))),
