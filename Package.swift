@@ -269,7 +269,7 @@ let chaos = [
         "Tests/Chaos/ChaosHarness",
         uses: [
             "CaseClient", "CaseModel", "CaseProtocol", "CaseStore", "HistoryChecker", "Primitives",
-            "ProcessSupport", "NIOCore", "NIOPosix",
+            "ProcessSupport", "ReplicationLog", "NIOCore", "NIOPosix",
         ]
     ),
     program("Tests/Chaos/casechaos", uses: ["ChaosHarness", "Primitives", "ArgumentParser"]),

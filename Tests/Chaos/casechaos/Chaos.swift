@@ -10,30 +10,38 @@ import Synchronization
 struct Chaos: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "casechaos",
-        abstract: "Real nodes under real faults, with every promise checked.",
+        abstract: "Runs real nodes under real faults, and checks every guarantee.",
         discussion: """
-            Exit codes: 0 all promises were kept; 1 one was broken, or could not be decided; 2 the run \
-            could not be held; 64 the options can't be used; 130 it was broken off by a signal, and all \
-            that it had made is gone.
+            Named plans:
+            \((NamedPlan.all + [.noSync]).map { "  \($0.name): \($0.summary)" }.joined(separator: "\n"))
+
+            Exit codes: 0 every guarantee held; 1 one was violated or could not be decided; 2 the run \
+            could not be carried out; 64 bad options; 130 interrupted by a signal, after cleaning up.
             """
     )
 
-    @Option(help: "For how many minutes faults are made, over all seeds together.")
+    @Option(help: "The minutes of random faults, for all seeds together.")
     var minutes = 2.0
 
-    @Option(help: "The first plan's seed; the next ones follow it. Drawn where none is given.")
+    @Option(help: "The first plan's seed. Default: a random one, or 1 with --plan.")
     var seed: UInt64?
 
-    @Option(help: "How many plans, one after the other, each on a cluster of its own.")
+    @Option(help: "The number of plans, with consecutive seeds. Each gets a new cluster.")
     var seeds = 1
+
+    @Flag(help: "Replay the parts of plans that once found a bug, instead of random faults.")
+    var known = false
+
+    @Option(help: "Named plans to run instead of random faults, separated by commas; or all.")
+    var plan: String?
 
     @Flag(
         help: """
-            The pieces of plans in which something was found once, one after the other, whatever --minutes, \
-            --seed and --seeds say.
+            With --plan: run as many rounds as a release needs, and enforce the limits on the time \
+            without service. Needs a release build and an idle machine.
             """
     )
-    var known = false
+    var release = false
 
     @Option(help: "3 or 5.")
     var nodes = 3
@@ -55,7 +63,7 @@ struct Chaos: AsyncParsableCommand {
     )
     var workload = "all"
 
-    @Option(help: "Where nodes live: namespaces, which need root, loopback, or the best there is.")
+    @Option(help: "Where nodes run: namespaces (needs root), loopback, or the best available.")
     var hosts = ChaosHosts.best
 
     @Option(help: "Where the HTML page goes; with several seeds one for each, numbered.")
@@ -64,7 +72,7 @@ struct Chaos: AsyncParsableCommand {
     @Option(help: "A table for people, or JSON for programs: one object a run, on the last lines.")
     var output = Output.table
 
-    @Option(help: "A fault built into the nodes: only a build with them knows any.")
+    @Option(help: "A planted bug to enable in the nodes. Needs a build with CASECLUSTER_FAULTS=1.")
     var deliberate: String?
 
     @Flag(help: "End at the first violation.")
@@ -83,6 +91,21 @@ struct Chaos: AsyncParsableCommand {
         guard (1...1_000).contains(seeds) else { throw ValidationError("--seeds: 1 to 1,000") }
         _ = try kinds()
         _ = try workloads()
+        _ = try namedPlans()
+        guard plan == nil || !(known || planOnly) else {
+            throw ValidationError("--plan: not with --known or --plan-only")
+        }
+        guard plan != nil || !release else { throw ValidationError("--release: needs --plan") }
+    }
+
+    private func namedPlans() throws -> [NamedPlan] {
+        if plan == "all" { return NamedPlan.all }
+        return try (plan ?? "").split(separator: ",").map { name in
+            guard let found = (NamedPlan.all + [.noSync]).first(where: { $0.name == name }) else {
+                throw ValidationError("--plan: there is no '\(name)'")
+            }
+            return found
+        }
     }
 
     private func kinds() throws -> [FaultKind] {
@@ -111,16 +134,20 @@ struct Chaos: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let interruption = Interruption { say("breaking off: what was begun is undone") }
+        let interruption = Interruption { say("interrupted: cleaning up") }
         let signals = interruption.listen()
         defer { for signal in signals { signal.cancel() } }
         var reports: [ChaosReport] = []
-        for (number, asked) in plans().enumerated() {
+        let plans = try plans()
+        for (number, asked) in plans.enumerated() {
             var options = asked
-            options.nodes = nodes
-            options.hosts = hosts
-            options.faults = try kinds()
-            options.workloads = try workloads()
+            if options.namedPlan == nil {
+                options.nodes = nodes
+                options.hosts = hosts
+                options.faults = try kinds()
+                options.workloads = try workloads()
+            }
+            options.isForRelease = release
             options.deliberate = deliberate
             options.stopsAtViolation = stopAtViolation
             let run = ChaosRun(options)
@@ -128,7 +155,7 @@ struct Chaos: AsyncParsableCommand {
                 show(run.plan)
                 continue
             }
-            reports.append(try await hold(run, number, interruption))
+            reports.append(try await hold(run, plans.count == 1 ? nil : number + 1, interruption))
         }
         guard !planOnly else { return }
         Summary(reports: reports).write(asJSON: output == .json)
@@ -136,7 +163,8 @@ struct Chaos: AsyncParsableCommand {
     }
 
     /// Returns the options for each run requested on the command line.
-    private func plans() -> [ChaosOptions] {
+    private func plans() throws -> [ChaosOptions] {
+        guard plan == nil else { return try namedPlans().map { ChaosOptions($0, seed: seed ?? 1) } }
         guard !known else {
             return KnownPiece.all.map { piece in
                 var options = ChaosOptions(seed: piece.seed, lasts: piece.lasts)
@@ -159,13 +187,13 @@ struct Chaos: AsyncParsableCommand {
 
     private func hold(
         _ run: ChaosRun,
-        _ number: Int,
+        _ number: Int?,
         _ interruption: Interruption
     ) async throws -> ChaosReport {
-        say("seed \(run.options.seed)")
+        say(run.options.title)
         let report: ChaosReport
         let running = Task { try await run.run { say($0) } }
-        interruption.breaksOff(running)
+        interruption.cancels(running)
         do {
             report = try await running.value
         } catch {
@@ -174,7 +202,7 @@ struct Chaos: AsyncParsableCommand {
             throw ExitCode(2)
         }
         if let page {
-            let path = seeds == 1 ? page : Self.numbered(page, number + 1)
+            let path = number.map { Self.numbered(page, $0) } ?? page
             try Data(ReportPage(report).html.utf8).write(to: URL(filePath: path))
             say("page: \(path)")
         }
@@ -241,7 +269,7 @@ private final class Interruption: Sendable {
 
     /// Registers the task to cancel on a signal. Cancels it immediately if a signal has already
     /// arrived.
-    func breaksOff(_ task: Task<ChaosReport, any Error>) {
+    func cancels(_ task: Task<ChaosReport, any Error>) {
         let isLate = state.withLock { state in
             state.running = task
             return state.isInterrupted

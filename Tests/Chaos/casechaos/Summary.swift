@@ -14,14 +14,14 @@ struct Summary {
         } else {
             for report in reports { show(report) }
             table()
+            verdict()
         }
     }
 
     private func show(_ report: ChaosReport) {
-        let kept = report.violations.isEmpty
         print(
-            "seed \(report.options.seed): \(report.answered) calls answered, "
-                + (kept ? "all promises kept" : "\(report.violations.count) VIOLATIONS")
+            "\(report.options.title): \(Markup.grouped(report.answered)) calls answered, "
+                + count(report.violations.count, "violation")
         )
         var shown: [String: Int] = [:]
         for violation in report.violations {
@@ -38,7 +38,7 @@ struct Summary {
 
     /// Prints how often each fault was injected and how long the cluster was unavailable.
     private func table() {
-        print("\nfault             times   without service, ms: middle, longest")
+        print("\nfault             times   without service, ms: median, longest")
         for kind in FaultKind.allCases {
             let gaps = reports.flatMap { $0.silences(during: kind) }.sorted()
             let times = reports.reduce(0) { $0 + ($1.met[kind] ?? 0) }
@@ -54,13 +54,28 @@ struct Summary {
         print("")
         var rare: [String: Int] = [:]
         for report in reports { rare.merge(report.rarities) { $0 + $1 } }
-        for (name, count) in rare.sorted(by: { $0.key < $1.key }) { print(left(count, 8), name) }
-        let answered = reports.reduce(0) { $0 + $1.answered }
-        let broken = reports.reduce(0) { $0 + $1.violations.count }
-        print(
-            "\(reports.count) runs, \(answered) calls answered: "
-                + (broken == 0 ? "all promises kept" : "\(broken) VIOLATIONS")
-        )
+        for (name, count) in rare.sorted(by: { $0.key < $1.key }) where count > 0 {
+            print(left(count, 8), name)
+        }
+    }
+
+    /// Prints the last line, which begins with PASS or FAIL.
+    private func verdict() {
+        let faults = count(reports.reduce(0) { $0 + $1.met.values.reduce(0, +) }, "fault")
+        let calls = count(reports.reduce(0) { $0 + $1.answered }, "call")
+        let failed = reports.filter { !$0.violations.isEmpty }
+        guard !failed.isEmpty else {
+            return print("\nPASS: every guarantee held through \(faults) and \(calls)")
+        }
+        print("")
+        for report in failed { print("Repeat: Deploy/Scripts/chaos \(report.options.arguments)") }
+        let violations = failed.flatMap(\.violations)
+        let checks = Set(violations.map(\.check)).sorted().joined(separator: ", ")
+        print("FAIL: \(count(violations.count, "violation")) (\(checks)) in \(faults) and \(calls)")
+    }
+
+    private func count(_ number: Int, _ noun: String) -> String {
+        "\(Markup.grouped(number)) \(noun)\(number == 1 ? "" : "s")"
     }
 
     private func pad(_ text: String, _ width: Int) -> String {

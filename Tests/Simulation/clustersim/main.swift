@@ -85,7 +85,7 @@ struct ClusterSimulation: ParsableCommand {
             next += 1
         }
         summarise(coverage, steps, clock.now - start)
-        print("\(count) worlds, \(cases) cases, \(answered) operations answered: all promises kept")
+        print("every guarantee held in \(count) worlds: \(cases) cases, \(answered) operations")
         guard complete, !coverage.missing.isEmpty else { return }
         for encounter in coverage.missing { print("never met: \(encounter.rawValue)") }
         throw ExitCode.failure

@@ -57,3 +57,21 @@ extension CaseFilter {
         $0.pageSize = 500
     }
 }
+
+/// The nodes that a test picks by what they do.
+package struct NodeRoles: Sendable {
+    package let leaderOfMost: UInt64
+    package let leaderOfFewest: UInt64
+    package let coordinator: UInt64
+
+    package init(_ status: ClusterStatus, nodes: [UInt64]) {
+        let coordinator = max(1, status.coordinator)
+        // Break ties so that the coordinator is not chosen as `leaderOfFewest`.
+        func rank(_ id: UInt64) -> (Int, Int) {
+            (status.groups.count { $0.leader == id }, id == coordinator ? 1 : 0)
+        }
+        let ranked = nodes.sorted { rank($0) < rank($1) }
+        (leaderOfMost, leaderOfFewest) = (ranked[ranked.count - 1], ranked[0])
+        self.coordinator = coordinator
+    }
+}

@@ -78,13 +78,6 @@ package final class NodeProcess: Sendable {
         }
     }
 
-    /// Waits for the node to exit and returns whether it had begun to listen. Do not combine with
-    /// `untilItListens`.
-    package func hadListened() async -> Bool {
-        _ = await exit()
-        return await output.nextLine().contains("listens on")
-    }
-
     /// Waits for the node to exit. Returns the exit code, or the negated signal number.
     package func exit() async -> Int32 { await process.end() }
 

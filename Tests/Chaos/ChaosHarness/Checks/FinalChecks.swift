@@ -15,8 +15,8 @@ struct FinalChecks: Sendable {
     /// How long replicas may take to reach the same applied index after all faults are healed.
     static let levelLimit = Duration.seconds(60)
 
-    /// Checks that all replicas of each shard have the same rows once they have applied the same
-    /// index.
+    /// Checks that each shard has all its replicas, and that they have the same rows once they have
+    /// applied the same index.
     private func replicas() async throws -> [Violation] {
         let clock = ContinuousClock()
         let end = clock.now + Self.levelLimit
@@ -30,14 +30,16 @@ struct FinalChecks: Sendable {
                 }
                 for row in rows { found[row.shard, default: [:]][slot.nodeID] = row }
             }
-            if Self.isLevel(found) { return Self.unequal(found) }
+            let copies = min(3, stage.cluster.slots.count)
+            let isComplete = found.values.allSatisfy { $0.count >= copies }
+            if isComplete, Self.isLevel(found) { return Self.unequal(found) }
             await stage.cluster.pause(ChaosCluster.pollInterval)
         } while clock.now < end
         return [
             Violation(
                 check: "replicas equal",
                 subject: "all shards",
-                message: "replicas did not come to the same index in \(Self.levelLimit)"
+                message: "a replica is missing or behind after \(Self.levelLimit)"
             )
         ]
     }

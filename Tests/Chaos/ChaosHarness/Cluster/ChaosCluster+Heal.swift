@@ -7,7 +7,7 @@ extension ChaosCluster {
         for slot in slots {
             do {
                 try setDisk(slot.index, NodeDisk.Condition())
-                try shiftClock(slot.index, milliseconds: 0)
+                if !clocks.isEmpty { try shiftClock(slot.index, milliseconds: 0) }
             } catch {
                 journal.violated(.harness("healing node \(slot.nodeID)", error))
             }

@@ -9,7 +9,8 @@ extension ChaosCluster {
     /// the plan, in milliseconds.
     func begin(_ slot: Slot, after time: Int) throws {
         let id = slot.nodeID
-        let forgets = plan.losesUnsynced(slot: slot.index, from: time)
+        let named = options.namedPlan
+        let forgets = named?.losesUnsynced ?? plan.losesUnsynced(slot: slot.index, from: time)
         let data = dataDirectory(id)
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
         let client = site.clientAddress(slot: slot.index)
@@ -20,9 +21,16 @@ extension ChaosCluster {
             "--listen-host", site.host(id), "--peer-listen-host", site.host(id),
             "--peer-listen-port", "\(SitePorts.peers)", "--node-id", "\(id)",
             "--advertise", "\(client.host):\(client.port)", "--shards", "\(options.shards)",
+            // On loopback, all nodes would use the same port.
+            "--operations-listen-port", "off",
         ]
-        start.arguments += joining.isEmpty ? ["--initial-members", members] : joining
-        start.arguments += Self.nodeArguments
+        if slots.count == 1 {
+            start.arguments += ["--phase-report", phaseFilePath]
+        } else {
+            start.arguments += joining.isEmpty ? ["--initial-members", members] : joining
+        }
+        start.arguments += named?.arguments ?? Self.smallLimits
+        if let control = named?.control { start.program = control }
         start.environment = try environment(slot, data, forgets: forgets)
         if let certificates {
             start.arguments += try certificates.arguments(node: id, hosts: [client.host])
@@ -47,13 +55,13 @@ extension ChaosCluster {
         _ data: String,
         forgets: Bool
     ) throws -> [String: String] {
-        let clock = clocks[slot.index]
-        var environment = try clock.environment()
+        // A named plan measures time, so its nodes load only the libraries that it needs.
+        let clock = clocks.isEmpty ? nil : clocks[slot.index]
+        var environment = try clock?.environment() ?? [:]
+        let always = options.namedPlan == nil ? [libraries.source.path, libraries.disk.path] : []
         environment["LD_PRELOAD"] =
-            [
-                libraries.source.path, libraries.disk.path,
-                forgets ? libraries.unsynced.path : nil, clock.libraries,
-            ].compactMap { $0 }.joined(separator: " ")
+            (always + [forgets ? libraries.unsynced.path : nil, clock?.libraries].compactMap { $0 })
+            .joined(separator: " ")
         environment["SOURCE_ADDRESS"] = site.host(slot.nodeID)
         environment["DISK_ROOT"] = data
         environment["DISK_FAULTS"] = disks[slot.index].path
@@ -116,6 +124,22 @@ extension ChaosCluster {
         }
         await process?.kill()
         slot.state.withLock { $0.process = nil }
+    }
+
+    /// Kills all nodes at the same moment.
+    func killAll() async {
+        for slot in slots { slot.state.withLock { $0.mayEnd = true } }
+        for slot in slots { slot.process?.signal(SIGKILL) }
+        for slot in slots { await kill(slot) }
+    }
+
+    /// Starts all stopped nodes concurrently, because none listens until there is a quorum.
+    func bringUpAll() async {
+        await withTaskGroup(of: Void.self) { group in
+            for slot in slots where slot.process == nil {
+                group.addTask { await self.bringUp(slot) }
+            }
+        }
     }
 
     /// Starts a stopped node and waits until it listens.

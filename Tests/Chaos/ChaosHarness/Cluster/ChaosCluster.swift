@@ -9,13 +9,11 @@ import ProcessSupport
 /// A cluster of real nodes on separate hosts. All traffic passes through a proxy, and faults can be
 /// injected into clocks and disks.
 final class ChaosCluster: Sendable {
-    /// The arguments shared by all nodes. The limits are small, so that log rotation, checkpoints
-    /// and snapshot transfers happen constantly.
-    static let nodeArguments = [
+    /// The nodes' limits under random faults. They are small, so that log rotation, checkpoints and
+    /// snapshot transfers happen constantly.
+    static let smallLimits = [
         "--log-segment-bytes", "262144", "--checkpoint-entries", "64",
         "--retained-log-bytes", "65536",
-        // Disable these listeners, because on loopback all nodes would use the same ports.
-        "--operations-listen-port", "off", "--console-listen-port", "off",
     ]
     /// A node that is not listening after this time counts as lost. The limit is far longer than a
     /// start takes under load.
@@ -41,6 +39,7 @@ final class ChaosCluster: Sendable {
     let plan: FaultPlan
     let journal: Journal
     private let group: MultiThreadedEventLoopGroup
+    /// The nodes' wall clocks. Empty for a named plan, whose nodes use the machine's.
     let clocks: [FakeClock]
     let disks: [NodeDisk]
     let libraries: Libraries
@@ -62,14 +61,16 @@ final class ChaosCluster: Sendable {
         self.plan = plan
         self.journal = journal
         directory = try TemporaryDirectory()
-        site = try Self.site(options.hosts)
+        site =
+            try options.namedPlan == nil ? Self.site(options.hosts) : LoopbackSite(isDirect: true)
         certificates = try site.needsTLS ? Certificates(directory: directory.path + "/tls") : nil
         fabric = Fabric(nodes: options.nodes, seed: options.seed)
         group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         proxy = Proxy(fabric: fabric, group: group)
         slots = (0..<options.nodes).map { Slot(index: $0) }
         let start = Timestamp(rawValue: Int64(Date().timeIntervalSince1970 * 1_000))
-        clocks = try slots.map { _ in try FakeClock(startingAt: start) }
+        clocks =
+            options.namedPlan == nil ? try slots.map { _ in try FakeClock(startingAt: start) } : []
         disks = try slots.map { [directory] in
             try NodeDisk(path: "\(directory.path)/disk-\($0.index + 1)")
         }
@@ -127,6 +128,7 @@ final class ChaosCluster: Sendable {
         try site.prepare(id)
         proxy.know(.node(slot.index), at: site.host(id))
         let own = { [site] port in Proxy.Address(host: site.host(id), port: port) }
+        guard site.peerAddress(id) != own(SitePorts.peers) else { return }
         proxy.direct(site.peerAddress(id), to: own(SitePorts.peers))
         proxy.direct(site.clientAddress(slot: slot.index), to: own(SitePorts.clients))
         try await proxy.listen(for: slot.index, at: site.peerAddress(id))
@@ -152,6 +154,9 @@ final class ChaosCluster: Sendable {
     }
 
     func dataDirectory(_ node: UInt64) -> String { "\(directory.path)/node-\(node)" }
+
+    /// The file in which a node that is alone reports its storage operations.
+    var phaseFilePath: String { directory.path + "/phases" }
 
     /// Sleeps for `time`, or until the run is cancelled.
     func pause(_ time: Duration) async {
@@ -186,23 +191,23 @@ final class ChaosCluster: Sendable {
         token: String,
         first: Int = 0,
         alone: Bool = false,
-        deadline: Duration = .seconds(4)
+        _ adjust: (inout CaseClientConfiguration) -> Void = { _ in }
     ) throws -> CaseClient {
         let all = slots.map { slot in
             let address = site.clientAddress(slot: slot.index)
             return CaseEndpoint(host: address.host, port: address.port)
         }
         let turned = Array(all[first...] + all[..<first])
-        return try CaseClient(
-            CaseClientConfiguration(
-                endpoints: alone ? [all[first]] : turned,
-                security: certificates.map { .tls(roots: $0.roots) } ?? .plaintext,
-                token: token,
-                deadline: deadline,
-                attemptDeadline: .milliseconds(1_500),
-                followsLeaders: !alone
-            )
+        var configuration = CaseClientConfiguration(
+            endpoints: alone ? [all[first]] : turned,
+            security: certificates.map { .tls(roots: $0.roots) } ?? .plaintext,
+            token: token,
+            deadline: Stage.deadline,
+            attemptDeadline: .milliseconds(1_500),
+            followsLeaders: !alone
         )
+        adjust(&configuration)
+        return try CaseClient(configuration)
     }
 
     // MARK: Replacing a node

@@ -36,20 +36,20 @@ enum SitePorts {
 /// no privileges.
 struct LoopbackSite: Site {
     /// A number that separates this run's addresses from those of other runs on the machine.
-    private let run: Int
+    private let run = 1 + Int(getpid()) % 250
+    /// Whether calls go straight to the nodes instead of through the proxy.
+    var isDirect = false
     let needsTLS = false
     let summary = "loopback addresses"
-
-    init() { run = 10 + Int(getpid()) % 40 * 5 }
 
     func prepare(_ node: UInt64) throws {}
     func wrapper(_ node: UInt64) -> [String] { [] }
     func host(_ node: UInt64) -> String { "127.\(run).1.\(node)" }
     func peerAddress(_ node: UInt64) -> Proxy.Address {
-        Proxy.Address(host: "127.\(run).2.\(node)", port: SitePorts.peers)
+        Proxy.Address(host: "127.\(run).\(isDirect ? 1 : 2).\(node)", port: SitePorts.peers)
     }
     func clientAddress(slot: Int) -> Proxy.Address {
-        Proxy.Address(host: "127.\(run).3.\(slot + 1)", port: SitePorts.clients)
+        Proxy.Address(host: "127.\(run).\(isDirect ? 1 : 3).\(slot + 1)", port: SitePorts.clients)
     }
     func tearDown() {}
 }

@@ -8,6 +8,7 @@ extension ChaosReport {
             let silencesMs: [Int]
         }
 
+        let plan: String?
         let seed: UInt64
         let minutes: Double
         let nodes: Int
@@ -22,6 +23,7 @@ extension ChaosReport {
     /// A summary of the report as one line of JSON.
     package var json: String {
         let summary = Summary(
+            plan: options.namedPlan?.name,
             seed: options.seed,
             minutes: Double(options.lasts) / 60_000,
             nodes: options.nodes,

@@ -7,6 +7,7 @@ extension ChaosReport {
 
     /// Returns the longest gap between acknowledged writes during one fault, in milliseconds.
     func silence(during made: Journal.Made) -> Int {
+        if let measured = made.shardSilence { return Int(measured / .milliseconds(1)) }
         let end = made.to ?? ended
         let first = lower(made.from)
         var previous = first > 0 ? writes[first - 1] : made.from

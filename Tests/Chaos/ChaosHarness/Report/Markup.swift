@@ -1,5 +1,5 @@
 /// Helpers for writing HTML and SVG by hand.
-enum Markup {
+package enum Markup {
     /// Escapes text for use in HTML or SVG.
     static func escape(_ text: String) -> String {
         var escaped = ""
@@ -31,7 +31,7 @@ enum Markup {
     }
 
     /// Formats a number with thousands separators, such as `12,345`.
-    static func grouped(_ count: Int) -> String {
+    package static func grouped(_ count: Int) -> String {
         var digits = String(count)
         var place = digits.count - 3
         while place > 0 {

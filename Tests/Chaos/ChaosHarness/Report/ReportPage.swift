@@ -5,52 +5,44 @@ package struct ReportPage {
     package init(_ report: ChaosReport) { self.report = report }
 
     package var html: String {
-        let seed = report.options.seed
-        return """
-            <!doctype html>
-            <html lang="en"><head><meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>Chaos, seed \(seed): \(isKept ? "all promises kept" : "violations")</title>
-            <style>\(ReportStyle.css)</style></head><body><main>
-            \(head)
-            \(violations)
-            <section><h2>Faults, rate and latency</h2>\(legend)
-            <div class="chart">\(Chart(report).svg)</div></section>
-            \(faults)
-            \(work)
-            \(every)
-            <footer>The same plan again: <code>\(again)</code></footer>
-            </main></body></html>
+        """
+        <!doctype html>
+        <html lang="en"><head><meta charset="utf-8">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <title>Chaos, \(report.options.title): \(isKept ? "PASS" : "FAIL")</title>
+        <style>\(ReportStyle.css)</style></head><body><main>
+        \(head)
+        \(violations)
+        <section><h2>Faults, rate and latency</h2>\(legend)
+        <div class="chart">\(Chart(report).svg)</div></section>
+        \(faults)
+        \(work)
+        \(every)
+        <footer>The same plan again: <code>Deploy/Scripts/chaos \(report.options.arguments)</code></footer>
+        </main></body></html>
 
-            """
+        """
     }
 
     private var isKept: Bool { report.violations.isEmpty }
 
-    private var again: String {
-        let minutes = Double(report.options.lasts) / 60_000
-        let text = minutes == minutes.rounded() ? "\(Int(minutes))" : "\(minutes)"
-        let nodes = report.options.nodes == 3 ? "" : " --nodes \(report.options.nodes)"
-        return "Deploy/Scripts/chaos --seed \(report.options.seed) --minutes \(text)\(nodes)"
-    }
-
     private var head: String {
         let unknown = report.samples.count { $0.ending == .unknown }
-        let figures = [
+        let totals = [
             (Markup.grouped(report.answered), "calls answered"),
             (Markup.grouped(unknown), "outcomes unknown"),
             (Markup.grouped(report.made.count), "faults"),
             ("\(report.options.nodes)", "nodes"),
             (Markup.clock(report.faultsEnded - report.faultsBegan), "minutes of faults"),
         ]
-        let cells = figures.map { "<div><b>\($0.0)</b><span>\($0.1)</span></div>" }.joined()
+        let cells = totals.map { "<div><b>\($0.0)</b><span>\($0.1)</span></div>" }.joined()
         let verdict =
             isKept
-            ? "<p class=\"verdict kept\">All promises kept</p>"
+            ? "<p class=\"verdict kept\">Every guarantee held</p>"
             : "<p class=\"verdict broken\">\(report.violations.count) violations</p>"
         return """
-            <header><h1>Chaos <small>seed \(report.options.seed)</small></h1>\(verdict)\
-            <div class="figures">\(cells)</div></header>
+            <header><h1>Chaos <small>\(report.options.title)</small></h1>\(verdict)\
+            <div class="totals">\(cells)</div></header>
             """
     }
 

@@ -17,9 +17,9 @@ enum ReportStyle {
         .verdict{margin:0;padding:5px 14px;border-radius:99px;font-weight:600;color:#fff;background:var(--kept)}
         .verdict.broken{background:var(--broken)}
         @media(prefers-color-scheme:dark){.verdict{color:#10241b}.verdict.broken{color:#2b0a08}}
-        .figures{display:flex;flex-wrap:wrap;gap:8px 30px;width:100%;margin-top:4px}
-        .figures b{display:block;font-size:21px;line-height:1.2;font-variant-numeric:tabular-nums}
-        .figures span{color:var(--soft);font-size:13px}
+        .totals{display:flex;flex-wrap:wrap;gap:8px 30px;width:100%;margin-top:4px}
+        .totals b{display:block;font-size:21px;line-height:1.2;font-variant-numeric:tabular-nums}
+        .totals span{color:var(--soft);font-size:13px}
         section{background:var(--card);border:1px solid var(--line);border-radius:12px;padding:18px 20px;
         margin-bottom:18px}
         .pair{display:grid;grid-template-columns:repeat(auto-fit,minmax(420px,1fr));gap:18px 36px}

@@ -22,10 +22,42 @@ package struct ChaosOptions: Sendable {
     package var deliberate: String?
     /// Whether the run stops at the first violation.
     package var stopsAtViolation = false
+    /// The fixed plan to run instead of random faults and `workloads`.
+    package private(set) var namedPlan: NamedPlan?
+    /// Whether a named plan runs as many rounds as a release needs, and enforces its time limit.
+    package var isForRelease = false
 
     package init(seed: UInt64, lasts: Int) {
         self.seed = seed
         self.lasts = lasts
+    }
+
+    package init(_ plan: NamedPlan, seed: UInt64) {
+        self.init(seed: seed, lasts: 0)
+        namedPlan = plan
+        (nodes, shards, faults, workloads) = (plan.nodes, NamedPlan.shards, [], [])
+    }
+
+    /// The run's name in reports.
+    package var title: String { namedPlan.map { "plan \($0.name)" } ?? "seed \(seed)" }
+
+    /// The arguments of `casechaos` that repeat the run.
+    package var arguments: String {
+        if let namedPlan {
+            return "--plan \(namedPlan.name) --seed \(seed)" + (isForRelease ? " --release" : "")
+        }
+        guard piece == nil else { return "--known" }
+        var words = "--seed \(seed) --minutes \(Double(lasts) / 60_000)"
+        if nodes != 3 { words += " --nodes \(nodes)" }
+        if faults != FaultKind.allCases {
+            words += " --faults " + (faults.isEmpty ? "none" : Self.list(faults))
+        }
+        if workloads != WorkloadKind.allCases { words += " --workload " + Self.list(workloads) }
+        return words
+    }
+
+    private static func list(_ names: [some RawRepresentable<String>]) -> String {
+        names.map(\.rawValue).joined(separator: ",")
     }
 }
 

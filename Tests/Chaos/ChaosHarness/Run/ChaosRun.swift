@@ -14,7 +14,7 @@ package struct ChaosRun: Sendable {
     /// The interval between progress lines.
     static let progressInterval = Duration.seconds(5)
     /// The interval for polling whether the run should stop early.
-    static let lookInterval = Duration.milliseconds(200)
+    static let pollInterval = Duration.milliseconds(200)
 
     /// Generates the fault plan from the seed.
     package init(_ options: ChaosOptions) {
@@ -57,61 +57,68 @@ package struct ChaosRun: Sendable {
         _ progress: @escaping @Sendable (String) -> Void
     ) async throws -> ChaosReport {
         try await cluster.found()
-        progress(
-            "\(options.nodes) nodes on \(cluster.site.summary); \(plan.faults.count) faults planned"
-        )
+        let faults = options.namedPlan?.summary ?? "\(plan.faults.count) faults planned"
+        progress("\(options.nodes) nodes on \(cluster.site.summary); \(faults)")
         let tokens = try await People.invite(cluster)
         let stage = Stage(cluster, journal, seed: options.seed, tokens: tokens)
-        let workloads = options.workloads.map { $0.make() }
-        for workload in workloads { try await workload.prepare(stage) }
+        var workloads = options.workloads.map { ($0.rawValue, $0.make()) }
+        if let named = options.namedPlan {
+            workloads.append(("comments", try await NamedPlanRun(named, stage)))
+        }
+        for (_, workload) in workloads { try await workload.prepare(stage) }
         await withTaskGroup(of: Void.self) { group in
-            for workload in workloads {
+            for (name, workload) in workloads {
                 group.addTask {
                     do {
                         try await workload.run(stage)
                     } catch {
-                        journal.violated(.harness("\(type(of: workload))", error))
+                        journal.violated(.harness(name, error))
                     }
                 }
             }
             let reporting = Task { await report(journal, progress) }
-            await cluster.pause(.milliseconds(Self.quietMilliseconds))
-            journal.faultsBegin()
-            await makeFaults(cluster, journal)
-            journal.faultsEnd()
-            await cluster.pause(.milliseconds(Self.quietMilliseconds))
-            stage.end()
+            // A named plan makes its own faults, and ends after the last one.
+            if options.namedPlan == nil {
+                await cluster.pause(.milliseconds(Self.quietMilliseconds))
+                journal.faultsBegin()
+                await makeFaults(cluster, journal)
+                journal.faultsEnd()
+                await cluster.pause(.milliseconds(Self.quietMilliseconds))
+                stage.end()
+            }
             await group.waitForAll()
             reporting.cancel()
         }
         try Task.checkCancellation()
-        progress("healed; asking the cluster what became of it all")
+        progress("all faults removed; checking the results")
         await cluster.heal()
         let healedAt = ContinuousClock.now
         do {
-            let fencing = try await FencingCheck(term: systemTerm(stage))
-            for (kind, workload) in zip(options.workloads, workloads) {
+            let term = options.namedPlan == nil ? try await systemTerm(stage) : nil
+            for (name, workload) in workloads {
                 let found = try await workload.check(stage)
                 for violation in found { journal.violated(violation) }
-                progress("\(kind.rawValue): \(workload.summary); \(found.count) violations")
+                progress("\(name): \(workload.summary); \(found.count) violations")
             }
             for violation in try await FinalChecks(stage).violations() {
                 journal.violated(violation)
             }
             await stage.shutdown()
-            try await checkFencing(cluster, fencing, since: healedAt)
+            if let term {
+                try await checkFencing(cluster, FencingCheck(term: term), since: healedAt)
+            }
+            await cluster.stopAll()
         } catch {
             journal.violated(
                 Violation(check: "service", subject: "the healed cluster", message: "\(error)")
             )
         }
         await stage.shutdown()
-        progress("asked everything: \(journal.violations.count) violations")
         return ChaosReport(
             options: options,
             plan: plan,
             journal,
-            workloads: zip(options.workloads, workloads).map { ($0.rawValue, $1.summary) }
+            workloads: workloads.map { ($0, $1.summary) }
         )
     }
 
@@ -168,7 +175,7 @@ package struct ChaosRun: Sendable {
             if options.stopsAtViolation {
                 group.addTask {
                     while !Task.isCancelled, journal.violations.isEmpty {
-                        await cluster.pause(Self.lookInterval)
+                        await cluster.pause(Self.pollInterval)
                     }
                     return false
                 }

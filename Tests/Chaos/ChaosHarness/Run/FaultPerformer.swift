@@ -110,7 +110,8 @@ struct FaultPerformer: Sendable {
             await cluster.stop(slot)
             await cluster.bringUp(slot)
         default:
-            await end(slot, fault)
+            countUnsyncedLoss(slot, fault)
+            await cluster.kill(slot)
             await last(fault)
             await cluster.bringUp(slot)
         }
@@ -129,21 +130,17 @@ struct FaultPerformer: Sendable {
         for link in links { link.mend(by: fault.number) }
     }
 
-    private func end(_ slot: Slot, _ fault: PlannedFault) async {
+    private func countUnsyncedLoss(_ slot: Slot, _ fault: PlannedFault) {
         if fault.kind.losesUnsynced, slot.state.withLock({ $0.forgets }) {
             journal.count(.unsyncedLost)
         }
-        await cluster.kill(slot)
     }
 
     private func endAll(_ fault: PlannedFault) async {
-        await withTaskGroup(of: Void.self) { group in
-            for slot in cluster.slots { group.addTask { await end(slot, fault) } }
-        }
+        for slot in cluster.slots { countUnsyncedLoss(slot, fault) }
+        await cluster.killAll()
         await last(fault)
-        await withTaskGroup(of: Void.self) { group in
-            for slot in cluster.slots { group.addTask { await cluster.bringUp(slot) } }
-        }
+        await cluster.bringUpAll()
     }
 
     // MARK: A lost disk

@@ -42,6 +42,8 @@ final class Journal: Sendable {
         let from: Int64
         /// The end time, or nil while the fault is active.
         var to: Int64?
+        /// The longest time for which one shard acknowledged nothing, if a named plan measured it.
+        var shardSilence: Duration?
     }
 
     /// A rare event that is counted for the report.
@@ -52,9 +54,9 @@ final class Journal: Sendable {
         case replaced = "a node was replaced by a new one under a new id"
         case unknownOutcome = "a command's outcome stayed unknown to its client"
         /// A command was resent with the same idempotency key and got its original response.
-        case toldAgain = "an old command was told again and answered as at first"
+        case toldAgain = "an old command was resent and got its first response"
         /// A subscriber reconnected to the change feed with its resume token.
-        case resumed = "a feed went on from its token"
+        case resumed = "a feed resumed from its token"
         case closedByTimer = "a case was closed by the timer"
         case archived = "a case was archived"
         /// A command was refused because its expected version was stale.
@@ -107,9 +109,12 @@ final class Journal: Sendable {
         state.withLock { $0.made[fault.number] = Made(fault: fault, from: now) }
     }
 
-    func ended(_ fault: PlannedFault) {
+    func ended(_ fault: PlannedFault, silence: Duration? = nil) {
         let now = now
-        state.withLock { $0.made[fault.number]?.to = now }
+        state.withLock {
+            $0.made[fault.number]?.to = now
+            $0.made[fault.number]?.shardSilence = silence
+        }
     }
 
     func violated(_ violation: Violation) { state.withLock { $0.violations.append(violation) } }

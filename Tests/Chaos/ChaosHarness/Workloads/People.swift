@@ -22,7 +22,7 @@ enum People {
     /// Adds the users to the directory and shortens the cluster's timers.
     /// - Returns: the token secrets, keyed by user name.
     static func invite(_ cluster: ChaosCluster) async throws -> [String: String] {
-        let admin = try cluster.client(token: cluster.adminToken, deadline: .seconds(20))
+        let admin = try cluster.client(token: cluster.adminToken) { $0.deadline = .seconds(20) }
         var tokens = ["admin": cluster.adminToken]
         for person in all {
             tokens[person.name] = try await admin.add(person.name, person.role) { principal in
@@ -39,7 +39,9 @@ enum People {
         try await admin.setSetting("night", to: "every 5s")
         await admin.shutdown()
         for name in agents {
-            let client = try cluster.client(token: tokens[name] ?? "", deadline: .seconds(20))
+            let client = try cluster.client(token: tokens[name] ?? "") {
+                $0.deadline = .seconds(20)
+            }
             try await client.setPresence(.available)
             await client.shutdown()
         }

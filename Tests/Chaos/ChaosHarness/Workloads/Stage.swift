@@ -54,9 +54,8 @@ final class Stage: Sendable {
         let made = try cluster.client(
             token: tokens[name] ?? "",
             first: first % cluster.slots.count,
-            alone: alone,
-            deadline: deadline
-        )
+            alone: alone
+        ) { $0.deadline = deadline }
         return clients.withLock { clients in
             if let known = clients[key] { return known }
             clients[key] = made
@@ -126,10 +125,12 @@ final class Stage: Sendable {
     /// must eventually succeed.
     func insist<Value: Sendable>(
         _ what: String,
+        attemptsMax: Int = insistencesMax,
         _ call: () async throws -> Value
     ) async throws -> Value {
         var last: (any Error)?
-        for _ in 0..<Self.insistencesMax {
+        for _ in 0..<attemptsMax {
+            try Task.checkCancellation()
             do { return try await call() } catch { last = error }
             await cluster.pause(ChaosCluster.pollInterval)
         }
@@ -168,4 +169,8 @@ protocol Workload: Sendable {
     func check(_ stage: Stage) async throws -> [Violation]
     /// A summary of the workload's activity, for the report.
     var summary: String { get }
+}
+
+extension Workload {
+    func prepare(_ stage: Stage) async throws {}
 }

@@ -17,8 +17,6 @@ final class TimerLoad: Workload {
 
     private let cases = Locked<[String: TimerHistory]>([:])
 
-    func prepare(_ stage: Stage) async throws {}
-
     func run(_ stage: Stage) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }

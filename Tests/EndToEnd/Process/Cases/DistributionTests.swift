@@ -47,7 +47,7 @@ struct DistributionTests {
             group.addTask {
                 for number in 1...2 {
                     try await eventually { done.value >= number * Self.cases / 3 }
-                    let victim = try await nodes.parts(at: nodes.ids[number]).coordinator
+                    let victim = try await nodes.roles(at: nodes.ids[number]).coordinator
                     kills.withLock { $0.append(Date()) }
                     try await nodes.kill(victim)
                     try await nodes.start(victim)

@@ -7,6 +7,10 @@ import Testing
 /// Tests joining and replacing real nodes under client load.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct MembershipTests {
+    /// Makes a node constantly start new log segments, discard old ones and write checkpoints.
+    static let smallLimits = [
+        "--log-segment-bytes", "262144", "--checkpoint-entries", "64", "--shards", "16",
+    ]
     /// The number of attempts per call. A client with three attempts must see no errors during a
     /// join.
     private static let attempts = 3
@@ -19,7 +23,7 @@ struct MembershipTests {
     }
 
     @Test func oneNodeWithDataBecomesThreeUnderLoad() async throws {
-        let cluster = try await LocalCluster(of: 1, KillTests.smallArguments)
+        let cluster = try await LocalCluster(of: 1, Self.smallLimits)
         let load = try await load(cluster)
         await load.advance(by: 500)
         try await cluster.join(2)
@@ -79,7 +83,7 @@ struct MembershipTests {
     @Test(arguments: [UInt64(1)])
     func aJoinSurvivesKills(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
-        let cluster = try await LocalCluster(of: 1, KillTests.smallArguments)
+        let cluster = try await LocalCluster(of: 1, Self.smallLimits)
         let load = try await load(cluster)
         await load.advance(by: 300)
         try await cluster.join(2, 3)
@@ -96,7 +100,7 @@ struct MembershipTests {
     /// Goal: a node that lost its disk is replaced under load. It cannot return with its old ID,
     /// either with the old disk or with an empty one.
     @Test func aLostNodeIsReplacedUnderLoad() async throws {
-        let cluster = try await LocalCluster(of: 1, KillTests.smallArguments)
+        let cluster = try await LocalCluster(of: 1, Self.smallLimits)
         try await cluster.join(2, 3)
         for id in UInt64(2)...3 { _ = try await cluster.waitUntilDone(id) }
         let load = try await load(cluster)

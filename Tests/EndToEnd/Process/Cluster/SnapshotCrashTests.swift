@@ -83,7 +83,7 @@ private final class Scene {
             shards: SnapshotCrashTests.shards,
             textBytes: SnapshotCrashTests.textBytes
         )
-        let follower = try await nodes.parts(at: 1).leaderOfFewest
+        let follower = try await nodes.roles(at: 1).leaderOfFewest
         self.follower = follower
         others = nodes.ids.filter { $0 != follower }
         store = try nodes.options(follower).dataDirectory + "/store"

@@ -179,19 +179,9 @@ final class LocalCluster: Sendable {
         return status
     }
 
-    /// Asks node `id` which node leads the most groups, which leads the fewest, and which is the
-    /// coordinator.
-    func parts(
-        at id: UInt64
-    ) async throws -> (leaderOfMost: UInt64, leaderOfFewest: UInt64, coordinator: UInt64) {
-        let status = try await status(at: id)
-        let coordinator = max(1, status.coordinator)
-        // Break ties so that the coordinator is not chosen as `leaderOfFewest`.
-        func rank(_ id: UInt64) -> (Int, Int) {
-            (status.groups.count { $0.leader == id }, id == coordinator ? 1 : 0)
-        }
-        let byLed = ids.sorted { rank($0) < rank($1) }
-        return (byLed[byLed.count - 1], byLed[0], coordinator)
+    /// Asks node `id` for the nodes' roles.
+    func roles(at id: UInt64) async throws -> NodeRoles {
+        NodeRoles(try await status(at: id), nodes: ids)
     }
 
     /// Polls until the node has finished joining. There is no event to wait for.
@@ -225,7 +215,7 @@ final class LocalCluster: Sendable {
 extension ClusterStatus {
     /// The number of cases in a state, over all shards.
     func count(_ state: CaseState) -> Int {
-        let place = Int(state.rawValue - CaseState.new.rawValue)
-        return groups.reduce(0) { $0 + Int($1.casesByStatus.dropFirst(place).first ?? 0) }
+        let index = Int(state.rawValue - CaseState.new.rawValue)
+        return groups.reduce(0) { $0 + Int($1.casesByStatus.dropFirst(index).first ?? 0) }
     }
 }
