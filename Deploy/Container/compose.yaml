@@ -226,7 +226,7 @@ volumes:
   tls-4:
   # A backup target that all nodes see. It is on the same machine, so copy it elsewhere or use S3.
   backups:
-  # The backup's key. Keep a copy on another machine: see Deploy/Guide/backup.md.
+  # The backup's key. Keep a copy on another machine: see Deploy/Guide/operations/backup.md.
   keys:
   authority:
   client:

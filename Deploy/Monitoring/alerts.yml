@@ -79,7 +79,7 @@ groups:
         annotations:
           summary: "The node at {{ $labels.instance }} has been drained for four hours."
           description: Run casectl node undrain if the maintenance is over.
-          runbook: Deploy/Guide/running.md#maintenance
+          runbook: Deploy/Guide/operations/running.md#maintenance
 
       - alert: CaseClusterClockOff
         expr: abs(casecluster_clock_offset_seconds) > 1 or casecluster_clock_ahead_seconds > 0 or casecluster_clock_behind_seconds > 1
@@ -88,7 +88,7 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}."
           description: Repair the machine's time synchronisation. A single node may wait for casectl clock accept or refuse.
-          runbook: Deploy/Guide/running.md#how-it-fails
+          runbook: Deploy/Guide/operations/running.md#how-it-fails
 
       - alert: CaseClusterCertificateExpiring
         expr: casecluster_certificate_left_seconds > 0 < 30 * 86400 < casecluster_certificate_lifetime_seconds / 3
@@ -136,7 +136,7 @@ groups:
         annotations:
           summary: "A sync takes {{ $value | humanizeDuration }} on the disk of {{ $labels.instance }}."
           description: Drain the node. Look for a failing disk, a throttled volume or another busy program.
-          runbook: Deploy/Guide/running.md#maintenance
+          runbook: Deploy/Guide/operations/running.md#maintenance
 
       - alert: CaseClusterOverloaded
         expr: sum by (job) (rate(casecluster_calls_total{code="RESOURCE_EXHAUSTED"}[1m])) > 1
@@ -145,7 +145,7 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} calls a second are told to wait."
           description: Look at casectl cluster top. If the nodes are idle, one caller exceeds staff-rate or requester-rate.
-          runbook: Deploy/Guide/sizing.md
+          runbook: Deploy/Guide/operations/sizing.md
 
       - alert: CaseClusterTokensRefused
         expr: sum by (job) (rate(casecluster_calls_total{code="UNAUTHENTICATED"}[1m])) > 0.2
@@ -154,7 +154,7 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} calls a second have no valid token."
           description: Check in casectl token list and casectl audit list whether a program's token has expired or was revoked.
-          runbook: Deploy/Guide/running.md#credentials
+          runbook: Deploy/Guide/operations/running.md#credentials
 
   - name: casecluster-mail
     interval: 10s
@@ -226,7 +226,7 @@ groups:
         annotations:
           summary: "No nightly run has finished for more than a day."
           description: Look at casectl cluster nights, and for a shard without a leader in casectl cluster status.
-          runbook: Deploy/Guide/running.md#monitoring
+          runbook: Deploy/Guide/operations/running.md#monitoring
 
       - alert: CaseClusterRetentionShortened
         expr: |
@@ -236,7 +236,7 @@ groups:
         annotations:
           summary: "Cases closed more than {{ $value }} years ago will be erased for good within about a week."
           description: If that is intended, silence this alert. If not, correct the setting erase-after now. casectl audit list says who changed it.
-          runbook: Deploy/Guide/running.md#erasing-old-cases
+          runbook: Deploy/Guide/operations/running.md#erasing-old-cases
 
   - name: casecluster-backup
     interval: 10s
@@ -248,7 +248,7 @@ groups:
         annotations:
           summary: "The cluster has no backup."
           description: Run casectl backup create. A restored cluster needs a new one.
-          runbook: Deploy/Guide/backup.md#starting-it
+          runbook: Deploy/Guide/operations/backup.md#starting-it
 
       - alert: CaseClusterBackupFailing
         expr: min by (job) (casecluster_backup_age_seconds) > 45 or max by (job) (casecluster_backup_failing) == 1
@@ -257,7 +257,7 @@ groups:
         annotations:
           summary: "The backup is behind, or a node can't write to it."
           description: casectl backup status names the node and the reason.
-          runbook: Deploy/Guide/backup.md#checking-it
+          runbook: Deploy/Guide/operations/backup.md#checking-it
 
       - alert: CaseClusterBackupDrillFailed
         expr: max by (job) (casecluster_backup_drill_failed) == 1
@@ -266,7 +266,7 @@ groups:
         annotations:
           summary: "The backup could not be restored in its last drill."
           description: Read the reason in casectl backup status, and repeat casectl backup verify once it is mended.
-          runbook: Deploy/Guide/backup.md#checking-it
+          runbook: Deploy/Guide/operations/backup.md#checking-it
 
       - alert: CaseClusterNotOpened
         expr: min by (job) (casecluster_restored_not_open) == 1
@@ -275,4 +275,4 @@ groups:
         annotations:
           summary: "The restored cluster sends no mail and fires no timer."
           description: Run casectl cluster open.
-          runbook: Deploy/Guide/backup.md#restoring
+          runbook: Deploy/Guide/operations/backup.md#restoring

@@ -1,4 +1,4 @@
-"""Runs the configurations of Deploy/Guide/load-balancers.md in front of three nodes. Needs root and "Deploy/Scripts/prepare operations"."""
+"""Runs the configurations of Deploy/Guide/operations/load-balancers.md in front of three nodes. Needs root and "Deploy/Scripts/prepare operations"."""
 import http.client
 import json
 import os
@@ -20,7 +20,7 @@ name = sys.argv[1]
 
 
 def start_balancer():
-    text = re.search(f"```{name}\n(.*?)```", (ROOT / "Deploy/Guide/load-balancers.md").read_text(), re.S)[1]
+    text = re.search(f"```{name}\n(.*?)```", (ROOT / "Deploy/Guide/operations/load-balancers.md").read_text(), re.S)[1]
     text = rig.localised(re.sub(r"(case(\d):\d+ port) 7490", lambda found: f"{found[1]} {rig.port + OPERATIONS + int(found[2])}", text))
     if name == "nginx":
         text = text.replace("/etc/nginx", str(rig.work)).replace("public.", "node-1.")

@@ -11,7 +11,7 @@ import Testing
 
     /// The documentation lists exactly the exported metrics, with the same descriptions.
     private static func checkDocumentation(of families: [MetricPage.Family]) throws {
-        let text = try Checkout.text("Deploy/Guide/metrics.md")
+        let text = try Checkout.text("Deploy/Guide/operations/metrics.md")
         let rows = text.split(separator: "\n").filter { line in
             ["| `casecluster_", "| `process_"].contains { line.hasPrefix($0) }
         }
