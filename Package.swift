@@ -41,10 +41,7 @@ let network = [
             "NIOPosix",
         ]
     ),
-    library(
-        "Sources/Network/RPC",
-        uses: ["CaseProtocol", "HTTP2Transport", "Primitives", "NIOCore", "NIOPosix"]
-    ),
+    library("Sources/Network/RPC", uses: ["HTTP2Transport", "Primitives", "NIOCore", "NIOPosix"]),
 ]
 
 let cluster = [
@@ -54,23 +51,23 @@ let cluster = [
     library(
         "Sources/Cluster/ShardRuntime",
         uses: [
-            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseProtocol", "CaseStore",
-            "HTTP2Transport", "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog",
-            "Logging", "NIOCore", "NIOPosix",
+            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "HTTP2Transport",
+            "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "Logging",
+            "NIOCore", "NIOPosix",
         ]
     ),
 ]
 
 let cases = [
-    library("Sources/Cases/CaseModel", uses: ["Primitives"]),
-    library("Sources/Cases/CaseDirectory", uses: ["CaseModel", "Primitives"]),
+    library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
+    library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
+    library("Sources/Cases/CaseDirectory", uses: ["CaseAPI", "CaseModel", "Primitives"]),
     library("Sources/Cases/CaseCoordinator", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
-    library("Sources/Cases/CaseProtocol", uses: ["CaseModel", "CaseDirectory", "Primitives"]),
     library(
         "Sources/Cases/CaseStore",
         uses: [
-            "CSQLiteSettings", "CaseModel", "CaseDirectory", "Primitives", "RaftCore", "GRDB",
-            "GRDBSQLite",
+            "CSQLiteSettings", "CaseAPI", "CaseDirectory", "CaseModel", "Primitives", "RaftCore",
+            "GRDB", "GRDBSQLite",
         ]
     ),
 ]
@@ -83,25 +80,25 @@ let server = [
     library(
         "Sources/Server/CaseBackup",
         uses: [
-            "CCurl", "CaseModel", "CaseStore", "CaseDirectory", "Mail", "Primitives", "RaftCore",
-            "ShardRuntime",
+            "CCurl", "CaseAPI", "CaseDirectory", "CaseModel", "CaseStore", "Mail", "Primitives",
+            "RaftCore", "ShardRuntime",
         ]
     ),
     library(
         "Sources/Server/CaseServices",
         uses: [
-            "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseProtocol",
-            "CaseStore", "HTTP2Transport", "Mail", "Primitives", "RPC", "ShardRuntime", "Logging",
+            "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore",
+            "HTTP2Transport", "Mail", "Primitives", "RPC", "RaftCore", "ShardRuntime", "Logging",
             "NIOCore", "NIOPosix",
         ]
     ),
     library(
         "Sources/Server/CaseServer",
         uses: [
-            "CaseBackup", "CaseModel", "CaseProtocol", "CaseServices", "CaseStore",
-            "CaseDirectory", "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore",
-            "ReplicaDriver", "ReplicationLog", "ShardRuntime", "Hummingbird", "Logging", "NIOCore",
-            "NIOPosix", "ServiceLifecycle",
+            "CaseAPI", "CaseBackup", "CaseDirectory", "CaseModel", "CaseServices", "CaseStore",
+            "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore", "ReplicaDriver",
+            "ReplicationLog", "ShardRuntime", "Hummingbird", "Logging", "NIOCore", "NIOPosix",
+            "ServiceLifecycle",
         ]
     ),
 ]
@@ -115,7 +112,7 @@ let clients = [
     library(
         "Sources/Clients/CaseClient",
         uses: [
-            "CaseModel", "CaseProtocol", "CaseDirectory", "HTTP2Transport", "Primitives", "RPC",
+            "CaseAPI", "CaseDirectory", "CaseModel", "HTTP2Transport", "Primitives", "RPC",
             "NIOCore", "NIOPosix",
         ]
     ),
@@ -133,14 +130,14 @@ let programs = [
     program(
         "Sources/Programs/casenode",
         uses: [
-            "CaseBackup", "CaseClient", "CaseDesk", "CaseServer", "CaseServices", "CaseDirectory",
-            "Primitives", "ArgumentParser", "Logging", "ServiceLifecycle", "Yams",
+            "CaseAPI", "CaseBackup", "CaseClient", "CaseDesk", "CaseDirectory", "CaseServer",
+            "CaseServices", "Primitives", "ArgumentParser", "Logging", "ServiceLifecycle", "Yams",
         ]
     ),
     program(
         "Sources/Programs/casectl",
         uses: [
-            "COpenSSL", "CaseClient", "CaseModel", "CaseProtocol", "HTTP2Transport", "Primitives",
+            "COpenSSL", "CaseAPI", "CaseClient", "CaseModel", "HTTP2Transport", "Primitives",
             "ArgumentParser",
         ]
     ),
@@ -150,7 +147,7 @@ let programs = [
     ),
     program(
         "Sources/Programs/casebench",
-        uses: ["CaseClient", "CaseProtocol", "Primitives", "ArgumentParser", "NIOCore", "NIOPosix"]
+        uses: ["CaseAPI", "CaseClient", "Primitives", "ArgumentParser", "NIOCore", "NIOPosix"]
     ),
 ]
 
@@ -166,13 +163,9 @@ let moduleTests = [
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
     suite("Tests/Modules/Cases/CaseModelTests", uses: ["CaseModel", "Primitives", "TestSupport"]),
     suite(
-        "Tests/Modules/Cases/CaseProtocolTests",
-        uses: ["CaseModel", "CaseProtocol", "Primitives"]
-    ),
-    suite(
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
-            "CaseModel", "CaseStore", "CaseDirectory", "NaiveShard", "Primitives", "RaftCore",
+            "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard", "Primitives", "RaftCore",
             "TestSupport", "GRDB", "GRDBSQLite",
         ]
     ),
@@ -190,8 +183,8 @@ let moduleTests = [
     suite(
         "Tests/Modules/Clients/CaseClientTests",
         uses: [
-            "CaseClient", "CaseModel", "CaseProtocol", "HTTP2Transport", "Primitives",
-            "ProcessSupport", "RPC", "TestSupport", "casebench", "casectl", "NIOCore", "NIOPosix",
+            "CaseAPI", "CaseClient", "CaseModel", "HTTP2Transport", "Primitives", "ProcessSupport",
+            "RPC", "TestSupport", "casebench", "casectl", "NIOCore", "NIOPosix",
         ]
     ),
     suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk"]),
@@ -214,18 +207,21 @@ let moduleTests = [
     suite(
         "Tests/Modules/Network/RPCTests",
         uses: [
-            "CNghttp2", "CaseProtocol", "HTTP2Transport", "Primitives", "RPC", "TestSupport",
-            "NIOCore", "NIOPosix",
+            "CNghttp2", "HTTP2Transport", "Primitives", "RPC", "TestSupport", "NIOCore", "NIOPosix",
         ]
     ),
     suite(
         "Tests/Modules/Server/CaseServerTests",
         uses: [
-            "CaseModel", "CaseProtocol", "CaseServer", "CaseServices", "CaseStore",
-            "CaseDirectory", "DiskSimulator", "HTTP2Transport", "Mail", "Primitives",
-            "ProcessSupport", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
-            "TestSupport", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "CaseAPI", "CaseDirectory", "CaseModel", "CaseServer", "CaseServices", "CaseStore",
+            "DiskSimulator", "HTTP2Transport", "Mail", "Primitives", "ProcessSupport", "RPC",
+            "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime", "TestSupport", "Logging",
+            "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
+    ),
+    suite(
+        "Tests/Modules/Server/CaseServicesTests",
+        uses: ["CaseModel", "CaseServices", "Primitives", "RPC"]
     ),
     suite(
         "Tests/Modules/Server/MailTests",
@@ -235,7 +231,7 @@ let moduleTests = [
 ]
 
 let simulation = [
-    library("Tests/Simulation/NaiveShard", uses: ["CaseModel", "CaseDirectory", "Primitives"]),
+    library("Tests/Simulation/NaiveShard", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
     library("Tests/Simulation/HistoryChecker", uses: ["CaseModel", "Primitives"]),
     library("Tests/Simulation/DiskSimulator", uses: ["Primitives", "ReplicationLog"]),
     library(
@@ -268,16 +264,16 @@ let chaos = [
     library(
         "Tests/Chaos/ChaosHarness",
         uses: [
-            "CaseClient", "CaseModel", "CaseProtocol", "CaseStore", "HistoryChecker", "Primitives",
-            "ProcessSupport", "ReplicationLog", "NIOCore", "NIOPosix",
+            "CaseAPI", "CaseClient", "CaseModel", "CaseServices", "CaseStore", "HistoryChecker",
+            "Primitives", "ProcessSupport", "ReplicationLog", "NIOCore", "NIOPosix",
         ]
     ),
     program("Tests/Chaos/casechaos", uses: ["ChaosHarness", "Primitives", "ArgumentParser"]),
     suite(
         "Tests/Chaos/ChaosHarnessTests",
         uses: [
-            "CaseClient", "CaseModel", "CaseProtocol", "ChaosHarness", "HistoryChecker",
-            "Primitives", "ProcessSupport", "casenode", "NIOCore", "NIOPosix",
+            "CaseAPI", "CaseClient", "CaseModel", "ChaosHarness", "HistoryChecker", "Primitives",
+            "ProcessSupport", "casenode", "NIOCore", "NIOPosix",
         ]
     ),
 ]
@@ -294,7 +290,7 @@ let endToEnd = [
         "Tests/EndToEnd/Process",
         name: "ProcessTests",
         uses: [
-            "CaseClient", "CaseProtocol", "CaseServer", "Primitives", "ProcessSupport", "RPC",
+            "CaseAPI", "CaseClient", "CaseServer", "Primitives", "ProcessSupport", "RPC",
             "ReplicationLog", "ShardRuntime", "caseagent", "casebench", "casectl", "casenode",
             "casenode-control", "NIOCore", "NIOPosix",
         ],

@@ -94,7 +94,7 @@ class Action:
         if not self.arguments:
             return [*self.member.doc, f"public static let {self.function} = CaseOperation(.{self.name}(.init()))"]
         parameters = [f"{label} " * (label != a.name) + f"{a.name}: {a.type}{'?' * (a.is_enumeration and not a.is_asked)}{a.default}" for label, a in zip(self.labels, self.arguments)]
-        if self.member.target.home:
+        if self.member.target.is_stored:
             body = [f"CaseOperation(.{self.name}(.init({', '.join(a.field.label + a.name for a in self.arguments)})))"]
         else:
             body = block(f"CaseOperation(.{self.name}(.with {{", [f"$0.{a.name} = {a.name}" for a in self.arguments], "}))")
@@ -151,7 +151,7 @@ def sources():
 
     plain = [a for a in actions if "function" not in a.row.custom]
     named = switch("name", [line for a in plain for line in a.from_form()] + ["default: return nil"])
-    yield file("CaseClient", ["CaseModel", "CaseProtocol"], block("extension CaseOperation {", [
+    yield file("CaseClient", ["CaseAPI"], block("extension CaseOperation {", [
         *(line for a in plain for line in [*a.client(), ""]),
         "/// The action of this name, with its fields read from a form; nil for an unknown name.",
         *block("package init?(named name: String, _ value: (_ field: String) -> String) {", named)]))
@@ -162,7 +162,7 @@ def sources():
     buttons = [a.button() for a in sorted(actions, key=lambda a: a.row.button.order) if a.row.HasField("button")]
     yield file("CaseDesk", [], block("extension Move {", listed("static let all = [", buttons, "]")))
     checks = ['case nil: throw RequestError("action", "is required, or is not known here")', *(a.check() for a in actions)]
-    yield file("CaseProtocol", ["CaseModel", "Primitives"], block("extension PBExecuteRequest {", [
+    yield file("CaseServices", ["CaseAPI", "CaseModel", "Primitives"], block("extension PBExecuteRequest {", [
         "/// The action, checked field by field, with names resolved in the directory.",
         *block("package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {", switch("action", checks))]))
 

@@ -16,9 +16,8 @@ import grpc_tools.protoc
 from google.protobuf import descriptor_pb2
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-# From the bottom up. A type of the clients' protocol goes into the first of the two pure modules that uses it, or else into
-# CaseProtocol.
-MODULES = ["CaseModel", "CaseDirectory", "CaseProtocol", "CaseStore", "ShardRuntime", "CaseBackup", "CaseServices"]
+# The modules whose messages are stored together with the clients' types that they hold. Those types are read as strictly.
+STORING_MODULES = ["CaseModel", "CaseDirectory"]
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {
     PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),
@@ -49,6 +48,13 @@ FILES, OPTIONS = compile_protos()
 
 def option(described, name):
     return described.options.Extensions[getattr(OPTIONS, name)]
+
+
+def module_of(file):
+    """The Swift module that gets the file's types."""
+    if file.package.startswith("grpc."):
+        return "RPC"
+    return option(file, "module") or ("ShardRuntime" if file.name.endswith("/peer.proto") else "CaseAPI")
 
 
 def camel(name):
@@ -150,16 +156,16 @@ class Type:
     def __init__(self, described, file, parent, path, docs):
         self.described, self.parent, self.doc, self.file = described, parent, docs(path), file
         self.is_clients = not option(file, "module")
-        self.access = "public" if self.is_clients else "package"
-        self.home = None if self.is_clients else file
+        self.access = "public" if module_of(file) == "CaseAPI" else "package"
         self.fields, self.nested = [], []
         self.full_name = f"{parent.full_name if parent else '.' + file.package}.{described.name}"
+        self.is_stored = not self.is_clients or self.full_name in SHARED
         TYPES[self.full_name] = self
 
     @property
     def name(self):
         """A type that only calls use has a prefix, since the nodes may store a type of the same name."""
-        return "PB" * (not self.home and not self.parent) + self.described.name
+        return "PB" * (not self.is_stored and not self.parent) + self.described.name
 
     @property
     def swift(self):
@@ -206,7 +212,7 @@ class Message(Type):
     @property
     def can_be_unknown(self):
         """True if a newer node may send a value that this type cannot hold."""
-        return bool(self.home) and (self.keyword == "enum" or any(f.target and f.target.can_be_unknown for f in self.fields))
+        return self.is_stored and (self.keyword == "enum" or any(f.target and f.target.can_be_unknown for f in self.fields))
 
     @functools.cached_property
     def words(self):
@@ -220,8 +226,8 @@ class Message(Type):
         parts = self.boxed() if self.is_boxed else self.members(self.access) + self.coding(self.access)
         if self.is_clients and self.fields:
             names = ", ".join(f'{f.number}: "{f.described.name}"' for f in self.fields)
-            parts.append([f"public static var fieldNames: KeyValuePairs<UInt64, String> {{ [{names}] }}"])
-        protocols = ("ProtoMessage" if self.home else "CallMessage") + ", CustomReflectable" * self.is_boxed
+            parts.append([f"{self.access} static var fieldNames: KeyValuePairs<UInt64, String> {{ [{names}] }}"])
+        protocols = ("ProtoMessage" if self.is_stored else "CallMessage") + ", CustomReflectable" * self.is_boxed
         head = f"{self.access} {self.keyword} {self.name}: Hashable, Sendable, {protocols} {{"
         return self.doc + block(head, spaced(self.types() + parts + self.customer_fields()))
 
@@ -318,7 +324,7 @@ class CallMessage(Message):
 
     def types(self):
         cases = [line for m in self.choice for line in [*m.doc, f"case {m.name}({m.type})"]]
-        return super().types() + ([block(f"public enum {self.choice_type}: Hashable, Sendable {{", cases)] if cases else [])
+        return super().types() + ([block(f"{self.access} enum {self.choice_type}: Hashable, Sendable {{", cases)] if cases else [])
 
     @property
     def choice_type(self):
@@ -462,23 +468,22 @@ def load(file):
 
 
 def shared_types():
-    """The clients' types that the pure modules use, each with the file of its first user."""
+    """The clients' types that the nodes store."""
     messages = {f".{file.package}.{m.name}": m for file in FILES for m in file.message_type}
-    homes = {}
+    found = set()
 
-    def visit(described, file):
+    def visit(described):
         for nested in described.nested_type:
-            visit(nested, file)
+            visit(nested)
         for name in (field.type_name for field in described.field):
-            if name.startswith(".casecluster.v1.") and name not in homes:
-                homes[name] = file
+            if name.startswith(".casecluster.v1.") and name not in found:
+                found.add(name)
                 if name in messages:
-                    visit(messages[name], file)
-    for module in MODULES[:2]:
-        for file in (f for f in FILES if option(f, "module") == module):
-            for described in file.message_type:
-                visit(described, file)
-    return homes
+                    visit(messages[name])
+    for file in (f for f in FILES if module_of(f) in STORING_MODULES):
+        for described in file.message_type:
+            visit(described)
+    return found
 
 
 def generated(module, name):
@@ -511,24 +516,23 @@ def descriptor(file):
 
 def sources():
     for file in FILES:
-        module = option(file, "module") or "CaseProtocol"
-        own = [t for t in TYPES.values() if (t.home or t.file) is file and not t.parent and t.name != "Nothing"]
-        imports = {"Primitives", *MODULES[:MODULES.index(module)]} - {"CaseProtocol"}
-        imports |= {"CaseProtocol" for t in own for f in t.fields if t.home and f.target and not f.target.home}
+        module = module_of(file)
+        own = [t for t in TYPES.values() if t.file is file and not t.parent and t.name != "Nothing"]
+        imports = {"Primitives", *(module_of(t.file) for t in TYPES.values() if t.file.name in file.dependency)} - {module}
         if own:
             parts = [t.declaration() for t in own] + [methods(file, service) for service in file.service]
             yield generated(module, f"{pathlib.Path(file.name).stem}.proto"), source(file.name, imports, parts)
     views = [t.view() for t in TYPES.values() if isinstance(t, Message) and option(t.described, "shown_as")]
-    yield "Sources/Cases/CaseProtocol/Generated/Views.swift", source("casecluster/node", MODULES[:2], views)
+    yield generated("CaseServices", "Views"), source("casecluster/node", ["CaseAPI", *STORING_MODULES], views)
 
     # Clients do not reach the nodes' own service.
     offered = [f for f in FILES if f.name.startswith(("casecluster/v1", "grpc")) and not f.name.endswith("peer.proto")]
     files = block("package static let all = google + [", [line for f in offered for line in descriptor(f)], "]")
-    yield "Sources/Cases/CaseProtocol/Generated/Descriptors.swift", source("all files", [], [block("extension ProtocolFile {", files)])
+    yield generated("CaseServices", "Descriptors"), source("all files", ["RPC"], [block("extension ProtocolFile {", files)])
     # Google's file changes with the version of grpcio-tools, so it is written only if it is missing.
-    if not (ROOT / (name := "Sources/Cases/CaseProtocol/Generated/GoogleDescriptors.swift")).exists():
+    if not (ROOT / (name := generated("CaseServices", "GoogleDescriptors"))).exists():
         files = block("static let google = [", [line for f in FILES if f.package == "google.protobuf" for line in descriptor(f)], "]")
-        yield name, source("descriptor.proto", [], [block("extension ProtocolFile {", files)])
+        yield name, source("descriptor.proto", ["RPC"], [block("extension ProtocolFile {", files)])
 
     rows = "".join(f"| `{f.package}.{s.name}` | " + ", ".join(m.name + " (stream of responses)" * m.server_streaming for m in s.method) + " |\n"
                    for f in sorted(offered, key=lambda f: f.name) if f.package == "casecluster.v1" for s in f.service)
@@ -549,8 +553,6 @@ SHARED = shared_types()
 for described in FILES:
     if described.package not in ("google.protobuf", "casecluster"):  # These two only declare options.
         load(described)
-for name, home in SHARED.items():
-    TYPES[name].home = home
 for field in (f for t in TYPES.values() if isinstance(t, CallMessage) for f in t.fields):
     if field.described.type == PB.TYPE_ENUM and field.shape == "plain":
         field.shape = "optional"

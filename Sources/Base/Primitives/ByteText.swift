@@ -2,6 +2,11 @@
 // which can differ between builds.
 
 extension String {
+    /// Whether this string sorts before `other` by UTF-8 bytes, which equals Unicode scalar order.
+    package func precedesByBytes(_ other: String) -> Bool {
+        utf8.lexicographicallyPrecedes(other.utf8)
+    }
+
     /// Returns true if both strings have the same UTF-8 bytes.
     public func hasSameBytes(as other: String) -> Bool {
         guard utf8.count == other.utf8.count else { return false }

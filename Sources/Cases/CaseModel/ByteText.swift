@@ -2,11 +2,6 @@
 // Unicode tables, which can differ between builds.
 
 extension String {
-    /// Whether this string sorts before `other` by UTF-8 bytes, which equals Unicode scalar order.
-    package func precedesByBytes(_ other: String) -> Bool {
-        utf8.lexicographicallyPrecedes(other.utf8)
-    }
-
     /// True if the string is empty or contains only ASCII white space.
     var isBlank: Bool {
         utf8.allSatisfy { $0 == 0x20 || (0x09...0x0D).contains($0) }

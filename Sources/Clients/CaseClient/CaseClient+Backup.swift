@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 
 /// A backup's target, credentials and options.
 public typealias NewBackup = PBCreateBackupRequest

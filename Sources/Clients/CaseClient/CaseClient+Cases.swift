@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 import Primitives
 
 /// Cases: commands and reads.

@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 
 /// Cluster administration and contact intake.
 extension CaseClient {

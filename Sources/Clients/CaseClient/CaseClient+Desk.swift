@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 
 /// Selects the data to read for one page of the desk (the agents' web UI).
 public typealias DeskQuery = PBDeskRequest

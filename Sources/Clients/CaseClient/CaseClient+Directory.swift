@@ -1,4 +1,5 @@
-import CaseProtocol
+import CaseAPI
+import Primitives
 
 /// A precondition for writing a directory entry.
 public enum DirectoryCondition: Sendable, Hashable {

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseModel
-import CaseProtocol
 
 /// Up to 1 MiB of a file.
 public typealias FileChunk = PBGetFileResponse

@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 
 /// Cluster membership changes. These calls need an admin.
 extension CaseClient {

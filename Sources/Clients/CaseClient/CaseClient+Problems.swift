@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseDirectory
-import CaseProtocol
 
 /// A fault that staff must hear of, such as a mailbox that can't be read.
 public typealias ClusterProblem = Problem

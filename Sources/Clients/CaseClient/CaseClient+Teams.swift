@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseModel
-import CaseProtocol
 
 extension CaseClient {
     /// Returns the team of the queues, or nil if they belong to several teams. The built-in queue

@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 import RPC
 
 /// The error of any failed call. `code` is extensible, because a newer server may send codes and
@@ -163,7 +163,7 @@ enum ErrorTrailer {
     /// Returns nil if the trailer is absent or corrupt. The caller then relies on the status code
     /// alone.
     static func read(_ metadata: RPCMetadata) -> PBErrorDetail? {
-        guard let bytes = metadata.bytes(WireError.trailer) else { return nil }
+        guard let bytes = metadata.bytes(PBErrorDetail.trailer) else { return nil }
         do {
             return try PBErrorDetail(decoding: bytes, from: .response)
         } catch {

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseModel
-import CaseProtocol
 
 /// An action on a case. The server decides whether the action is allowed for the case and the
 /// caller.

@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 
 /// All cases that match a query. Pages are fetched on demand.
 ///

@@ -1,6 +1,6 @@
+import CaseAPI
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 
 // The protocol's messages under the names that callers use. Their fields are documented in
 // Protocol/casecluster/v1; times are milliseconds since 1970-01-01 UTC, 0 means "not set".

@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 import Foundation
 
 /// An incoming mail, chat or call that has not been parsed yet. The limit is 36 MiB for a mail and

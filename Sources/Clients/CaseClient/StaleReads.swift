@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 import Primitives
 import RPC
 

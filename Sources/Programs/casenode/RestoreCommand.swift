@@ -1,4 +1,5 @@
 import ArgumentParser
+import CaseAPI
 import CaseBackup
 import CaseDirectory
 import CaseServer

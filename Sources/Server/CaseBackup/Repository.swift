@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseDirectory
 import Foundation
 import Primitives

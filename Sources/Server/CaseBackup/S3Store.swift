@@ -1,4 +1,5 @@
 import CCurl
+import CaseAPI
 import CaseDirectory
 import Foundation
 import Mail

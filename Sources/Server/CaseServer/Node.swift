@@ -1,7 +1,7 @@
+import CaseAPI
 import CaseBackup
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 import CaseServices
 import CaseStore
 import Foundation
@@ -225,7 +225,7 @@ package final class Node: Service, Sendable {
         )
         factory.hear(features.listeners + [coordinator])
         replicaManager.start()
-        var router = RPCRouter()
+        var router = RPCRouter(refusal: RPCStatus.invalid)
         features.register(in: &router)
         // Register the health and reflection services without authentication, because their clients
         // have no token.
@@ -235,7 +235,7 @@ package final class Node: Service, Sendable {
         health.set("", serving: true)
         for name in Features.services { health.set(name, serving: true) }
         health.register(in: &router)
-        ReflectionService.register(in: &router)
+        ReflectionService.register(describing: ProtocolFile.all, in: &router)
         var listening = RPCServer.Configuration(
             host: configuration.listenHost,
             port: configuration.listenPort,

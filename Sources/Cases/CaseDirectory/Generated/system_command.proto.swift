@@ -1,5 +1,6 @@
 // Written by Protocol/generate from casecluster/node/system_command.proto. Do not edit.
 
+import CaseAPI
 import CaseModel
 import Primitives
 

@@ -1,54 +1,7 @@
 // Written by Protocol/generate from casecluster/node/command.proto. Do not edit.
 
+import CaseAPI
 import Primitives
-
-/// A file that came with a message.
-public struct Attachment: Hashable, Sendable, ProtoMessage {
-    /// The file name given by the sender.
-    public var fileName: String
-    /// A media type.
-    public var mediaType: String
-    /// Size in bytes.
-    public var byteCount: UInt64
-    /// SHA-256 of the bytes, 32 bytes.
-    public var sha256: SHA256Digest
-
-    public init(
-        fileName: String = "",
-        mediaType: String = "",
-        byteCount: UInt64 = 0,
-        sha256: SHA256Digest
-    ) {
-        self.fileName = fileName
-        self.mediaType = mediaType
-        self.byteCount = byteCount
-        self.sha256 = sha256
-    }
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.sha256)
-        writer.plain(3, self.byteCount)
-        writer.plain(2, self.mediaType)
-        writer.plain(1, self.fileName)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.fileName = try reader.plain(1)
-        self.mediaType = try reader.plain(2)
-        self.byteCount = try reader.plain(3)
-        self.sha256 = try reader.plain(4)
-    }
-
-    public static func == (left: Self, right: Self) -> Bool {
-        guard left.fileName.hasSameBytes(as: right.fileName) else { return false }
-        guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
-        guard left.byteCount == right.byteCount else { return false }
-        guard left.sha256 == right.sha256 else { return false }
-        return true
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256"] }
-}
 
 /// The action names used by the transition table, the audit chain and the protocol.
 package enum ActionName: UInt8, ProtoEnumeration {

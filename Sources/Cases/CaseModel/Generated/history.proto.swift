@@ -1,5 +1,6 @@
 // Written by Protocol/generate from casecluster/node/history.proto. Do not edit.
 
+import CaseAPI
 import Primitives
 
 /// One link in a case's audit chain, stored in the row of each change. It holds salted digests

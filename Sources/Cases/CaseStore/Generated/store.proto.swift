@@ -1,6 +1,6 @@
 // Written by Protocol/generate from casecluster/node/store.proto. Do not edit.
 
-import CaseDirectory
+import CaseAPI
 import CaseModel
 import Primitives
 

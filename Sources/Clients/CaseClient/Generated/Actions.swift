@@ -1,7 +1,6 @@
 // Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
 
-import CaseModel
-import CaseProtocol
+import CaseAPI
 
 extension CaseOperation {
     /// Write a comment that the customer reads.

@@ -1,5 +1,4 @@
 import CaseDirectory
-import CaseProtocol
 import NIOCore
 import Primitives
 import RPC
@@ -242,20 +241,6 @@ package final class PeerGroupService: Sendable {
                 }
             )
         }
-    }
-}
-
-extension PBGroupStatus {
-    package init(_ status: RaftStatus) {
-        self.init()
-        group = status.group.rawValue
-        leader = status.lead.rawValue
-        term = status.term.rawValue
-        commitIndex = status.commit.rawValue
-        appliedIndex = status.applied.rawValue
-        voters = status.configuration.voters.voters.map(\.rawValue)
-        learners = status.configuration.learners.map(\.rawValue)
-        held = true
     }
 }
 

@@ -1,4 +1,3 @@
-import CaseProtocol
 import Foundation
 import Primitives
 import RPC

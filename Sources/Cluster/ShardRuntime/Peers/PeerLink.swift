@@ -1,4 +1,3 @@
-import CaseProtocol
 import HTTP2Transport
 import Logging
 import NIOCore

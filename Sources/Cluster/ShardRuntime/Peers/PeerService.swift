@@ -1,4 +1,3 @@
-import CaseProtocol
 import Logging
 import NIOCore
 import NIOPosix

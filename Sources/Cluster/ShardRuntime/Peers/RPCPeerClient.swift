@@ -1,4 +1,3 @@
-import CaseProtocol
 import NIOCore
 import Primitives
 import RPC

@@ -1,4 +1,3 @@
-import CaseProtocol
 import NIOPosix
 import Primitives
 import RPC

@@ -1,4 +1,3 @@
-import CaseProtocol
 import Foundation
 import Glibc
 import HTTP2Transport

@@ -1,4 +1,3 @@
-import CaseProtocol
 import NIOCore
 import NIOPosix
 import Primitives
@@ -35,17 +34,20 @@ package struct MessageReply<Response: CallMessage>: Sendable {
 extension CallMessage {
     /// Decodes a request. An unknown field is refused, because a newer client would assume that it
     /// had taken effect.
-    /// - Throws: INVALID_ARGUMENT, with the name of the field.
-    package init(request bytes: [UInt8]) throws(RPCStatus) {
+    /// - Throws: the status that `refusal` makes of the field's name and its problem.
+    package init(
+        request bytes: [UInt8],
+        refusal: RPCRouter.Refusal = RPCRouter.plainRefusal
+    ) throws(RPCStatus) {
         do {
             try self.init(decoding: bytes, from: .request)
         } catch {
             let advice = error.isUnknown ? ": correct it, or upgrade the cluster" : ""
             guard error.path.isEmpty else {
-                throw RPCStatus(.invalid(error.path, error.problem + advice))
+                throw refusal(error.path, error.problem + advice)
             }
             let type = "\(Self.self)".trimmingPrefix("PB")
-            throw RPCStatus(.invalid("request", "is not a \(type): \(error.problem)\(advice)"))
+            throw refusal("request", "is not a \(type): \(error.problem)\(advice)")
         }
     }
 
@@ -61,6 +63,12 @@ extension CallMessage {
 }
 
 extension RPCRouter {
+    /// Makes the status for a request that can't be decoded.
+    package typealias Refusal = @Sendable (_ field: String, _ problem: String) -> RPCStatus
+
+    /// INVALID_ARGUMENT, without details in a trailer.
+    package static let plainRefusal: Refusal = { RPCStatus(.invalidArgument, "\($0): \($1)") }
+
     /// The largest request that is decoded on the event loop, which takes up to 4 ms. Larger
     /// requests are decoded on a thread pool, so that they do not delay the loop's other calls.
     private static let loopDecodingBytesMax = 16_384
@@ -89,9 +97,12 @@ extension RPCRouter {
         _ response: Response.Type,
         calling handler: @escaping @Sendable (Request, MessageReply<Response>) -> Void
     ) {
-        let answer: @Sendable (UnaryCall) -> Void = { call in
+        let answer: @Sendable (UnaryCall) -> Void = { [refusal] call in
             do throws(RPCStatus) {
-                handler(try Request(request: call.message), MessageReply(call: call))
+                handler(
+                    try Request(request: call.message, refusal: refusal),
+                    MessageReply(call: call)
+                )
             } catch {
                 call.fail(error)
             }
@@ -124,13 +135,6 @@ extension RPCRouter {
 }
 
 extension RPCStatus {
-    /// Converts a protocol error to an RPC status, with the error detail in a trailer.
-    package init(_ error: WireError) {
-        var metadata = RPCMetadata()
-        metadata.add(WireError.trailer, bytes: error.detail.encodedBytes)
-        self.init(RPCStatusCode(rawValue: error.code), error.message, metadata: metadata)
-    }
-
     /// Converts a handler's error to the status for the caller. Unexpected errors become INTERNAL
     /// without details, because they may contain data that the caller must not see.
     package init(outcomeOf error: any Error) {

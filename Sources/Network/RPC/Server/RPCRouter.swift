@@ -41,7 +41,9 @@ package struct RPCRouter: Sendable {
     package var messageBytesMax: Int?
 
     /// Creates an empty router, which returns UNIMPLEMENTED for every path.
-    package init() {}
+    let refusal: Refusal
+
+    package init(refusal: @escaping Refusal = plainRefusal) { self.refusal = refusal }
 
     /// Registers a unary method. `handler` runs on the connection's event loop and must not block.
     /// It may complete the call later, from any thread.

@@ -1,4 +1,4 @@
-import CaseProtocol
+import Primitives
 import Synchronization
 
 /// Implements `grpc.health.v1`, which reports whether the server or one of its services accepts

@@ -1,6 +1,6 @@
 import ArgumentParser
+import CaseAPI
 import CaseClient
-import CaseProtocol
 
 struct OpenCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

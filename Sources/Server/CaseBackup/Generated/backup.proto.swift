@@ -1,10 +1,7 @@
 // Written by Protocol/generate from casecluster/node/backup.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import CaseStore
 import Primitives
-import ShardRuntime
 
 /// Identifies a backup and its cluster. It is written once.
 package struct BackupManifest: Hashable, Sendable, ProtoMessage {

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseModel
-import CaseProtocol
 
 /// Tracks the remaining capacity of a page, so that the response fits into one message regardless
 /// of item sizes.

@@ -1,12 +1,10 @@
 // Written by Protocol/generate from casecluster/node/queries.proto. Do not edit.
 
-import CaseBackup
+import CaseAPI
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 import CaseStore
 import Primitives
-import ShardRuntime
 
 /// One query. Its response holds either a QueryFailure (field 1) or the result (field 2). The
 /// comment beside each query names the result type.

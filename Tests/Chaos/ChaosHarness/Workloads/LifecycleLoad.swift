@@ -1,6 +1,6 @@
+import CaseAPI
 import CaseClient
 import CaseModel
-import CaseProtocol
 import HistoryChecker
 import Primitives
 import ProcessSupport

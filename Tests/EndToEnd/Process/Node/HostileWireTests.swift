@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseClient
-import CaseProtocol
 import Foundation
 import Primitives
 import ProcessSupport
@@ -27,7 +27,7 @@ struct HostileWireTests {
             let status = try await #require(throws: RPCStatus.self, "\(call.path) \(field)") {
                 try await call.run(port: cast.node.options.port)
             }
-            let trailer = status.metadata.bytes(WireError.trailer) ?? []
+            let trailer = status.metadata.bytes(PBErrorDetail.trailer) ?? []
             let detail = try PBErrorDetail(decoding: trailer, from: .response)
             let place: Comment = "\(call.path): \(status)"
             #expect(status.code == code && detail.kind == kind && detail.field == field, place)

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseClient
-import CaseProtocol
 import Primitives
 import ProcessSupport
 import RPC

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseClient
-import CaseProtocol
 import NIOCore
 import NIOPosix
 import Primitives
@@ -32,7 +32,7 @@ final class ScriptedServer: Sendable {
         {
             var metadata = RPCMetadata()
             if let detail {
-                metadata.add(WireError.trailer, bytes: detail.encodedBytes)
+                metadata.add(PBErrorDetail.trailer, bytes: detail.encodedBytes)
             }
             return .status(RPCStatus(code, "scripted", metadata: metadata))
         }

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseClient
-import CaseProtocol
 import Testing
 
 /// Tests stale reads: the requests that the client sends, and how it handles the age in the

@@ -1,4 +1,3 @@
-import CaseProtocol
 import NIOCore
 import Primitives
 import RPC
@@ -77,9 +76,39 @@ struct ServiceTests {
         }
     }
 
+    /// A file whose descriptor holds only its name.
+    private func file(
+        _ name: String,
+        imports: [String] = [],
+        symbols: [String] = [],
+        services: [String] = [],
+        extends type: String? = nil
+    ) -> ProtocolFile {
+        ProtocolFile(
+            name: name,
+            imports: imports,
+            symbols: symbols,
+            services: services,
+            extensions: type.map { [($0, Int32(51_001))] } ?? [],
+            hex: Hex.encode([10, UInt8(name.utf8.count)] + name.utf8)
+        )
+    }
+
     @Test(arguments: ["v1", "v1alpha"])
     func reflection(version: String) async throws {
-        try await run({ ReflectionService.register(in: &$0) }) { client, _ in
+        let options = ["options.proto", "descriptor.proto"]
+        let known = [
+            file(options[1], symbols: ["google.protobuf.FileOptions"]),
+            file(options[0], imports: [options[1]], extends: "google.protobuf.FileOptions"),
+            file("model.proto", imports: [options[0]]),
+            file(
+                "intake.proto",
+                imports: ["model.proto"],
+                symbols: ["t.SubmitRequest"],
+                services: ["t.Intake"]
+            ),
+        ]
+        try await run({ ReflectionService.register(describing: known, in: &$0) }) { client, _ in
             let call = client.stream(
                 "/grpc.reflection.\(version).ServerReflection/ServerReflectionInfo"
             )
@@ -106,15 +135,11 @@ struct ServiceTests {
             guard case .listServicesResponse(let list) = try await ask(.listServices("*")) else {
                 throw RPCStatus(.notFound, "no services")
             }
-            let names = list.service.map(\.name)
-            #expect(
-                names.contains("casecluster.v1.Intake") && !names.contains("casecluster.v1.Peer")
-            )
-            let options = ["casecluster/v1/options.proto", "google/protobuf/descriptor.proto"]
-            let intake = ["casecluster/v1/intake.proto", "casecluster/v1/model.proto"] + options
+            #expect(list.service.map(\.name) == ["t.Intake"])
+            let intake = ["intake.proto", "model.proto"] + options
             for symbol in ["Intake", "Intake.Submit", "SubmitRequest.queue"] {
                 #expect(
-                    try await files(.fileContainingSymbol("casecluster.v1." + symbol)) == intake
+                    try await files(.fileContainingSymbol("t." + symbol)) == intake
                 )
             }
             #expect(try await files(.fileByFilename(options[0])) == options)

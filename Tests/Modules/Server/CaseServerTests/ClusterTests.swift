@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 import DiskSimulator
 import Foundation
 import Primitives

@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 import Foundation
 import RPC
 import TestSupport

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseModel
-import CaseProtocol
 import Foundation
 import Logging
 import NIOCore

@@ -1,4 +1,4 @@
-import CaseProtocol
+import CaseAPI
 import CaseStore
 import Primitives
 import Testing

@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseBackup
 import CaseDirectory
 import Foundation

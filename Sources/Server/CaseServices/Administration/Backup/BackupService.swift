@@ -1,7 +1,7 @@
+import CaseAPI
 import CaseBackup
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 import CaseStore
 import Primitives
 import RPC

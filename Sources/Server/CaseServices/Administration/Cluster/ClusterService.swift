@@ -1,9 +1,10 @@
+import CaseAPI
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 import Logging
 import Primitives
 import RPC
+import RaftCore
 import ShardRuntime
 import Synchronization
 
@@ -262,6 +263,18 @@ extension PBNight {
 }
 
 extension PBGroupStatus {
+    fileprivate init(_ status: RaftStatus) {
+        self.init()
+        group = status.group.rawValue
+        leader = status.lead.rawValue
+        term = status.term.rawValue
+        commitIndex = status.commit.rawValue
+        appliedIndex = status.applied.rawValue
+        voters = status.configuration.voters.voters.map(\.rawValue)
+        learners = status.configuration.learners.map(\.rawValue)
+        held = true
+    }
+
     /// Builds the status from the shard map, for a shard that has no replica on this node.
     init(elsewhere shard: GroupRoute<ShardMachine>, in state: SystemState) {
         self.init()

@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseDirectory
 import Mail
 import Primitives

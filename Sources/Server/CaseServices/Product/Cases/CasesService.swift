@@ -1,6 +1,6 @@
+import CaseAPI
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 import Primitives
 import RPC
 import ShardRuntime

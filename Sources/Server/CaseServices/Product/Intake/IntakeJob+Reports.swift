@@ -1,6 +1,6 @@
+import CaseAPI
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 import Mail
 import Primitives
 import ShardRuntime

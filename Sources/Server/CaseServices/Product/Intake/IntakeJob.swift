@@ -1,7 +1,7 @@
+import CaseAPI
 import CaseCoordinator
 import CaseDirectory
 import CaseModel
-import CaseProtocol
 import CaseStore
 import Mail
 import Primitives

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseModel
-import CaseProtocol
 import CaseStore
 import Primitives
 import RPC

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseDirectory
-import CaseProtocol
 import Mail
 import Primitives
 

@@ -1,5 +1,5 @@
+import CaseAPI
 import CaseModel
-import CaseProtocol
 import CaseStore
 import NIOCore
 import Primitives
@@ -149,7 +149,7 @@ final class WatchService: ShardListener {
 
     private func decode(_ bytes: [UInt8]) throws(WireError) -> PBWatchRequest {
         do {
-            return try PBWatchRequest(request: bytes)
+            return try PBWatchRequest(request: bytes, refusal: RPCStatus.invalid)
         } catch {
             throw WireError.invalid("request", error.message)
         }

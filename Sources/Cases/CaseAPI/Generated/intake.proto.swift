@@ -1,7 +1,5 @@
 // Written by Protocol/generate from casecluster/v1/intake.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import Primitives
 
 /// The outcome of submitting a mail, chat or call.

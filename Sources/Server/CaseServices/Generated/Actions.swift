@@ -1,5 +1,6 @@
 // Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
 
+import CaseAPI
 import CaseModel
 import Primitives
 

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import RPC
 
 /// An error as sent to clients: a gRPC status code, a human-readable message and machine-readable
 /// details.
@@ -35,9 +36,6 @@ package struct WireError: Error, Sendable {
             $0.outcomeUnknown = outcomeUnknown
         }
     }
-
-    /// The name of the gRPC trailer that carries `detail`.
-    package static let trailer = "casecluster-error-bin"
 
     /// The gRPC status codes that CaseCluster uses.
     package enum Code {
@@ -193,5 +191,19 @@ extension WireError {
         case .staleEpoch:
             (Code.unavailable, .staleEpoch, "", "the coordinator changed just now: try again")
         }
+    }
+}
+
+extension RPCStatus {
+    /// Converts a protocol error to an RPC status, with the error detail in a trailer.
+    package init(_ error: WireError) {
+        var metadata = RPCMetadata()
+        metadata.add(PBErrorDetail.trailer, bytes: error.detail.encodedBytes)
+        self.init(RPCStatusCode(rawValue: error.code), error.message, metadata: metadata)
+    }
+
+    /// The status for an invalid field of a request.
+    package static func invalid(_ field: String, _ reason: String) -> RPCStatus {
+        RPCStatus(WireError.invalid(field, reason))
     }
 }

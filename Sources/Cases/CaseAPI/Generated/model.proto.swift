@@ -1,8 +1,197 @@
 // Written by Protocol/generate from casecluster/v1/model.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import Primitives
+
+/// The lifecycle status of a case.
+public enum CaseStatus: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case waits in a queue for an owner.
+    case new = 1
+    /// The case was escalated and has no owner until a human takes it.
+    case escalated = 2
+    /// The case has an owner who has not started work yet.
+    case assigned = 3
+    /// The owner is working on the case.
+    case open = 4
+    /// On hold for internal input.
+    case parked = 5
+    /// Waits for the customer or an external party.
+    case pending = 6
+    /// A solution was sent. The customer can respond until `due_at`, when the case closes.
+    case resolved = 7
+    /// Finished.
+    case closed = 8
+    /// The case was moved to the archive during the night after it was closed.
+    case archived = 9
+    /// The case is in the recycle bin, visible only to supervisors. Its content is erased at the time
+    /// `due_at`, but its audit hash chain is kept.
+    case deleted = 10
+
+    public var label: String {
+        switch self {
+        case .new: "new"
+        case .escalated: "escalated"
+        case .assigned: "assigned"
+        case .open: "open"
+        case .parked: "parked"
+        case .pending: "pending"
+        case .resolved: "resolved"
+        case .closed: "closed"
+        case .archived: "archived"
+        case .deleted: "deleted"
+        }
+    }
+}
+
+/// The role in which a principal acts.
+public enum Role: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The customer.
+    case requester = 1
+    /// A human who handles cases.
+    case agent = 2
+    /// Sees and manages every case.
+    case supervisor = 3
+    /// A reviewer can read all cases of their teams, but cannot change them.
+    case reviewer = 4
+    /// A program that handles incoming cases. It never makes the final decision.
+    case aiAgent = 5
+    /// An admin manages the cluster and its directory, but has no access to cases.
+    case admin = 6
+    /// The role in which the cluster itself acts, for example when a timer fires. No token ever has
+    /// this role.
+    case system = 7
+    /// A program that submits incoming mails, chats or calls.
+    case intake = 8
+
+    public var label: String {
+        switch self {
+        case .requester: "requester"
+        case .agent: "agent"
+        case .supervisor: "supervisor"
+        case .reviewer: "reviewer"
+        case .aiAgent: "ai-agent"
+        case .admin: "admin"
+        case .system: "system"
+        case .intake: "intake"
+        }
+    }
+}
+
+/// The urgency of a case.
+public enum Priority: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// Served after normal cases.
+    case low = 1
+    /// The default.
+    case normal = 2
+    /// Served before normal cases.
+    case high = 3
+    /// Served before all other cases.
+    case urgent = 4
+
+    public var label: String {
+        switch self {
+        case .low: "low"
+        case .normal: "normal"
+        case .high: "high"
+        case .urgent: "urgent"
+        }
+    }
+}
+
+/// The channel through which a customer's message arrived.
+public enum Channel: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// E-mail.
+    case email = 1
+    /// Web chat.
+    case chat = 2
+    /// Telephone.
+    case call = 3
+    /// A program or web form that uses this protocol.
+    case api = 4
+
+    public var label: String {
+        switch self {
+        case .email: "email"
+        case .chat: "chat"
+        case .call: "call"
+        case .api: "api"
+        }
+    }
+}
+
+/// The relation between two linked cases.
+public enum LinkKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// This case is a follow-up to the linked case, which had already ended.
+    case followUpOf = 1
+    /// The two cases are related.
+    case relatedTo = 2
+    /// The other case continues this one.
+    case followedUpBy = 3
+
+    public var label: String {
+        switch self {
+        case .followUpOf: "follow-up-of"
+        case .relatedTo: "related-to"
+        case .followedUpBy: "followed-up-by"
+        }
+    }
+}
+
+/// Describes how a case treats mail from an address other than the requester's. None of these values
+/// gives the sender access to the case.
+public enum SenderKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// An unclassified sender. Their mails change the case's status only if they reply to one of our
+    /// mails.
+    case other = 1
+    /// The sender is the customer, writing from another address. Mail from this address changes the
+    /// case's status. A follow-up case created by such a mail belongs to the customer.
+    case customer = 2
+    /// A person involved in the case. Their mails change the case's status, and they are copied on
+    /// replies.
+    case participant = 3
+    /// An automated sender. Its mails are stored as notes and never change the status.
+    case machine = 4
+
+    public var label: String {
+        switch self {
+        case .other: "other"
+        case .customer: "customer"
+        case .participant: "participant"
+        case .machine: "machine"
+        }
+    }
+}
+
+/// The reason why supervisors are alerted about a case.
+public enum HelpReason: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The deadline for a reply has passed.
+    case answerLate = 1
+    /// The deadline for a solution has passed.
+    case solutionLate = 2
+    /// The case is urgent.
+    case urgent = 3
+
+    public var label: String {
+        switch self {
+        case .answerLate: "answer-late"
+        case .solutionLate: "solution-late"
+        case .urgent: "urgent"
+        }
+    }
+}
 
 /// The kind of a history entry.
 public enum PBEntryKind: UInt8, ProtoEnumeration {
@@ -52,6 +241,89 @@ public enum PBEntryKind: UInt8, ProtoEnumeration {
     }
 }
 
+/// A name and a value.
+public struct NamedValue: Hashable, Sendable, ProtoMessage {
+    /// The name, at most 320 bytes.
+    public var name: String
+    /// The value, at most 4,096 bytes.
+    public var value: String
+
+    public init(
+        _ name: String = "",
+        _ value: String = ""
+    ) {
+        self.name = name
+        self.value = value
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.value)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.value = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.value.hasSameBytes(as: right.value) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "value"] }
+}
+
+/// The case's customer.
+public struct Requester: Hashable, Sendable, ProtoMessage {
+    /// The customer's identity: a name from the directory, or a URI that starts with `mailto:`, `tel:`
+    /// or `visitor:`.
+    public var principal: PrincipalID
+    /// The name that the customer gave. May be empty.
+    public var name: String
+    /// The mail address for replies. May be empty.
+    public var address: String
+    /// The phone number in E.164 format. May be empty.
+    public var phone: String
+
+    public init(
+        principal: PrincipalID = PrincipalID(""),
+        name: String = "",
+        address: String = "",
+        phone: String = ""
+    ) {
+        self.principal = principal
+        self.name = name
+        self.address = address
+        self.phone = phone
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.phone)
+        writer.plain(3, self.address)
+        writer.plain(2, self.name)
+        writer.plain(1, self.principal)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.principal = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.address = try reader.plain(3)
+        self.phone = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.principal == right.principal else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.phone.hasSameBytes(as: right.phone) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principal", 2: "name", 3: "address", 4: "phone"] }
+}
+
 /// A link to another case.
 public struct PBCaseLink: Hashable, Sendable, CallMessage {
     /// The relation between the cases.
@@ -79,6 +351,92 @@ public struct PBCaseLink: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "case_id", 3: "entry"] }
 }
 
+/// The author, reason and target of an escalation. Shown to staff only.
+public struct Escalation: Hashable, Sendable, ProtoMessage {
+    /// The principal who escalated the case.
+    public var by: PrincipalID
+    /// The reason for the escalation.
+    public var reason: String
+    /// The target of the escalation.
+    public var target: EscalationTarget
+
+    public init(
+        by: PrincipalID,
+        reason: String = "",
+        target: EscalationTarget
+    ) {
+        self.by = by
+        self.reason = reason
+        self.target = target
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.target)
+        writer.plain(2, self.reason)
+        writer.plain(1, self.by)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.by = try reader.plain(1)
+        self.reason = try reader.plain(2)
+        self.target = try reader.plain(3)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.by == right.by else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        guard left.target == right.target else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "by", 2: "reason", 3: "target"] }
+}
+
+/// The target of an escalation.
+public enum EscalationTarget: Hashable, Sendable, ProtoMessage {
+    /// Escalates to any human in the team that serves this queue.
+    case queue(QueueID)
+    /// Escalates to any human in this team.
+    case team(TeamID)
+    /// Escalates to a supervisor. The value must be true.
+    case supervisor
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .queue: 1
+        case .team: 2
+        case .supervisor: 3
+        }
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .queue(let value1):
+            writer.put(1, value1)
+        case .team(let value2):
+            writer.put(2, value2)
+        case .supervisor:
+            writer.put(3, true)
+        }
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .queue(try reader.take())
+        case 2:
+            self = .team(try reader.take())
+        case 3:
+            guard try reader.take() else { throw reader.fault(3, "must be true") }
+            self = .supervisor
+        default: throw reader.unexpected
+        }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "team", 3: "supervisor"] }
+}
+
 /// The external party that a pending case waits for.
 public struct PBExternalWait: Hashable, Sendable, CallMessage {
     /// Identifies the external party, by address if one is known.
@@ -99,6 +457,109 @@ public struct PBExternalWait: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "party", 2: "reason"] }
+}
+
+/// The requester's feedback after the case has ended.
+public struct Survey: Hashable, Sendable, ProtoMessage {
+    /// The rating, from 1 to 5.
+    public var rating: UInt8
+    /// An optional comment.
+    public var text: String
+
+    public init(
+        rating: UInt8,
+        text: String = ""
+    ) {
+        self.rating = rating
+        self.text = text
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.text)
+        writer.plain(1, self.rating)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.rating = try reader.plain(1)
+        self.text = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.rating == right.rating else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rating", 2: "text"] }
+}
+
+/// A sender's mail address, with the role that staff gave that sender on a case.
+public struct Sender: Hashable, Sendable, ProtoMessage {
+    /// The address, without a display name.
+    public var address: String
+    /// The sender's role in the case.
+    public var kind: SenderKind
+
+    public init(
+        address: String = "",
+        kind: SenderKind
+    ) {
+        self.address = address
+        self.kind = kind
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.kind)
+        writer.plain(1, self.address)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.address = try reader.plain(1)
+        self.kind = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.kind == right.kind else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "kind"] }
+}
+
+/// A reviewer's assessment of a conversation. Customers never see it, and it does not affect the
+/// workflow.
+public struct Review: Hashable, Sendable, ProtoMessage {
+    /// 1 (poor) to 5 (excellent).
+    public var mark: UInt32
+    /// At most 4,096 bytes; may be empty.
+    public var remarks: String
+
+    public init(
+        mark: UInt32 = 0,
+        remarks: String = ""
+    ) {
+        self.mark = mark
+        self.remarks = remarks
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.remarks)
+        writer.plain(1, self.mark)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.mark = try reader.plain(1)
+        self.remarks = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.mark == right.mark else { return false }
+        guard left.remarks.hasSameBytes(as: right.remarks) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mark", 2: "remarks"] }
 }
 
 /// One case, without its history.
@@ -651,6 +1112,54 @@ public struct PBDelivery: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "tries", 3: "next_at", 4: "problem", 5: "case_id", 6: "since", 7: "copy"] }
+}
+
+/// A file that came with a message.
+public struct Attachment: Hashable, Sendable, ProtoMessage {
+    /// The file name given by the sender.
+    public var fileName: String
+    /// A media type.
+    public var mediaType: String
+    /// Size in bytes.
+    public var byteCount: UInt64
+    /// SHA-256 of the bytes, 32 bytes.
+    public var sha256: SHA256Digest
+
+    public init(
+        fileName: String = "",
+        mediaType: String = "",
+        byteCount: UInt64 = 0,
+        sha256: SHA256Digest
+    ) {
+        self.fileName = fileName
+        self.mediaType = mediaType
+        self.byteCount = byteCount
+        self.sha256 = sha256
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.sha256)
+        writer.plain(3, self.byteCount)
+        writer.plain(2, self.mediaType)
+        writer.plain(1, self.fileName)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.fileName = try reader.plain(1)
+        self.mediaType = try reader.plain(2)
+        self.byteCount = try reader.plain(3)
+        self.sha256 = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.fileName.hasSameBytes(as: right.fileName) else { return false }
+        guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
+        guard left.byteCount == right.byteCount else { return false }
+        guard left.sha256 == right.sha256 else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256"] }
 }
 
 /// One item of a case's history.

@@ -1,7 +1,5 @@
 // Written by Protocol/generate from casecluster/v1/backups.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import Primitives
 
 /// The states of a cluster that was restored from a backup or recovered from one disk.
@@ -23,6 +21,54 @@ public enum PBRestoreStage: UInt8, ProtoEnumeration {
         case .readOnly: "read-only"
         }
     }
+}
+
+/// The place where a backup is kept.
+public struct BackupTarget: Hashable, Sendable, ProtoMessage {
+    /// `s3://BUCKET/FOLDER`, or the absolute path of a directory that all nodes see.
+    public var location: String
+    /// The S3 server's URL. Empty means Amazon's server for the region.
+    public var endpoint: String
+    /// The S3 region. Empty means us-east-1.
+    public var region: String
+    /// The ID of the S3 access key.
+    public var accessKey: String
+
+    public init(
+        location: String = "",
+        endpoint: String = "",
+        region: String = "",
+        accessKey: String = ""
+    ) {
+        self.location = location
+        self.endpoint = endpoint
+        self.region = region
+        self.accessKey = accessKey
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.accessKey)
+        writer.plain(3, self.region)
+        writer.plain(2, self.endpoint)
+        writer.plain(1, self.location)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.location = try reader.plain(1)
+        self.endpoint = try reader.plain(2)
+        self.region = try reader.plain(3)
+        self.accessKey = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.location.hasSameBytes(as: right.location) else { return false }
+        guard left.endpoint.hasSameBytes(as: right.endpoint) else { return false }
+        guard left.region.hasSameBytes(as: right.region) else { return false }
+        guard left.accessKey.hasSameBytes(as: right.accessKey) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "location", 2: "endpoint", 3: "region", 4: "access_key"] }
 }
 
 public struct PBCreateBackupRequest: Hashable, Sendable, CallMessage {
@@ -62,6 +108,99 @@ public struct PBBackupRequest: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
     }
+}
+
+/// A test restore that verifies the backup.
+public struct BackupDrill: Hashable, Sendable, ProtoMessage {
+    public var startedAt: Timestamp
+    /// The time at which the test restore finished, or 0 while it runs.
+    public var finishedAt: Timestamp
+    /// The number of shards that are restored and verified.
+    public var shards: UInt32
+    /// The number of cases whose audit chain is intact.
+    public var cases: UInt64
+    /// The reason why the test restore failed. Empty unless it failed.
+    public var problem: String
+    /// True if the backup itself is damaged, rather than out of reach.
+    public var foundDamage: Bool
+
+    public init(
+        startedAt: Timestamp = .zero,
+        finishedAt: Timestamp = .zero,
+        shards: UInt32 = 0,
+        cases: UInt64 = 0,
+        problem: String = "",
+        foundDamage: Bool = false
+    ) {
+        self.startedAt = startedAt
+        self.finishedAt = finishedAt
+        self.shards = shards
+        self.cases = cases
+        self.problem = problem
+        self.foundDamage = foundDamage
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.foundDamage)
+        writer.plain(5, self.problem)
+        writer.plain(4, self.cases)
+        writer.plain(3, self.shards)
+        writer.plain(2, self.finishedAt)
+        writer.plain(1, self.startedAt)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.startedAt = try reader.plain(1)
+        self.finishedAt = try reader.plain(2)
+        self.shards = try reader.plain(3)
+        self.cases = try reader.plain(4)
+        self.problem = try reader.plain(5)
+        self.foundDamage = try reader.plain(6)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.startedAt == right.startedAt else { return false }
+        guard left.finishedAt == right.finishedAt else { return false }
+        guard left.shards == right.shards else { return false }
+        guard left.cases == right.cases else { return false }
+        guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.foundDamage == right.foundDamage else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "problem", 6: "found_damage"] }
+}
+
+/// The reason why a node can't write to the backup.
+public struct BackupProblem: Hashable, Sendable, ProtoMessage {
+    public var node: NodeID
+    public var reason: String
+
+    public init(
+        node: NodeID,
+        reason: String = ""
+    ) {
+        self.node = node
+        self.reason = reason
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.node)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.node = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.node == right.node else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "reason"] }
 }
 
 public struct PBBackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {

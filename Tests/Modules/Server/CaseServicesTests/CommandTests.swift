@@ -1,5 +1,5 @@
 import CaseModel
-import CaseProtocol
+import CaseServices
 import Primitives
 import Testing
 

@@ -1,6 +1,7 @@
 import CaseModel
-import CaseProtocol
+import CaseServices
 import Primitives
+import RPC
 import Testing
 
 /// Goal: a request is read however its library wrote it, or is refused with its field's name. A
@@ -92,5 +93,12 @@ import Testing
                 "SIM_SEED=\(seed)"
             )
         }
+    }
+
+    @Test func reflectionOffersTheClientsServicesWithAllImports() {
+        let services = ProtocolFile.all.flatMap(\.services)
+        #expect(services.contains("casecluster.v1.Intake"))
+        #expect(!services.contains("casecluster.v1.Peer"))
+        #expect(Set(ProtocolFile.all.flatMap(\.imports)).isSubset(of: ProtocolFile.all.map(\.name)))
     }
 }

@@ -1,11 +1,9 @@
 // Written by Protocol/generate from grpc/reflection.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import Primitives
 
-public struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {
-    public enum MessageRequest: Hashable, Sendable {
+package struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {
+    package enum MessageRequest: Hashable, Sendable {
         /// The file of this name.
         case fileByFilename(String)
         /// The file that declares this message, enum, service or method (full name).
@@ -18,13 +16,13 @@ public struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {
         case listServices(String)
     }
 
-    public var messageRequest: MessageRequest?
+    package var messageRequest: MessageRequest?
     /// The name that the client used for this host; not looked at.
-    public var host: String = ""
+    package var host: String = ""
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         switch self.messageRequest {
         case .fileByFilename(let value): writer.put(3, value)
         case .fileContainingSymbol(let value): writer.put(4, value)
@@ -36,7 +34,7 @@ public struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {
         writer.plain(1, self.host)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.host = try reader.plain(1)
         _ = try reader.reaches(3)
         switch reader.field {
@@ -50,43 +48,43 @@ public struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {
         try reader.endOneOf([3, 4, 5, 6, 7])
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "host", 3: "file_by_filename", 4: "file_containing_symbol", 5: "file_containing_extension", 6: "all_extension_numbers_of_type", 7: "list_services"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "host", 3: "file_by_filename", 4: "file_containing_symbol", 5: "file_containing_extension", 6: "all_extension_numbers_of_type", 7: "list_services"] }
 }
 
-public struct PBExtensionRequest: Hashable, Sendable, CallMessage {
-    public var containingType: String = ""
-    public var extensionNumber: Int32 = 0
+package struct PBExtensionRequest: Hashable, Sendable, CallMessage {
+    package var containingType: String = ""
+    package var extensionNumber: Int32 = 0
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.extensionNumber)
         writer.plain(1, self.containingType)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.containingType = try reader.plain(1)
         self.extensionNumber = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "containing_type", 2: "extension_number"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "containing_type", 2: "extension_number"] }
 }
 
-public struct PBServerReflectionResponse: Hashable, Sendable, CallMessage {
-    public enum MessageResponse: Hashable, Sendable {
+package struct PBServerReflectionResponse: Hashable, Sendable, CallMessage {
+    package enum MessageResponse: Hashable, Sendable {
         case fileDescriptorResponse(PBFileDescriptorResponse)
         case allExtensionNumbersResponse(PBExtensionNumberResponse)
         case listServicesResponse(PBListServiceResponse)
         case errorResponse(PBErrorResponse)
     }
 
-    public var messageResponse: MessageResponse?
-    public var validHost: String = ""
-    public var originalRequest: PBServerReflectionRequest = .init()
+    package var messageResponse: MessageResponse?
+    package var validHost: String = ""
+    package var originalRequest: PBServerReflectionRequest = .init()
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         switch self.messageResponse {
         case .fileDescriptorResponse(let value): writer.put(4, value)
         case .allExtensionNumbersResponse(let value): writer.put(5, value)
@@ -98,7 +96,7 @@ public struct PBServerReflectionResponse: Hashable, Sendable, CallMessage {
         writer.plain(1, self.validHost)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.validHost = try reader.plain(1)
         if let value: PBServerReflectionRequest = try reader.optional(2) { self.originalRequest = value }
         _ = try reader.reaches(4)
@@ -112,95 +110,95 @@ public struct PBServerReflectionResponse: Hashable, Sendable, CallMessage {
         try reader.endOneOf([4, 5, 6, 7])
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "valid_host", 2: "original_request", 4: "file_descriptor_response", 5: "all_extension_numbers_response", 6: "list_services_response", 7: "error_response"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "valid_host", 2: "original_request", 4: "file_descriptor_response", 5: "all_extension_numbers_response", 6: "list_services_response", 7: "error_response"] }
 }
 
 /// Serialised google.protobuf.FileDescriptorProto messages: the file and what it imports.
-public struct PBFileDescriptorResponse: Hashable, Sendable, CallMessage {
-    public var fileDescriptorProto: [[UInt8]] = []
+package struct PBFileDescriptorResponse: Hashable, Sendable, CallMessage {
+    package var fileDescriptorProto: [[UInt8]] = []
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(1, self.fileDescriptorProto)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.fileDescriptorProto = try reader.repeated(1)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_descriptor_proto"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_descriptor_proto"] }
 }
 
-public struct PBExtensionNumberResponse: Hashable, Sendable, CallMessage {
-    public var baseTypeName: String = ""
-    public var extensionNumber: [Int32] = []
+package struct PBExtensionNumberResponse: Hashable, Sendable, CallMessage {
+    package var baseTypeName: String = ""
+    package var extensionNumber: [Int32] = []
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(2, self.extensionNumber)
         writer.plain(1, self.baseTypeName)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.baseTypeName = try reader.plain(1)
         self.extensionNumber = try reader.repeated(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "base_type_name", 2: "extension_number"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "base_type_name", 2: "extension_number"] }
 }
 
-public struct PBListServiceResponse: Hashable, Sendable, CallMessage {
-    public var service: [PBServiceResponse] = []
+package struct PBListServiceResponse: Hashable, Sendable, CallMessage {
+    package var service: [PBServiceResponse] = []
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(1, self.service)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.service = try reader.repeated(1)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "service"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "service"] }
 }
 
-public struct PBServiceResponse: Hashable, Sendable, CallMessage {
-    public var name: String = ""
+package struct PBServiceResponse: Hashable, Sendable, CallMessage {
+    package var name: String = ""
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(1, self.name)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name"] }
 }
 
-public struct PBErrorResponse: Hashable, Sendable, CallMessage {
+package struct PBErrorResponse: Hashable, Sendable, CallMessage {
     /// A gRPC status code.
-    public var errorCode: Int32 = 0
-    public var errorMessage: String = ""
+    package var errorCode: Int32 = 0
+    package var errorMessage: String = ""
 
-    public init() {}
+    package init() {}
 
-    public func writeFields(to writer: inout ProtoWriter) {
+    package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.errorMessage)
         writer.plain(1, self.errorCode)
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.errorCode = try reader.plain(1)
         self.errorMessage = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "error_code", 2: "error_message"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "error_code", 2: "error_message"] }
 }
 
 /// The methods of `grpc.reflection.v1.ServerReflection`.

@@ -1,5 +1,6 @@
 // Written by Protocol/generate from descriptor.proto. Do not edit.
 
+import RPC
 
 extension ProtocolFile {
     static let google = [

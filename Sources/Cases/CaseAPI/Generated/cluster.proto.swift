@@ -1,7 +1,5 @@
 // Written by Protocol/generate from casecluster/v1/cluster.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import Primitives
 
 /// A node's role in a replication group.

@@ -1,5 +1,6 @@
 // Written by Protocol/generate from all files. Do not edit.
 
+import RPC
 
 extension ProtocolFile {
     package static let all = google + [

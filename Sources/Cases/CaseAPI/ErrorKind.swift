@@ -62,3 +62,8 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case unauthenticated
     case watchReplaced = "watch-replaced"
 }
+
+extension PBErrorDetail {
+    /// The name of the gRPC trailer that carries the details of an error.
+    package static let trailer = "casecluster-error-bin"
+}

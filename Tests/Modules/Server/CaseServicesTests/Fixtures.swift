@@ -1,5 +1,5 @@
 import CaseModel
-import CaseProtocol
+import CaseServices
 import Primitives
 
 /// A minimal directory with two queues, two teams and one agent.

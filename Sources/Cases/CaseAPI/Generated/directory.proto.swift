@@ -1,8 +1,82 @@
 // Written by Protocol/generate from casecluster/v1/directory.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import Primitives
+
+/// Whether a person is present and accepts new cases. A person is present if they typed, clicked,
+/// changed data or were in a call or chat in the last 10 minutes. They become absent one minute
+/// after closing their last window of the web UI.
+public enum Presence: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The person is present and accepts new cases.
+    case available = 1
+    /// The person is present but accepts no new cases.
+    case away = 2
+    /// The person is absent, so colleagues may take over their cases. Setting this value also turns
+    /// takes_cases off. The person then stays offline until their next activity.
+    case offline = 3
+
+    public var label: String {
+        switch self {
+        case .available: "available"
+        case .away: "away"
+        case .offline: "offline"
+        }
+    }
+}
+
+/// The reason why waiting cases cannot be assigned.
+public enum Obstacle: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The team has no agents, or the help desk has no supervisor.
+    case nobody = 1
+    /// No agent has the skills that the queue requires.
+    case skills = 2
+    /// No qualified agent is present and accepting cases.
+    case absent = 3
+    /// All available agents have reached their case limit.
+    case full = 4
+    /// Every agent who could take the cases is already being offered a call or chat.
+    case offers = 5
+    /// Every eligible agent recently declined the cases, or assigning the cases to them failed. The
+    /// cases are offered again after a minute.
+    case declined = 6
+
+    public var label: String {
+        switch self {
+        case .nobody: "nobody"
+        case .skills: "skills"
+        case .absent: "absent"
+        case .full: "full"
+        case .offers: "offers"
+        case .declined: "declined"
+        }
+    }
+}
+
+/// The purpose of a token.
+public enum TokenKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// An access token of a person or program.
+    case access = 1
+    /// An access token that a node created and keeps in its data directory.
+    case node = 2
+    /// A one-time token for signing in to the web UI. It is revoked after use.
+    case signIn = 3
+    /// The session token of a signed-in browser.
+    case session = 4
+
+    public var label: String {
+        switch self {
+        case .access: "access"
+        case .node: "node"
+        case .signIn: "sign-in"
+        case .session: "session"
+        }
+    }
+}
 
 /// A person or program that can perform actions.
 public struct PBPrincipal: Hashable, Sendable, CallMessage, CustomReflectable {

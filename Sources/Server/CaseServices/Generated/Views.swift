@@ -1,5 +1,6 @@
 // Written by Protocol/generate from casecluster/node. Do not edit.
 
+import CaseAPI
 import CaseDirectory
 import CaseModel
 

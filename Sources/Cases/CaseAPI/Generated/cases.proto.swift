@@ -1,7 +1,5 @@
 // Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
 
-import CaseDirectory
-import CaseModel
 import Primitives
 
 /// A dimension that statistics can be grouped by.

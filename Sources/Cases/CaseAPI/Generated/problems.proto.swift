@@ -1,0 +1,82 @@
+// Written by Protocol/generate from casecluster/v1/problems.proto. Do not edit.
+
+import Primitives
+
+/// The part of the system that has a problem.
+public enum ProblemKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// A mailbox can't be read. The subject is its address.
+    case mailbox = 1
+    /// Outgoing email waits. The subject is the sending mailbox's address, or empty for the relay.
+    case relay = 2
+    /// The backup can't be written, is behind, or failed its drill.
+    case backup = 3
+    /// A node's disk is full, or nearly so.
+    case disk = 4
+    /// A certificate expires soon or can't be used. The subject is its file.
+    case certificate = 5
+    /// The responding node has no connection to another node.
+    case nodeDown = 6
+    /// No agent or supervisor is in a queue's team. The subject is the queue's name.
+    case queueWithoutAgents = 7
+
+    public var label: String {
+        switch self {
+        case .mailbox: "mailbox"
+        case .relay: "relay"
+        case .backup: "backup"
+        case .disk: "disk"
+        case .certificate: "certificate"
+        case .nodeDown: "node-down"
+        case .queueWithoutAgents: "queue-without-agents"
+        }
+    }
+}
+
+/// A fault that lasts until a person or another system repairs it. It then disappears by itself.
+public struct Problem: Hashable, Sendable, ProtoMessage {
+    public var kind: ProblemKind?
+    /// The thing that has the problem; see ProblemKind.
+    public var subject: String
+    /// The node that has the problem, or 0 if it concerns the whole cluster.
+    public var node: UInt64
+    /// The cause, in the words of the server that failed if there are any. At most 400 bytes.
+    public var reason: String
+
+    public init(
+        kind: ProblemKind? = nil,
+        subject: String = "",
+        node: UInt64 = 0,
+        reason: String = ""
+    ) {
+        self.kind = kind
+        self.subject = subject
+        self.node = node
+        self.reason = reason
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.reason)
+        writer.plain(3, self.node)
+        writer.plain(2, self.subject)
+        writer.optional(1, self.kind)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.kind = try reader.optional(1)
+        self.subject = try reader.plain(2)
+        self.node = try reader.plain(3)
+        self.reason = try reader.plain(4)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.kind == right.kind else { return false }
+        guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        guard left.node == right.node else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "subject", 3: "node", 4: "reason"] }
+}
