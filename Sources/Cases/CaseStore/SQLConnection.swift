@@ -18,8 +18,10 @@ struct SQLConnection {
     }
 
     /// Returns the statement with its parameters bound. The caller must reset it.
-    func statement(_ sql: String, _ values: [any SQLValue]) throws(StoreError) -> PreparedStatement
-    {
+    func statement(
+        _ sql: String,
+        _ values: [any SQLValue] = []
+    ) throws(StoreError) -> PreparedStatement {
         let statement =
             if let recent { try recent.statement(sql, in: db) } else {
                 try PreparedStatement(db, sql)

@@ -103,7 +103,7 @@ struct StateTable {
 
     /// Loads the state. Returns nil if the file was just created.
     func load() throws(StoreError) -> (shard: ShardID, state: ShardState)? {
-        let select = try sql.statement(Self.select, [])
+        let select = try sql.statement(Self.select)
         defer { select.reset() }
         guard try select.step() else { return nil }
         guard let shard = UInt16(exactly: select.integer(0)) else {

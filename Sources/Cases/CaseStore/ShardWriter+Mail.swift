@@ -47,12 +47,12 @@ extension ShardWriter {
         let now = memory.state.shardTime
         guard var delivery = try deliveries.find(id, entry, copy: copy),
             delivery.tries + 1 == attempt, delivery.nextAt <= now
-        else { return try done(0) }
+        else { return try answer(false) }
         delivery.tries = attempt
         delivery.nextAt = now + time
         delivery.problem = ""
         try deliveries.save(delivery)
-        return try done(1)
+        return try answer(true)
     }
 
     /// Records the result of a delivery attempt. A success always counts. A failure is ignored if a
@@ -63,7 +63,7 @@ extension ShardWriter {
     ) throws(StoreError) -> ShardResult {
         guard
             var delivery = try deliveries.find(result.caseID, result.entry, copy: result.copy)
-        else { return try done(0) }
+        else { return try answer(false) }
         var report = DeliveryReport(
             entry: delivery.entry,
             recipient: result.recipient,
@@ -76,23 +76,23 @@ extension ShardWriter {
             // Delivery to a CC recipient gets no history entry. The case waits only for delivery to
             // the customer.
             try deliveries.remove(delivery)
-            return try done(1)
+            return try answer(true)
         case .arrived: action = .delivered(report)
         case .postponed(let problem, let pause)
         where delivery.since + StoreLimits.deliveryPatience > memory.state.shardTime + pause:
-            guard delivery.tries == result.attempt else { return try done(0) }
+            guard delivery.tries == result.attempt else { return try answer(false) }
             #if CASECLUSTER_FAULTS
             if DeliberateFault.forgetsPostponedMail.isOn {
                 try deliveries.remove(delivery)
-                return try done(1)
+                return try answer(true)
             }
             #endif
             delivery.nextAt = memory.state.shardTime + pause
             delivery.problem = problem
             try deliveries.save(delivery)
-            return try done(1)
+            return try answer(true)
         case .postponed(let reason, _), .refused(let reason):
-            guard delivery.tries == result.attempt else { return try done(0) }
+            guard delivery.tries == result.attempt else { return try answer(false) }
             report.failure = reason
             action = .deliveryFailed(report)
         }
@@ -103,13 +103,13 @@ extension ShardWriter {
             salt: result.salt,
             &changes
         )
-        return try done(isDone ? 1 : 0)
+        return try answer(isDone)
     }
 
     func allowAutomatic(_ address: String, perHour limit: UInt32) throws(StoreError) -> ShardResult
     {
         let now = memory.state.shardTime
-        return try done(try AutomaticTable(sql: sql).take(address, at: now, limit: limit) ? 1 : 0)
+        return try answer(try AutomaticTable(sql: sql).take(address, at: now, limit: limit))
     }
 
     /// Records a refused incoming mail. A redelivered mail is recorded only once.
@@ -120,7 +120,7 @@ extension ShardWriter {
             at: memory.state.shardTime,
             index: memory.state.appliedIndex
         )
-        return try done(isNew ? 1 : 0)
+        return try answer(isNew)
     }
 
     /// Schedules failed mails for an immediate retry. Attempts in flight are not affected.
@@ -136,8 +136,9 @@ extension ShardWriter {
         return .swept(count: UInt32(failed.count), more: failed.count == limit, nextDueAt: next)
     }
 
-    private func done(_ count: UInt32) throws(StoreError) -> ShardResult {
+    /// Encodes a yes or no, which `ShardRequest` reads.
+    private func answer(_ isYes: Bool) throws(StoreError) -> ShardResult {
         memory.state.nextDeliveryAt = try deliveries.first()
-        return .swept(count: count, more: false, nextDueAt: try timers.first())
+        return .swept(count: isYes ? 1 : 0, more: false, nextDueAt: try timers.first())
     }
 }

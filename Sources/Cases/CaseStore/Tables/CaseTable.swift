@@ -118,10 +118,10 @@ final class CaseTable {
         _ stored: StoredCase,
         _ columns: [CaseColumn]
     ) throws(StoreError) {
-        let values: [any SQLValue] = [
-            stored.record.id, stored.record.updatedAt, stored.record.encodedBytes,
-        ]
-        let statement = try sql.statement(text, values)
+        let statement = try sql.statement(text)
+        statement.bind(1, stored.record.id)
+        statement.bind(2, stored.record.updatedAt)
+        statement.bind(3, stored.record.encodedBytes)
         for (position, column) in zip(Int32(4)..., columns) {
             switch column.value(stored) {
             case .integer(let number): statement.bind(position, number)

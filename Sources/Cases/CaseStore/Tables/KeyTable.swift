@@ -43,11 +43,15 @@ struct KeyTable {
         at time: Timestamp,
         index: LogIndex
     ) throws(StoreError) {
-        let values: [any SQLValue] = [
-            index.rawValue, digest.prefix64, time, digest.bytes, requestHash.bytes,
-            result.encodedBytes,
-        ]
-        try sql.run(insert, with: values)
+        // Bound by hand for speed, as in `ChangeTable.append`.
+        let insert = try sql.statement(insert)
+        insert.bind(1, index.rawValue)
+        insert.bind(2, digest.prefix64)
+        insert.bind(3, time)
+        insert.bind(4, digest.bytes)
+        insert.bind(5, requestHash.bytes)
+        insert.bind(6, result.encodedBytes)
+        try insert.run()
     }
 
     /// Returns the creation time of the oldest row.

@@ -9,12 +9,12 @@ import ShardRuntime
 // Async versions of the callback methods. Intake and start-up use them; the hot path does not.
 extension ServiceContext {
     /// Proposes to a shard and waits for the result.
-    func propose(
-        _ command: ShardCommand,
+    func propose<Answer>(
+        _ request: ShardRequest<Answer>,
         to shard: GroupRoute<ShardMachine>
-    ) async throws -> ShardResult {
+    ) async throws -> Result<Answer, CaseRefusal> {
         try await withCheckedThrowingContinuation { continuation in
-            propose(command, to: shard) { continuation.resume(with: $0) }
+            propose(request, to: shard) { continuation.resume(with: $0) }
         }
     }
 

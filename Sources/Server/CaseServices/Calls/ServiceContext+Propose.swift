@@ -5,15 +5,20 @@ import Primitives
 import ShardRuntime
 
 extension ServiceContext {
-    /// Proposes a command to a shard. `reply` is called on another thread.
-    func propose(
-        _ command: ShardCommand,
+    /// Proposes a command to a shard. `reply` is called on another thread, with the shard's answer
+    /// or refusal, or else with the reason why there is none.
+    func propose<Answer>(
+        _ request: ShardRequest<Answer>,
         to shard: GroupRoute<ShardMachine>,
-        reply: @escaping @Sendable (Result<ShardResult, WireError>) -> Void
+        reply: @escaping @Sendable (Result<Result<Answer, CaseRefusal>, WireError>) -> Void
     ) {
+        let command = request.command
         if let error = versionError(of: command) { return reply(.failure(error)) }
         if isReadOnly, !command.followsDirectory { return reply(.failure(.readOnly)) }
-        shard.propose(command.withoutNames) { [self] outcome in
+        shard.propose(command.withoutNames) { [self] result in
+            let outcome = result.flatMap {
+                request.outcome(of: $0).map { .success($0) } ?? .failure(.outcomeUnknown)
+            }
             reply(outcome.mapError { wireError($0) })
         }
     }
@@ -25,15 +30,7 @@ extension ServiceContext {
         to shard: GroupRoute<ShardMachine>,
         reply: @escaping @Sendable (Result<CaseReceipt, WireError>) -> Void
     ) {
-        propose(.onCase(command, scope), to: shard) { result in
-            switch result {
-            case .success(.accepted(let receipt)): reply(.success(receipt))
-            case .success(.refused(let refusal)): reply(.failure(WireError(refusal)))
-            case .success(.claimed), .success(.swept):
-                preconditionFailure("a command on a case is accepted or refused")
-            case .failure(let error): reply(.failure(error))
-            }
-        }
+        propose(.onCase(command, scope), to: shard) { reply($0.flatMap(\.refusalAsError)) }
     }
 
     /// Proposes to the system group on a caller's behalf.
@@ -69,6 +66,11 @@ extension ServiceContext {
             }
         }
     }
+}
+
+extension Result where Failure == CaseRefusal {
+    /// The same outcome, with a refusal in the form that the caller of an RPC receives.
+    var refusalAsError: Result<Success, WireError> { mapError { WireError($0) } }
 }
 
 extension SystemCommand {

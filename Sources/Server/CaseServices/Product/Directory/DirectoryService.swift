@@ -406,11 +406,11 @@ struct DirectoryService: Sendable {
         try await withThrowingTaskGroup(of: UInt64.self) { [context] group in
             for shard in context.shards {
                 group.addTask {
-                    switch try await context.propose(.closeQueue(queue, until: until), to: shard) {
-                    case .swept(let count, _, _): return UInt64(count)
-                    case .refused(let refusal): throw WireError(refusal)
-                    case .accepted, .claimed: preconditionFailure("a queue is closed or it is not")
-                    }
+                    let outcome = try await context.propose(
+                        .closeQueue(queue, until: until),
+                        to: shard
+                    )
+                    return UInt64(try outcome.refusalAsError.get().liveCases)
                 }
             }
             return try await group.reduce(0, +)

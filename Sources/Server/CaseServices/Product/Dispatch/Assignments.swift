@@ -64,10 +64,10 @@ struct Assignments: Sendable {
     ) {
         context.propose(.onCase(command, scope), to: shard) { result in
             switch result {
-            case .success(.accepted(let receipt)):
+            case .success(.success(let receipt)):
                 giveBack(command, wasAccepted: true)
                 reply(.success(receipt))
-            case .success(.refused(.staleEpoch)) where deadline > .now():
+            case .success(.failure(.staleEpoch)) where deadline > .now():
                 // The reservation is no longer valid: either it was cancelled or another node
                 // became coordinator. Make a new reservation.
                 giveBack(command, wasAccepted: false)
@@ -75,11 +75,9 @@ struct Assignments: Sendable {
                 context.system.replica.eventLoop.scheduleTask(in: pause) {
                     reserve(id, command, scope, shard, by: deadline, reply)
                 }
-            case .success(.refused(let refusal)):
+            case .success(.failure(let refusal)):
                 giveBack(command, wasAccepted: false)
                 reply(.failure(WireError(refusal)))
-            case .success(.claimed), .success(.swept):
-                preconditionFailure("a command on a case is accepted or refused")
             case .failure(let error):
                 // It is unknown whether the command was applied. Do not release the agent's
                 // reserved capacity here; the coordinator determines the outcome by itself.

@@ -145,17 +145,14 @@ extension ServiceContext {
         upload: Upload? = nil
     ) async throws {
         for number in 0..<file.chunkCount {
-            let put = ShardCommand.putChunk(
+            let put = ShardRequest.putChunk(
                 file: file.sha256,
                 number: UInt64(number),
                 bytes: content.chunk(number),
                 upload: upload
             )
-            switch try await propose(put, to: shard) {
-            case .refused(let refusal): throw WireError(refusal)
-            case .swept(0, _, _):
+            guard try await propose(put, to: shard).refusalAsError.get() == .granted else {
                 throw WireError.noRoomForFiles("this case has no room for more files")
-            default: break
             }
         }
     }

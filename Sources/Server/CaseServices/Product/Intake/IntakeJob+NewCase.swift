@@ -62,15 +62,11 @@ extension IntakeJob {
     ) async throws -> PBSubmitResponse {
         let old = ended.flatMap { Self.link(to: $0, by: speaker) }
         let command = await creation(after: ended, by: speaker)
-        let result = try await propose(command, scope(key), to: home)
-        switch result {
-        case .accepted(let receipt):
-            try await settle(receipt.id, linkedTo: old)
-            let outcome: PBSubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
-            return try await respond(receipt.id, outcome, duplicate: false)
-        case .refused(let refusal): throw WireError(refusal)
-        case .claimed, .swept: preconditionFailure("a create is accepted or refused")
-        }
+        let receipt = try await propose(command, as: { .onCase($0, scope(key)) }, to: home)
+            .refusalAsError.get()
+        try await settle(receipt.id, linkedTo: old)
+        let outcome: PBSubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
+        return try await respond(receipt.id, outcome, duplicate: false)
     }
 
     /// The sender's Reply-To address, unless it equals the sender's address or belongs to the help
@@ -121,11 +117,10 @@ extension IntakeJob {
             key: "",
             requestHash: .zero
         )
-        let take = ShardCommand.allowAutomatic(address: name, perHour: UInt32(clamping: limit))
+        let take = ShardRequest.allowAutomatic(address: name, perHour: UInt32(clamping: limit))
         do {
-            let answer = try await context.propose(take, to: context.shard(of: counted))
-            guard case .swept(1, _, _) = answer else { return false }
-            return true
+            return try await context.propose(take, to: context.shard(of: counted))
+                == .success(.granted)
         } catch {
             // The hourly limit could not be checked. Skip the acknowledgement instead of delaying
             // the case.

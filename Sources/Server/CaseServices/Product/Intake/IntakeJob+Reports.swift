@@ -88,7 +88,7 @@ extension IntakeJob {
         return .with {
             $0.outcome = .refused
             $0.externalKey = key
-            if case .swept(count: 0, _, _) = result { $0.duplicate = true }
+            $0.duplicate = result == .success(.duplicate)
         }
     }
 }

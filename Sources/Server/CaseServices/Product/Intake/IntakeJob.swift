@@ -131,26 +131,26 @@ struct IntakeJob: Sendable {
             key: ShardCommand.digest(ofName: key),
             contentHash: contact.contentHash
         )
-        switch try await propose(command, scope(key), to: home) {
-        case .accepted(let receipt):
+        switch try await propose(command, as: { .claimAndCreate($0, scope(key)) }, to: home) {
+        case .success(.created(let receipt)):
             return .with {
                 $0.caseID = receipt.id.description
                 $0.outcome = .created
                 $0.externalKey = key
                 $0.status = receipt.status
             }
-        case .claimed, .swept, .refused(.keyReused): return nil
-        case .refused(let refusal): throw WireError(refusal)
+        case .success(.alreadyClaimed), .failure(.keyReused): return nil
+        case .failure(let refusal): throw WireError(refusal)
         }
     }
 
     /// Stores the message's attachments in a shard, then proposes the command that refers to
     /// them.
-    func propose(
+    func propose<Answer>(
         _ command: CaseCommand,
-        _ scope: IdempotencyScope,
+        as request: (CaseCommand) -> ShardRequest<Answer>,
         to shard: GroupRoute<ShardMachine>
-    ) async throws -> ShardResult {
+    ) async throws -> Result<Answer, CaseRefusal> {
         var command = command
         for file in contact.attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init) {
             guard let content = contact.files[file.sha256],
@@ -159,11 +159,11 @@ struct IntakeJob: Sendable {
             try await context.store(content, as: file, in: shard)
             command.files.append(file)
         }
-        let result = try await context.propose(.onCase(command, scope), to: shard)
+        let result = try await context.propose(request(command), to: shard)
         // A file stored above is gone again. This happens if a case with an identical file was
         // erased in between, because identical files share one copy. Make the client submit the
         // message again.
-        if case .refused(.invalid("files", _)) = result {
+        if case .failure(.invalid("files", _)) = result {
             throw WireError(ReplicaFailure.outcomeUnknown)
         }
         return result
@@ -182,15 +182,14 @@ struct IntakeJob: Sendable {
                 to: home
             )
             switch result {
-            case .claimed(let caseID): return caseID
-            case .refused(.keyReused) where attempt == 0:
+            case .success(let claimed): return claimed.caseID
+            case .failure(.keyReused) where attempt == 0:
                 // A different message already has this ID, so retry with a content hash added to
                 // the key. This happens when a mail program reuses a Message-ID, or when a call or
                 // chat arrives in several parts.
                 if contact.channel != .email { begun = try await caseOfFirstPart() }
                 key = "\(contact.externalKey)#\(Hex.encode(content.bytes.prefix(8)))"
-            case .refused(let refusal): throw WireError(refusal)
-            case .accepted, .swept: preconditionFailure("a claim is claimed or refused")
+            case .failure(let refusal): throw WireError(refusal)
             }
         }
         throw WireError(CaseRefusal.keyReused)
@@ -255,8 +254,10 @@ struct IntakeJob: Sendable {
             SentMail(messageID: root)?.isGenuine(secret: secret) != true
         else { return }
         let shard = context.shard(of: scope(root))
-        let claim = ShardCommand.claim(key: root, channel: Self.threads, contentHash: .zero)
-        guard case .claimed(nil) = try await context.propose(claim, to: shard) else { return }
+        let claim = ShardRequest.claim(key: root, channel: Self.threads, contentHash: .zero)
+        guard case .success(let claimed) = try await context.propose(claim, to: shard),
+            claimed.caseID == nil
+        else { return }
         _ = try await context.propose(
             .recordClaim(key: root, channel: Self.threads, caseID: id),
             to: shard
@@ -409,19 +410,18 @@ struct IntakeJob: Sendable {
         let (actor, action, outcome) = command(on: record, by: speaker, saying: text)
         let result = try await propose(
             context.command(actor, target: record.id, action: action),
-            joined,
+            as: { .onCase($0, joined) },
             to: shard
         )
         switch result {
-        case .accepted(let receipt):
+        case .success(let receipt):
             try await reportFailure(on: receipt.id)
             try await self.record(receipt.id)
             return try await respond(receipt.id, outcome, duplicate: false)
-        case .refused(.wrongStatus), .refused(.notFound):
+        case .failure(.wrongStatus), .failure(.notFound):
             // The case ended after we read it, so create a new case for the message.
             return try await create(after: record, by: speaker)
-        case .refused(let refusal): throw WireError(refusal)
-        case .claimed, .swept: preconditionFailure("a command on a case is accepted or refused")
+        case .failure(let refusal): throw WireError(refusal)
         }
     }
 

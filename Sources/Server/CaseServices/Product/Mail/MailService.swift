@@ -72,13 +72,12 @@ struct MailService: Sendable {
         _ reply: MessageReply<PBRetryMailsResponse>
     ) {
         guard let shard = shards.first else { return reply.complete(.with { $0.count = count }) }
-        let command = ShardCommand.retryDeliveries(of: id, limit: Self.retriesMax)
+        let command = ShardRequest.retryDeliveries(of: id, limit: Self.retriesMax)
         cases.context.propose(command, to: shard) { result in
-            switch result {
-            case .success(.swept(let found, let more, _)):
-                let rest = more ? shards : shards.dropFirst()
-                retry(id, in: rest, count: count + UInt64(found), reply)
-            case .success: preconditionFailure("a page of work is counted")
+            switch result.flatMap(\.refusalAsError) {
+            case .success(let batch):
+                let rest = batch.hasMore ? shards : shards.dropFirst()
+                retry(id, in: rest, count: count + UInt64(batch.count), reply)
             case .failure(let error): reply.fail(RPCStatus(error))
             }
         }

@@ -235,7 +235,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
 
     private func begin(_ delivery: Delivery, _ shard: Shard) {
         let attempt = delivery.tries + 1
-        let begin = ShardCommand.beginDelivery(
+        let begin = ShardRequest.beginDelivery(
             delivery.caseID,
             entry: delivery.entry,
             copy: delivery.copy,
@@ -243,11 +243,13 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
             lasting: tryTime
         )
         let begunAt = eventLoop.now
-        shard.propose(begin) { [self] outcome in
+        shard.propose(begin.command) { [self] outcome in
             // Send the mail only if the shard granted this attempt. Otherwise another node may be
             // sending the mail, or may have sent it. If the shard granted the attempt but its
             // response was lost, the attempt expires and the shard's leader tries again.
-            guard case .success(.swept(1, _, _)) = outcome else {
+            guard case .success(let result) = outcome,
+                begin.outcome(of: result) == .success(.granted)
+            else {
                 state.withLock { _ = $0.held.insert(Mail(delivery)) }
                 return end(delivery)
             }

@@ -45,8 +45,10 @@ struct ServiceRules: Sendable {
         _ service: [QueueID: QueueService],
         _ context: ServiceContext
     ) async throws {
-        let command = ShardCommand.setService(version: version, QueueServices(service))
-        while case .swept(_, true, _) = try await context.propose(command, to: shard) {}
+        let command = ShardRequest.setService(version: version, QueueServices(service))
+        while case .success(let batch) = try await context.propose(command, to: shard),
+            batch.hasMore
+        {}
     }
 
     /// Updates all shards immediately, including those led by other nodes, so that the next case
