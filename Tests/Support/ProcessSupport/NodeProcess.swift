@@ -4,6 +4,8 @@ import Glibc
 @_exported import TestSupport
 
 /// A real `casenode` process on loopback. It uses plaintext unless `hasTLS` is set.
+///
+/// A node that a test drops, as it does by throwing, is killed.
 package final class NodeProcess: Sendable {
     /// The node exited before it began to listen.
     package struct DidNotStart: Error, CustomStringConvertible {
@@ -49,6 +51,10 @@ package final class NodeProcess: Sendable {
         // Close the parent's write ends, so that the pipes reach EOF when the node exits.
         errorOutput.fileHandleForWriting.closeFile()
     }
+
+    deinit { process.signal(SIGKILL) }
+
+    package var pid: pid_t { process.pid }
 
     private static func appending(to path: String) throws -> FileHandle {
         let descriptor = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o644)

@@ -37,7 +37,7 @@ struct ClusterRig: Sendable {
         let starts = (1...count).map { id in
             let files = FaultyFileSystem(faults.isEmpty ? FileFaults() : faults[id - 1])
             return Task {
-                try await start(id, of: founders, in: directory.path, shards: shards, files: files)
+                try await start(id, of: founders, in: directory, shards: shards, files: files)
             }
         }
         var nodes: [RunningNode] = []
@@ -78,17 +78,19 @@ struct ClusterRig: Sendable {
 
     /// Restarts the stopped node with the given ID.
     func restart(_ id: Int) async throws -> RunningNode {
-        try await Self.start(id, of: members, in: directory.path, shards: shards)
+        try await Self.start(id, of: members, in: directory, shards: shards)
     }
 
     private static func start(
         _ id: Int,
         of members: [InitialMember],
-        in path: String,
+        in directory: TemporaryDirectory,
         shards: Int,
         files: any LogFileSystem = POSIXFileSystem()
     ) async throws -> RunningNode {
-        try await RunningNode.start("\(path)/data-\(id)", files: files) { configuration in
+        let path = directory.path
+        return try await RunningNode.start(in: directory, name: "data-\(id)", files: files) {
+            configuration in
             configuration.nodeID = id
             configuration.initialMembers = members
             configuration.clusterToken = "rig"

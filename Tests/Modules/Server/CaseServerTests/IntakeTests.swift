@@ -6,10 +6,6 @@ import Testing
 @testable import CaseServer
 
 @Suite(.timeLimit(.minutes(2))) struct IntakeTests {
-    private let temporary: TemporaryDirectory
-
-    init() throws { temporary = try TemporaryDirectory() }
-
     private func mail(_ id: String, answering: String? = nil, _ text: String) -> Data {
         let reference = answering.map { "In-Reply-To: <\($0)>\r\nReferences: <\($0)>\r\n" } ?? ""
         let mail =
@@ -42,7 +38,7 @@ import Testing
         defer { withExtendedLifetime(temporary) {} }
         var configuration = NodeConfiguration()
         configuration.dataDirectory = temporary.path + "/data"
-        let node = try await RunningNode.start(configuration.dataDirectory) {
+        let node = try await RunningNode.start(in: temporary) {
             ($0.shardCount, $0.clusterVersionMax) = (1, version)
         }
         _ = try await submit(node, mail("1@x", "it is dead"), node.add("mailbox", .intake))
@@ -63,7 +59,7 @@ import Testing
     /// shard.
     @Test(arguments: [1, 8])
     func eachContactTakesEffectExactlyOnce(shards: Int) async throws {
-        let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = shards }
+        let node = try await RunningNode.start { $0.shardCount = shards }
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
 
@@ -126,7 +122,7 @@ import Testing
     /// The first reply to a closed case creates a follow-up case, and a second reply is added to
     /// that follow-up. An automatic reply creates no follow-up.
     @Test func aClosedCaseHasOneFollowUp() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = 4 }
+        let node = try await RunningNode.start { $0.shardCount = 4 }
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
@@ -165,7 +161,7 @@ import Testing
     /// A mail's effect on a case depends on its author, not on how it was delivered. A person's
     /// reply affects the case, but a mail from the help desk's own address does not.
     @Test func senderDeterminesHowAReplyAffectsTheCase() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
         let put = PBPutQueueRequest.with {
@@ -201,7 +197,7 @@ import Testing
     /// If a call or chat is resubmitted with more content, only the new content is added to its
     /// case.
     @Test func resubmittedCallOrChatAddsOnlyNewContent() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = 4 }
+        let node = try await RunningNode.start { $0.shardCount = 4 }
         let channel = try await node.add("exchange", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
         func submit(_ contact: PBSubmitRequest.Contact) async throws -> PBSubmitResponse {
@@ -253,7 +249,7 @@ import Testing
     }
 
     @Test func aMailToTwoQueuesIsForBothTeams() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let admin = try node.adminToken()
         for name in ["help", "billing"] {
@@ -288,7 +284,7 @@ import Testing
     /// A mail with large photos still creates a case. Their contents are omitted, and the entry
     /// names the omitted files.
     @Test func oversizedMailStillCreatesACase() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
         let part = "--b\r\nContent-Type: "
@@ -310,7 +306,7 @@ import Testing
 
     /// The quoted text in a reply is hidden by default and returned on request.
     @Test func quotedTextIsReturnedOnRequest() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
@@ -328,7 +324,7 @@ import Testing
     }
 
     @Test func twoMailsWithOneKeyAreTwoContacts() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let one = try await submit(node, mail("same@x", "one"), channel)
         let two = try await submit(node, mail("same@x", "two"), channel)
@@ -340,7 +336,7 @@ import Testing
     }
 
     @Test func requesterCannotSubmitContacts() async throws {
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let requester = try await node.add("rolf", .requester)
         let error = await #expect(throws: Refused.self) {
             _ = try await submit(node, mail("1@x", "hello"), requester)

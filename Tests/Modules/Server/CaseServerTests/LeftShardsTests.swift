@@ -12,9 +12,9 @@ import Testing
 /// doing so. The old node never bootstraps that shard again.
 @Suite(.timeLimit(.minutes(1))) struct LeftShardsTests {
     @Test func shardRemovalIsRecordedPermanently() throws {
-        let place = try TemporaryDirectory()
-        let shard = StoreLocation(directory: place.path, name: "shard-0003")
-        let other = StoreLocation(directory: place.path, name: "shard-0004")
+        let temporary = try TemporaryDirectory()
+        let shard = StoreLocation(directory: temporary.path, name: "shard-0003")
+        let other = StoreLocation(directory: temporary.path, name: "shard-0004")
         try LeftShards(files: SystemFiles()).begin(shard)
         let again = LeftShards(files: SystemFiles())
         #expect(try again.isLeaving(shard) && again.hasLeft(shard))
@@ -26,16 +26,16 @@ import Testing
 
     /// Simulates a crash after the node decided to drop a shard but before it finished the removal.
     @Test func startupFinishesAnInterruptedShardRemoval() async throws {
-        let place = try TemporaryDirectory()
-        let path = place.path + "/data"
-        let first = try await RunningNode.start(path)
+        let temporary = try TemporaryDirectory()
+        let path = temporary.path + "/data"
+        let first = try await RunningNode.start(in: temporary)
         let token = try first.adminToken()
         try await first.stop()
         let store = path + "/store"
         for word in ["left", "leaving"] {
             try Data().write(to: URL(filePath: "\(store)/\(word)-0001"))
         }
-        let second = try await RunningNode.start(path)
+        let second = try await RunningNode.start(in: temporary)
         let status = try await statusHoldingAll(second, token)
         // The node must not recreate the shard as a new Raft group with itself as the voter. It
         // waits for the shard's leader to send the data.
@@ -46,7 +46,7 @@ import Testing
         #expect(names.contains("left-0001") && !names.contains("leaving-0001"))
         try await second.stop()
         // The shard's old log entries do not reappear after another restart.
-        let third = try await RunningNode.start(path)
+        let third = try await RunningNode.start(in: temporary)
         let again = try await statusHoldingAll(third, token)
         #expect(again.groups[2].voters.isEmpty && again.groups[2].appliedIndex == 0)
         try await third.stop()
@@ -66,9 +66,9 @@ import Testing
     }
 
     @Test func aJoinersDirectoryRemembersThatItJoined() throws {
-        let place = try TemporaryDirectory()
+        let temporary = try TemporaryDirectory()
         for joins in [true, false] {
-            let path = "\(place.path)/\(joins)"
+            let path = "\(temporary.path)/\(joins)"
             for start in [joins, false] {
                 let directory = try DataDirectory(
                     path: path,

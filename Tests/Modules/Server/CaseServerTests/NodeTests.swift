@@ -16,7 +16,7 @@ import Testing
     private var path: String { temporary.path + "/data" }
 
     @Test func aHistoryOfHiddenAndLargeEntriesIsReadToItsEnd() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         let supervisor = try await node.add("sanna", .supervisor)
         let requester = try await node.add("rolf", .requester)
         let id = try await node.create("hello", token: requester).caseID
@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test func listsOfAllShardsComeInPages() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         let supervisor = try await node.add("sanna", .supervisor)
         var ids: Set<String> = []
         for number in 0..<23 {
@@ -86,7 +86,7 @@ import Testing
     }
 
     @Test func oversizedCommandIsRefusedAndTheNodeKeepsServing() async throws {
-        let node = try await RunningNode.start(path) { $0.logSegmentBytes = 64 << 10 }
+        let node = try await RunningNode.start(in: temporary) { $0.logSegmentBytes = 64 << 10 }
         let supervisor = try await node.add("sanna", .supervisor)
         let error = await refusal {
             try await node.create(String(repeating: "x", count: 5_000), token: supervisor)
@@ -100,7 +100,7 @@ import Testing
     @Test func fullDiskRefusesWritesServesReadsAndRecovers() async throws {
         let faults = FileFaults()
         let files = FaultyFileSystem(faults)
-        let node = try await RunningNode.start(path, files: files) { configuration in
+        let node = try await RunningNode.start(in: temporary, files: files) { configuration in
             configuration.logSegmentBytes = 128 << 10
             // Prevent checkpoints from freeing log space.
             configuration.checkpointEntries = 1_000_000
@@ -140,7 +140,7 @@ import Testing
 
     /// A watch on a list reports only the cases that enter or leave the list.
     @Test func aListCanBeWatched() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         let boss = try await node.add("sanna", .supervisor)
         let request = PBWatchRequest.with { $0.list = .with { $0.statuses = [.new] } }
         let stream = try node.watch(request, token: boss)
@@ -166,7 +166,7 @@ import Testing
     }
 
     @Test func aTokenThatWasRevokedEndsItsWatch() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         let supervisor = try await node.add("sanna", .supervisor)
         let other = try await node.add("olle", .supervisor)
         let stream = try node.watch(PBWatchRequest(), token: other)
@@ -178,27 +178,37 @@ import Testing
         try await node.stop()
     }
 
+    /// A test that throws drops its node without stopping it.
+    @Test func aDroppedNodeStopsBeforeItsDirectoryIsDeleted() async throws {
+        let (tokenPath, port) = try await {
+            let node = try await RunningNode.start().node
+            return (node.adminTokenPath, try #require(RPCTarget(node.address)).port)
+        }()
+        try await eventually { !FileManager.default.fileExists(atPath: tokenPath) }
+        try await RunningNode.start { $0.listenPort = port }.stop()
+    }
+
     @Test func aPortThatIsTakenIsAnError() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         let port = try #require(RPCTarget(node.node.address)).port
         let error = await #expect(throws: RPCStatus.self) {
-            _ = try await RunningNode.start(temporary.path + "/other") { $0.listenPort = port }
+            _ = try await RunningNode.start(in: temporary, name: "other") { $0.listenPort = port }
         }
         #expect(error?.message.contains("\(port)") == true)
         // The failed start created no files, so a retry on another port is a normal first start.
         #expect(!FileManager.default.fileExists(atPath: temporary.path + "/other"))
-        let second = try await RunningNode.start(temporary.path + "/other")
+        let second = try await RunningNode.start(in: temporary, name: "other")
         try await second.stop()
         try await node.stop()
     }
 
     @Test func interruptedBootstrapIsResumed() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         let token = try node.adminToken()
         try await node.stop()
         // Simulate a power failure after the bootstrap but before its marker file was written.
         try FileManager.default.removeItem(atPath: path + "/founded")
-        let again = try await RunningNode.start(path)
+        let again = try await RunningNode.start(in: temporary)
         #expect(try again.adminToken() == token)
         #expect(FileManager.default.fileExists(atPath: path + "/founded"))
         _ = try await again.add("sanna", .supervisor)
@@ -206,13 +216,13 @@ import Testing
     }
 
     @Test func bootstrappedNodeDoesNotStartWithoutItsLog() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         try await node.stop()
         try FileManager.default.removeItem(atPath: path + "/log")
-        await #expect(throws: (any Error).self) { _ = try await RunningNode.start(path) }
+        await #expect(throws: (any Error).self) { _ = try await RunningNode.start(in: temporary) }
         try FileManager.default.removeItem(atPath: path + "/founded")
         let error = await #expect(throws: RecoveryError.self) {
-            _ = try await RunningNode.start(path)
+            _ = try await RunningNode.start(in: temporary)
         }
         guard case .storeAheadOfLog = error else {
             Issue.record("\(String(describing: error))")
@@ -224,7 +234,7 @@ import Testing
     /// there is no work.
     @Test(arguments: ["queue", "team", "owner", "requester"])
     func filterWithAnUnknownNameIsAnError(name: String) async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start(in: temporary)
         let supervisor = try await node.add("sanna", .supervisor)
         func list(_ value: String) async throws {
             try await node.call(CasesMethods.list, token: supervisor) {
@@ -244,7 +254,7 @@ import Testing
 
     /// Goal: no case is left in a removed queue, even if cases are created during the removal.
     @Test func queueWithLiveCasesCannotBeRemoved() async throws {
-        let node = try await RunningNode.start(path) { $0.shardCount = 4 }
+        let node = try await RunningNode.start(in: temporary) { $0.shardCount = 4 }
         let supervisor = try await node.add("sanna", .supervisor)
         try await node.putQueue("billing")
         func create() async throws -> String {

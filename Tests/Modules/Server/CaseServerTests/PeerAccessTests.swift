@@ -30,8 +30,8 @@ import Testing
     /// never joined, and another CA.
     @Test func everyMethodRejectsNonMembers() async throws {
         let temporary = try TemporaryDirectory()
-        let path = temporary.path + "/node"
-        let running = try await RunningNode.start(path)
+        let path = temporary.path + "/data"
+        let running = try await RunningNode.start(in: temporary)
         // Add node 2, then replace it with node 3 as if it were lost.
         for (id, lost) in [(UInt64(2), UInt64(0)), (3, 2)] {
             try await running.call(ClusterMethods.addNode) {

@@ -14,23 +14,26 @@ import Testing
 @testable import CaseServer
 
 /// A complete in-process node, with a client that uses only the wire protocol.
+///
+/// A node that a test drops, as it does by throwing, stops by itself.
 final class RunningNode: Sendable {
     let node: Node
-    /// The temporary data directory, or nil if the test supplied its own path.
-    private let temporary: TemporaryDirectory?
+    private let temporary: TemporaryDirectory
     let client: RPCClient
     private let services: ServiceGroup
     private let serving: Task<Void, any Error>
 
-    /// Starts a node in the given directory. By default it uses a free port, two shards and no TLS.
+    /// Starts a node with its data in the folder `name` of `directory`. By default it uses a new
+    /// directory, a free port, two shards and no TLS.
     static func start(
-        _ path: String? = nil,
+        in directory: TemporaryDirectory? = nil,
+        name: String = "data",
         files: any LogFileSystem = POSIXFileSystem(),
         _ change: (inout NodeConfiguration) -> Void = { _ in }
     ) async throws -> RunningNode {
         var configuration = NodeConfiguration()
-        let temporary = path == nil ? try TemporaryDirectory() : nil
-        configuration.dataDirectory = try #require(path ?? temporary?.path)
+        let temporary = try directory ?? TemporaryDirectory()
+        configuration.dataDirectory = "\(temporary.path)/\(name)"
         configuration.plaintext = true
         configuration.listenPort = 0
         configuration.shardCount = 2
@@ -40,7 +43,7 @@ final class RunningNode: Sendable {
         return try RunningNode(node, logger, temporary)
     }
 
-    private init(_ node: Node, _ logger: Logger, _ temporary: TemporaryDirectory?) throws {
+    private init(_ node: Node, _ logger: Logger, _ temporary: TemporaryDirectory) throws {
         self.temporary = temporary
         self.node = node
         let target = try #require(RPCTarget(node.address))
@@ -50,6 +53,17 @@ final class RunningNode: Sendable {
         )
         services = ServiceGroup(services: [node], logger: logger)
         serving = Task { [services] in try await services.run() }
+    }
+
+    deinit {
+        // The directory must outlive the node, which takes a missing directory for a failed disk
+        // and ends the whole test process.
+        Task { [client, services, serving, temporary] in
+            await client.shutdown()
+            await services.triggerGracefulShutdown()
+            _ = await serving.result
+            withExtendedLifetime(temporary) {}
+        }
     }
 
     func stop() async throws {

@@ -13,7 +13,7 @@ import Testing
     init() throws { temporary = try TemporaryDirectory() }
 
     private func start() async throws -> RunningNode {
-        try await RunningNode.start(temporary.path + "/data")
+        try await RunningNode.start(in: temporary)
     }
 
     private func signIn(
