@@ -9,16 +9,7 @@ extension SystemCommand {
             .planNight(_, _, let epoch), .nightShardDone(_, _, let epoch),
             .nightFinished(_, let epoch), .noticeShardDone(_, _, _, let epoch):
             epoch
-        case .putBackup, .stopBackup, .reportBackup, .requestDrill, .reportDrill, .restore,
-            .openCluster, .initialize, .addMember, .updateMember, .removeMember, .replaceMember,
-            .reportShard,
-            .setSettings,
-            .putTeam, .removeTeam, .putQueue, .removeQueue, .putReply, .putMailbox, .removeMailbox,
-            .updateMailbox, .putProvider, .putPrincipal,
-            .removePrincipal,
-            .setPresence, .issueToken, .revokeToken, .beginSession, .endSession,
-            .beginIncarnation, .raiseClusterVersion, .reportVersion, .drainMember, .reportProblems:
-            nil
+        default: nil
         }
     }
 }
@@ -37,24 +28,17 @@ package enum SystemAccess {
     ) -> Bool {
         switch command {
         case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
-            .raiseClusterVersion,
-            .putTeam, .removeTeam, .putQueue, .removeQueue,
-            .putPrincipal, .removePrincipal, .putMailbox, .removeMailbox, .putProvider, .issueToken,
-            .revokeToken:
+            .raiseClusterVersion, .issueToken, .revokeToken, .putBackup, .stopBackup, .requestDrill,
+            .openCluster:
             role == .admin
-        case .putBackup, .stopBackup, .requestDrill, .openCluster: role == .admin
-        case .reportBackup, .reportDrill, .reportProblems, .restore: false
-        case .putReply: role == .admin || role == .supervisor
         case .setPresence(let subject, _):
             role == .supervisor
                 || role.mayOwn && TextKey(subject.rawValue) == TextKey(principal.rawValue)
         case .beginSession(let token):
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
-        case .initialize, .placeShards, .reportShard, .beginEpoch, .beginIncarnation,
-            .planNight, .nightShardDone, .nightFinished, .noticeShardDone, .reportVersion,
-            .updateMailbox:
-            false
+        // Commands that edit no item are the cluster's own.
+        default: DirectoryEdit(command)?.target.type.kind.editors.contains(role) ?? false
         }
     }
 }

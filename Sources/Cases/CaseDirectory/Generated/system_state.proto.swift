@@ -1033,7 +1033,7 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
 /// (`SystemMeta`). A record about a customer omits the name and contents, so that the customer's
 /// data can be erased.
 package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
-    /// The kind of entry that was changed. The raw values are those of `RecordKind`.
+    /// The kind of entry that was changed. The numbers are those of its row in `SystemRecord`.
     package enum Subject: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 

@@ -3,7 +3,7 @@ import Primitives
 
 /// The key of a row in the system group's store.
 package struct SystemRecordKey: Hashable, Sendable {
-    /// The row's `RecordKind`. The numbers are persisted and must never change.
+    /// The row's field number in `SystemRecord`. The numbers are persisted and must never change.
     package var kind: UInt8
     /// The row's name, unique within its kind. Compared byte for byte.
     package var key: String
@@ -26,26 +26,21 @@ package struct SystemMutation: Hashable, Sendable {
     }
 }
 
-/// The kinds of rows. The raw values are stored; never renumber.
+/// The kinds of rows, except those of a ``DirectoryItem``, whose `DirectoryKind.subject` has the
+/// number. Each is the row's field number in `SystemRecord`. They are stored; never renumber.
 enum RecordKind: UInt8 {
     case meta = 1
     case cluster = 2
     case member = 3
     case shard = 4
     case settings = 5
-    case team = 6
-    case queue = 7
-    case principal = 8
     case presence = 9
     case token = 10
     case notice = 11
     case night = 12
     case result = 13
     case formerName = 14
-    case reply = 15
     case change = 16
-    case mailbox = 17
-    case provider = 18
     case backup = 19
     case restoration = 20
 }
@@ -60,20 +55,19 @@ extension SystemRecord {
         case .settings: Self.key(.settings, "")
         case .backup: Self.key(.backup, "")
         case .restoration: Self.key(.restoration, "")
-        case .team(let team): Self.key(.team, team.id.rawValue)
-        case .queue(let queue): Self.key(.queue, queue.id.rawValue)
-        case .principal(let entry): Self.key(.principal, entry.id.rawValue)
         case .presence(let record): Self.key(.presence, record.principal.rawValue)
         case .token(let token): Self.key(.token, token.id)
         case .notice(let notice): Self.key(.notice, notice.principal.rawValue)
         case .night(let night): Self.key(.night, "\(night.number)")
         case .result(let result): Self.key(.result, "\(result.digest)")
         case .formerName(let id): Self.key(.formerName, id.rawValue)
-        case .mailbox(let mailbox): Self.key(.mailbox, mailbox.address)
-        case .provider(let provider): Self.key(.provider, provider.name)
-        case .reply(let reply): Self.key(.reply, reply.name)
         case .change(let change): Self.changeKey(change.number)
+        default: Self.key(of: requiredItem)
         }
+    }
+
+    private static func key<Item: DirectoryItem>(of item: Item) -> SystemRecordKey {
+        SystemRecordKey(kind: Item.kind.subject.rawValue, key: item.name)
     }
 
     static func key(_ kind: RecordKind, _ key: String) -> SystemRecordKey {

@@ -96,7 +96,7 @@ extension SystemState {
             if let refusal = refusal(of: stamped.command, by: stamped.by) { throw refusal }
             if let epoch = stamped.command.epoch { try check(epoch, term: term) }
             if let condition = stamped.condition { try check(condition, for: stamped.command) }
-            let row = stamped.by == nil ? nil : changedRow(by: stamped.command)
+            let row = stamped.by == nil ? nil : auditedRow(of: stamped.command)
             let role = stamped.by.flatMap { principal($0)?.role } ?? .system
             let subject = try perform(
                 stamped.command,
@@ -128,19 +128,13 @@ extension SystemState {
             guard version == meta.directoryVersion else {
                 throw .directoryChanged(current: meta.directoryVersion)
             }
-        case (.isNew, .putPrincipal(let entry)):
-            guard principal(entry.id) == nil else {
-                throw .exists(field: "principal.name", id: entry.id.rawValue)
+        case (.isNew, _):
+            // No other command overwrites an entry.
+            if case .put = DirectoryEdit(command), let row = auditedRow(of: command),
+                row.record != nil
+            {
+                throw .exists(field: "\(row.subject.label).name", id: row.name)
             }
-        case (.isNew, .putQueue(let queue)):
-            guard self.queue(queue.id) == nil else {
-                throw .exists(field: "queue.name", id: queue.id.rawValue)
-            }
-        case (.isNew, .putTeam(let team)):
-            guard self.team(team.id) == nil else {
-                throw .exists(field: "team.name", id: team.id.rawValue)
-            }
-        case (.isNew, _): break  // No other command overwrites an entry.
         case (.wasRemoved, .putPrincipal(let entry)):
             guard formerNames[TextKey(entry.id.rawValue)] != nil else {
                 throw .notFound(field: "name", id: entry.id.rawValue)
@@ -174,15 +168,9 @@ extension SystemState {
         case .reportShard(let shard, let voters, let learners, let configurationIndex):
             try report(shard, voters, learners, configurationIndex)
         case .setSettings(let pairs): try set(pairs)
-        case .putTeam(let team): try put(team)
-        case .removeTeam(let id): try remove(id)
-        case .putQueue(let queue): try put(queue)
-        case .removeQueue(let id): try remove(id)
         case .putMailbox(let mailbox, let queue): try put(mailbox, for: queue)
-        case .removeMailbox(let address): try removeMailbox(address)
         case .updateMailbox(let old, let new): try update(old, to: new)
-        case .putProvider(let provider): try put(provider)
-        case .putReply(let reply): try put(reply)
+        case .putReply(let reply) where reply.text.isEmpty: try remove(reply)
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()
         case .reportBackup(let problem): try report(problem)
@@ -211,6 +199,12 @@ extension SystemState {
             try told(principal, generation: generation, shard: shard)
         case .raiseClusterVersion(let version): try raise(to: version)
         case .reportVersion(let node, let known): try report(known, of: node)
+        default: try edit(command)
         }
+    }
+
+    private mutating func remove(_ reply: CannedReply) throws(SystemRefusal) -> String {
+        try reply.validate(in: self)
+        return try remove(CannedReply.self, named: reply.name)
     }
 }

@@ -36,8 +36,6 @@ extension SystemState {
 
     /// All teams, sorted by id.
     package var teams: [Team] { teamTable.sorted }
-    /// All canned replies, sorted by name.
-    package var replies: [CannedReply] { replyTable.sorted }
     /// All queues, sorted by id.
     package var queues: [WorkQueue] { queueTable.sorted }
     /// All principals, sorted by id.

@@ -96,7 +96,6 @@ package struct SystemState: Sendable, Equatable {
         case .member(let record): memberTable[record.member.id] = record
         case .shard(let placement): storeShard(placement)
         case .settings(let settings): self.settings = settings
-        case .team(let team): teamTable[TextKey(team.id.rawValue)] = team
         case .queue(let queue): storeQueue(queue)
         case .principal(let entry): storePrincipal(entry)
         case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = record
@@ -105,12 +104,10 @@ package struct SystemState: Sendable, Equatable {
         case .night(let night): storeNight(night)
         case .result(let result): results.insert(result)
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = id
-        case .reply(let reply): replyTable[TextKey(reply.name)] = reply
-        case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = mailbox
-        case .provider(let provider): providerTable[TextKey(provider.name)] = provider
         case .backup(let record): backup = record
         case .restoration(let record): restoration = record
         case .change: break
+        default: setRow(of: record.requiredItem, isPresent: true)
         }
         mutations.append(SystemMutation(key: record.key, value: record.encodedBytes))
     }
@@ -118,7 +115,6 @@ package struct SystemState: Sendable, Equatable {
     /// Removes a record from the state and appends the deletion to `mutations`.
     mutating func erase(_ record: SystemRecord) {
         switch record {
-        case .team(let team): teamTable[TextKey(team.id.rawValue)] = nil
         case .queue(let queue): eraseQueue(queue)
         case .principal(let entry): erasePrincipal(entry)
         case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = nil
@@ -126,13 +122,12 @@ package struct SystemState: Sendable, Equatable {
         case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = nil
         case .night(let night): nights.removeAll { $0.number == night.number }
         case .result(let result): results.remove(result.digest)
-        case .reply(let reply): replyTable[TextKey(reply.name)] = nil
-        case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = nil
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
         case .backup: backup = nil
         case .member(let record): memberTable[record.member.id] = nil
-        case .meta, .cluster, .restoration, .shard, .provider, .settings, .change:
+        case .meta, .cluster, .restoration, .shard, .settings, .change:
             preconditionFailure("these rows are never erased")
+        default: setRow(of: record.requiredItem, isPresent: false)
         }
         mutations.append(SystemMutation(key: record.key, value: nil))
     }

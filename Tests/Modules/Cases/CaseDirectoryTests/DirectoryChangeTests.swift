@@ -37,15 +37,15 @@ import Testing
         #expect(removed == louder)
         let last = cluster.state.lastChange
         #expect(
-            DirectoryChange.firstFault(in: found, count: last.number, head: last.hash) == nil
+            DirectoryChange.firstBroken(in: found, count: last.number, head: last.hash) == nil
         )
         var forged = found
         forged[1].by = PrincipalID("somebody")
         #expect(
-            DirectoryChange.firstFault(in: forged, count: last.number, head: last.hash) == 3
+            DirectoryChange.firstBroken(in: forged, count: last.number, head: last.hash) == 3
         )
         #expect(
-            DirectoryChange.firstFault(in: found.dropLast(), count: last.number, head: last.hash)
+            DirectoryChange.firstBroken(in: found.dropLast(), count: last.number, head: last.hash)
                 == 4
         )
         #expect(try cluster.reloaded() == cluster.state)

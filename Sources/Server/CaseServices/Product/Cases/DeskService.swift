@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
@@ -75,14 +76,12 @@ struct DeskService: Sendable {
             .with { ($0.queue, $0.count) = pair }
         }
         let all = try DirectoryService.Page(after: "", size: UInt32(DirectoryService.pageSizeMax))
-        page.queues = all.cut(state.queues, into: \.queues, name: { $0.id.rawValue }) {
-            PBQueue($0, under: state.clusterVersion)
-        }
+        page.queues = all.items(WorkQueue.self, of: state, into: \.queues)
         if request.principals {
             page.principals = directory.principals(state, all, isManager: isSupervisor)
         }
         if page.opened != nil {
-            page.replies = all.cut(state.replies, into: \.replies, name: { $0.name }, PBReply.init)
+            page.replies = all.items(CannedReply.self, of: state, into: \.replies)
         }
         return page
     }

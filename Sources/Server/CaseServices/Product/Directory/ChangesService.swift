@@ -36,7 +36,7 @@ struct ChangesService: Sendable {
                     below: last.number + 1,
                     limit: SystemLimits.changesKept
                 )
-                let fault = DirectoryChange.firstFault(
+                let broken = DirectoryChange.firstBroken(
                     in: changes.reversed(),
                     count: last.number,
                     head: last.hash
@@ -44,7 +44,7 @@ struct ChangesService: Sendable {
                 return .with {
                     $0.count = last.number
                     $0.head = .init(last.hash.bytes)
-                    $0.broken = fault ?? 0
+                    $0.broken = broken ?? 0
                 }
             }
         }
@@ -179,7 +179,7 @@ extension PBDirectoryChange {
     }
 }
 
-extension DirectoryContent {
+extension SystemRecord {
     /// The entry's values, keyed by protocol field name.
     fileprivate var values: [String: String] {
         switch self {
@@ -191,22 +191,16 @@ extension DirectoryContent {
                 "client_address": record.member.clientAddress,
                 "drained": record.isDrained ? "true" : nil,
             ].compactMapValues { $0 }
-        case .backup(let plan):
-            plan.target.values.merging([
-                "keep": "\(plan.keep)", "requested_at": "\(plan.requestedAt)",
+        case .backup(let record):
+            record.plan.target.values.merging([
+                "keep": "\(record.plan.keep)", "requested_at": "\(record.plan.requestedAt)",
             ]) { $1 }
         case .restoration(let record):
             record.openedAt == nil
                 ? [:]
                 : ["restored_to": "\(record.cut)", "sends_waiting": "\(record.sendsWaiting)"]
-        case .team(let team): PBTeam(team).values
-        case .queue(let queue): PBQueue(queue).values
-        case .principal(let entry):
-            PBPrincipal(entry).values
         case .token(let token): PBToken(token).values
-        case .mailbox(let mailbox): PBMailbox(mailbox).values
-        case .provider(let provider): PBMailProvider(provider).values
-        case .reply(let reply): PBReply(reply).values
+        default: (item as? any PublishedItem)?.message(under: .first).values ?? [:]
         }
     }
 }

@@ -43,20 +43,32 @@ extension PBPrincipal {
     }
 }
 
-extension PBReply {
-    init(_ reply: CannedReply) {
-        self.init()
-        name = reply.name
-        text = reply.text
+extension CannedReply: PublishedItem {
+    func message(under version: ClusterVersion) -> PBReply {
+        .with { ($0.name, $0.text) = (name, text) }
     }
 }
 
-extension PBTeam {
-    init(_ team: Team) {
-        self.init()
-        name = team.id.rawValue
-        displayName = team.title
+extension Team: PublishedItem {
+    func message(under version: ClusterVersion) -> PBTeam {
+        .with { ($0.name, $0.displayName) = (name, title) }
     }
+}
+
+extension WorkQueue: PublishedItem {
+    func message(under version: ClusterVersion) -> PBQueue { PBQueue(self, under: version) }
+}
+
+extension DirectoryEntry: PublishedItem {
+    func message(under version: ClusterVersion) -> PBPrincipal { PBPrincipal(self) }
+}
+
+extension Mailbox: PublishedItem {
+    func message(under version: ClusterVersion) -> PBMailbox { PBMailbox(self) }
+}
+
+extension MailProvider: PublishedItem {
+    func message(under version: ClusterVersion) -> PBMailProvider { PBMailProvider(self) }
 }
 
 extension PBQueue {

@@ -1,7 +1,51 @@
 import CaseModel
 import Primitives
 
-extension MailProvider {
+extension Mailbox: DirectoryItem {
+    package static let kind = DirectoryKind(
+        subject: .mailbox,
+        nameField: "address",
+        plural: "mailboxes",
+        countMax: SystemLimits.mailboxesMax,
+        isVersioned: false
+    )
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.mailboxTable }
+    package var name: String { address }
+    package var record: SystemRecord { .mailbox(self) }
+
+    package var withoutSecrets: Self {
+        var mailbox = self
+        (mailbox.secret, mailbox.smtpSecret) = ([], [])
+        return mailbox
+    }
+
+    package func validate(in state: SystemState) throws(SystemRefusal) {
+        try Validation.size(encodedBytes, max: SystemLimits.mailboxBytesMax, field: "mailboxes")
+    }
+}
+
+extension MailProvider: DirectoryItem {
+    package static let kind = DirectoryKind(
+        subject: .provider,
+        nameField: "name",
+        plural: "providers",
+        countMax: SystemLimits.mailboxesMax,
+        isVersioned: false
+    )
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.providerTable }
+    package var record: SystemRecord { .provider(self) }
+
+    package var withoutSecrets: Self {
+        var provider = self
+        provider.secret = []
+        return provider
+    }
+
+    package func validate(in state: SystemState) throws(SystemRefusal) {
+        try IDText.checkTitle(name, field: "name")
+        try Validation.size(encodedBytes, max: SystemLimits.mailboxBytesMax, field: "providers")
+    }
+
     /// The built-in OAuth providers. The admin only has to supply the credentials of their OAuth
     /// application. A release may safely change this list, because applying log entries never reads
     /// it.
@@ -50,7 +94,8 @@ extension SystemState {
             throw .invalid(field: "address", reason: "is not a mail address")
         }
         guard var queue = queue(id) else { throw .notFound(field: "queue", id: id.rawValue) }
-        try Self.checkRoom(for: mailbox, mailbox.address, in: mailboxTable, field: "mailboxes")
+        try mailbox.validate(in: self)
+        try checkCapacity(for: mailbox)
         if !queue.recipients.contains(uri) {
             queue.recipients.append(uri)
             _ = try put(queue)
@@ -67,12 +112,6 @@ extension SystemState {
         return mailbox.address
     }
 
-    mutating func removeMailbox(_ address: String) throws(SystemRefusal) -> String {
-        guard let known = mailbox(address) else { throw .notFound(field: "address", id: address) }
-        erase(.mailbox(known))
-        return address
-    }
-
     mutating func update(_ old: Mailbox, to new: Mailbox) throws(SystemRefusal) -> String {
         var (old, new) = (old, new)
         // The reader changes `begun` for each email. That must not defeat other nodes' updates.
@@ -84,26 +123,5 @@ extension SystemState {
         }
         store(.mailbox(new))
         return new.address
-    }
-
-    mutating func put(_ provider: MailProvider) throws(SystemRefusal) -> String {
-        try IDText.checkTitle(provider.name, field: "name")
-        try Self.checkRoom(for: provider, provider.name, in: providerTable, field: "providers")
-        store(.provider(provider))
-        return provider.name
-    }
-
-    private static func checkRoom<Record: ProtoMessage>(
-        for record: Record,
-        _ name: String,
-        in table: Table<TextKey, Record>,
-        field: String
-    ) throws(SystemRefusal) {
-        guard record.encodedBytes.count <= SystemLimits.mailboxBytesMax else {
-            throw .tooLong(field: field, limit: UInt32(SystemLimits.mailboxBytesMax))
-        }
-        guard table[TextKey(name)] != nil || table.count < SystemLimits.mailboxesMax else {
-            throw .tooMany(field: field, limit: UInt32(SystemLimits.mailboxesMax))
-        }
     }
 }

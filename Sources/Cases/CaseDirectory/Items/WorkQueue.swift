@@ -1,0 +1,71 @@
+import CaseModel
+import Primitives
+
+extension WorkQueue: DirectoryItem {
+    package static let kind = DirectoryKind(
+        subject: .queue,
+        nameField: "queue.id",
+        plural: "queues",
+        countMax: SystemLimits.queuesMax
+    )
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.queueTable }
+    package var name: String { id.rawValue }
+    package var record: SystemRecord { .queue(self) }
+
+    package mutating func validate(in state: SystemState) throws(SystemRefusal) {
+        try IDText.check(name, field: "queue.id")
+        try IDText.checkTitle(title, field: "queue.title")
+        guard state.team(team) != nil else {
+            throw .notFound(field: "queue.team", id: team.rawValue)
+        }
+        recipients = try Validation.contacts(
+            recipients,
+            max: SystemLimits.recipientsMax,
+            field: "queue.recipients"
+        )
+        for recipient in recipients {
+            if let owner = state.queueID(ofRecipient: recipient), owner != id {
+                throw .exists(field: "queue.recipients", id: owner.rawValue)
+            }
+        }
+        requiredSkills = try Validation.skills(requiredSkills, field: "queue.required_skills")
+        try Validation.size(
+            signature.utf8,
+            max: SystemLimits.signatureBytesMax,
+            field: "queue.signature"
+        )
+        guard SystemLimits.offerTimeBounds.contains(offerTime) else {
+            throw .invalid(field: "queue.offer_time", reason: "takes 5s to 7d")
+        }
+        try check(absentTime, field: "queue.absent_time")
+        try Validation.count(
+            service.levels.count,
+            max: SystemLimits.serviceLevelsMax,
+            field: "queue.service_levels"
+        )
+        let (rule, bytesMax) = (service.silence, SystemLimits.silenceWordsBytesMax)
+        try Validation.size(rule.reminder.utf8, max: bytesMax, field: "queue.reminder")
+        try Validation.size(rule.farewell.utf8, max: bytesMax, field: "queue.silence_message")
+        try check(rule.remindsAfter ?? rule.endsAfter, field: "queue.remind_after")
+        try check(rule.endsAfter, field: "queue.silence_after")
+        try Validation.count(helpers.count, max: SystemLimits.helpersMax, field: "queue.helpers")
+        for id in helpers where state.principal(id)?.role != .supervisor {
+            guard state.principal(id) != nil else {
+                throw .notFound(field: "queue.helpers", id: id.rawValue)
+            }
+            throw .invalid(field: "queue.helpers", reason: "takes supervisors")
+        }
+        helpers = helpers.map(\.rawValue).sortedOnce.map { PrincipalID($0) }
+    }
+
+    private func check(_ time: TimeSpan, field: String) throws(SystemRefusal) {
+        guard SystemLimits.promiseBounds.contains(time) else {
+            throw .invalid(field: field, reason: "takes 1s to 90d")
+        }
+    }
+
+    package func referrer(in state: SystemState) -> String? {
+        if state.settings.defaultQueue == id { return "setting default-queue" }
+        return state.principalTable.first { $0.queues.contains(id) }.map { "principal \($0.id)" }
+    }
+}

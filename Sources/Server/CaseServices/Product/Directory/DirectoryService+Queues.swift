@@ -1,0 +1,252 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Puts and removes queues. Unlike other items, they also concern the shards.
+extension DirectoryService {
+    private func command(_ request: PBPutQueueRequest) throws(WireError) -> SystemCommand {
+        guard request.queue != .init() else { throw WireError.invalid("queue", "is required") }
+        let found = request.queue
+        var recipients: [String] = []
+        for (position, address) in found.addresses.enumerated() {
+            guard let uri = ContactURI.normalized(address, countryCode: countryCode) else {
+                throw WireError.invalid(
+                    "queue.addresses[\(position)]",
+                    "is not a mail address, telephone number or widget:NAME"
+                )
+            }
+            recipients.append(uri)
+        }
+        let offerTime =
+            found.offerTime.isEmpty ? SystemLimits.offerTimeDefault : TimeSpan(found.offerTime)
+        guard let offerTime else {
+            throw WireError.invalid("queue.offer_time", "must be like 30s or 10m")
+        }
+        let absentTime =
+            found.absentTime.isEmpty ? SystemLimits.absentTimeDefault : TimeSpan(found.absentTime)
+        guard let absentTime else {
+            throw WireError.invalid("queue.absent_time", "must be like 30m or 2h")
+        }
+        return .putQueue(
+            WorkQueue(
+                id: QueueID(try named(found.name, "queue.name")),
+                title: found.displayName,
+                team: TeamID(try named(found.team, "queue.team")),
+                recipients: recipients,
+                requiredSkills: found.skills,
+                commentPends: found.commentPends,
+                aiSendsUnseen: found.aiSendsUnseen,
+                isAIFirst: found.aiFirst,
+                offerTime: offerTime,
+                acknowledges: found.acknowledges,
+                signature: found.signature,
+                service: try service(found),
+                absentTime: absentTime,
+                helpers: found.helpers.map { PrincipalID($0) }
+            )
+        )
+    }
+
+    /// Parses a queue's service levels and opening hours. The result includes a copy of the time
+    /// zone's UTC offsets.
+    private func service(_ queue: PBQueue) throws(WireError) -> QueueService {
+        var levels: [ServiceLevel] = []
+        for (position, text) in queue.serviceLevels.enumerated() {
+            let field = "queue.service_levels[\(position)]"
+            guard let level = ServiceLevel(text) else {
+                let reason = """
+                    takes first-answer, next-answer or solution and a time, such as \
+                    'urgent first-answer 30m'
+                    """
+                throw WireError.invalid(field, reason)
+            }
+            guard
+                !levels.contains(where: {
+                    ($0.promise, $0.priority) == (level.promise, level.priority)
+                })
+            else { throw WireError.invalid(field, "is given twice") }
+            levels.append(level)
+        }
+        // Store the zone explicitly, so that a later change of the cluster's zone does not move
+        // deadlines.
+        let hasTimes = !queue.hours.isEmpty || !queue.holidays.isEmpty
+        let zone =
+            hasTimes && queue.zone.isEmpty
+            ? context.system.machine.state.settings.zone : queue.zone
+        let rules = ZoneFiles.rules(named: zone)
+        guard rules != nil || zone.isEmpty else {
+            throw WireError.invalid(
+                "queue.zone",
+                "this node's zone database does not have it: write it as Europe/Stockholm"
+            )
+        }
+        let silence = try silence(queue)
+        do throws(SystemRefusal) {
+            let hours = try OpeningHours(
+                queue.hours,
+                holidays: queue.holidays,
+                zone: zone,
+                rules ?? .utc,
+                now: context.clock.now()
+            )
+            return QueueService(
+                levels: levels,
+                hours: hours,
+                callsForHelp: queue.callsForHelp,
+                silence: silence
+            )
+        } catch { throw WireError(error) }
+    }
+
+    /// Parses a queue's rule for customers who do not reply.
+    private func silence(_ queue: PBQueue) throws(WireError) -> SilenceRule {
+        guard !queue.silenceSolves || context.clusterVersion < 5 else {
+            throw WireError.invalid(
+                "queue.silence_solves",
+                "was withdrawn: a person resolves a case"
+            )
+        }
+        let usual = SilenceRule()
+        func time(_ text: String, _ field: String) throws(WireError) -> TimeSpan {
+            guard let time = TimeSpan(text) else {
+                throw WireError.invalid(field, "must be like 3d or 12h")
+            }
+            return time
+        }
+        var remindsAfter = usual.remindsAfter
+        if queue.remindAfter == PBQueue.never {
+            remindsAfter = nil
+        } else if !queue.remindAfter.isEmpty {
+            remindsAfter = try time(queue.remindAfter, "queue.remind_after")
+        }
+        let endsAfter = queue.silenceAfter.isEmpty ? "\(usual.endsAfter)" : queue.silenceAfter
+        return SilenceRule(
+            remindsAfter: remindsAfter,
+            reminder: queue.reminder,
+            endsAfter: try time(endsAfter, "queue.silence_after"),
+            solves: queue.silenceSolves,
+            farewell: queue.silenceMessage
+        )
+    }
+
+    /// How long a queue stays closed to new cases if its removal is never completed.
+    private static let removalTime = TimeSpan.seconds(60)
+
+    /// Adds or replaces a queue.
+    @Sendable
+    func putQueue(
+        _ request: PBPutQueueRequest,
+        _ actor: Actor
+    ) async throws -> PBDirectoryReceipt {
+        let command = try self.command(request)
+        let id = QueueID(request.queue.name)
+        let known = context.system.machine.state.queue(id)
+        let receipt = try await carryOut(
+            command,
+            request,
+            by: actor,
+            method: DirectoryMethods.putQueue.path
+        )
+        if case .putQueue(let queue) = command { await tellShards(of: queue, before: known) }
+        return receipt
+    }
+
+    /// Sends an added or changed queue to the shards. For a new queue, also tells the shards to
+    /// accept its cases. They may still be refusing them if a queue of the same name was recently
+    /// removed.
+    func tellShards(of queue: WorkQueue, before: WorkQueue?) async {
+        if before == nil { await reopen(queue.id) }
+        if before?.service != queue.service || before?.team != queue.team {
+            await ServiceRules.tellAll(context)
+        }
+    }
+
+    /// Closes the queue to new cases in all shards. Then removes it if it has no active cases, or
+    /// reopens it otherwise.
+    @Sendable
+    func removeQueue(
+        _ request: PBNameRequest,
+        _ actor: Actor
+    ) async throws -> PBDirectoryReceipt {
+        let id = QueueID(try named(request.name, "name"))
+        let command = SystemCommand.removeQueue(id)
+        if let refusal = context.system.machine.state.refusal(of: command, by: actor.id) {
+            throw WireError(refusal)
+        }
+        do {
+            let count = try await close(id, until: context.clock.now() + Self.removalTime)
+            guard count == 0 else {
+                let cases = count == 1 ? "a case that has" : "\(count) cases that have"
+                throw WireError(
+                    .inUse(field: "queue", id: "queue \(id)", by: "\(cases) not ended")
+                )
+            }
+        } catch {
+            await reopen(id)
+            throw error
+        }
+        do {
+            return try await carryOut(
+                command,
+                request,
+                by: actor,
+                method: DirectoryMethods.removeQueue.path
+            )
+        } catch let error as WireError
+            where !error.detail.outcomeUnknown && error.code != WireError.Code.notFound
+        {
+            // This error proves that the queue still exists, so let it accept cases again. After
+            // errors not caught here, the queue stays closed until `removalTime` expires.
+            await reopen(id)
+            throw error
+        }
+    }
+
+    /// Proposes a system command and waits for its receipt.
+    private func carryOut(
+        _ command: SystemCommand,
+        _ request: some KeyedRequest,
+        by actor: Actor,
+        method: String
+    ) async throws -> PBDirectoryReceipt {
+        let scope = try context.scope(actor, method, request)
+        let receipt = try await withCheckedThrowingContinuation { waiter in
+            context.proposeSystem(
+                command,
+                by: actor,
+                scope: scope,
+                condition: request.condition
+            ) { waiter.resume(with: $0) }
+        }
+        return PBDirectoryReceipt(receipt)
+    }
+
+    /// Makes all shards accept cases for the queue again.
+    private func reopen(_ queue: QueueID) async {
+        do {
+            _ = try await close(queue, until: nil)
+        } catch {
+            // Ignore the error: shards reopen the queue by themselves after `removalTime`.
+        }
+    }
+
+    /// Makes all shards refuse new cases for the queue until the given time. Nil reopens the queue.
+    /// - Returns: the number of cases in the queue that have not ended.
+    private func close(_ queue: QueueID, until: Timestamp?) async throws -> UInt64 {
+        try await withThrowingTaskGroup(of: UInt64.self) { [context] group in
+            for shard in context.shards {
+                group.addTask {
+                    let outcome = try await context.propose(
+                        .closeQueue(queue, until: until),
+                        to: shard
+                    )
+                    return UInt64(try outcome.refusalAsError.get().liveCases)
+                }
+            }
+            return try await group.reduce(0, +)
+        }
+    }
+}
