@@ -49,11 +49,14 @@ let cluster = [
     library("Sources/Cluster/ReplicationLog", uses: ["Primitives", "RaftCore"]),
     library("Sources/Cluster/ReplicaDriver", uses: ["Primitives", "RaftCore"]),
     library(
+        "Sources/Cluster/ReplicaStore",
+        uses: ["CSQLiteSettings", "Primitives", "GRDB", "GRDBSQLite"]
+    ),
+    library(
         "Sources/Cluster/ShardRuntime",
         uses: [
-            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "HTTP2Transport",
-            "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "Logging",
-            "NIOCore", "NIOPosix",
+            "HTTP2Transport", "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicaStore",
+            "ReplicationLog", "Logging", "NIOCore", "NIOPosix",
         ]
     ),
 ]
@@ -66,8 +69,15 @@ let cases = [
     library(
         "Sources/Cases/CaseStore",
         uses: [
-            "CSQLiteSettings", "CaseAPI", "CaseDirectory", "CaseModel", "Primitives", "RaftCore",
+            "CaseAPI", "CaseDirectory", "CaseModel", "Primitives", "RaftCore", "ReplicaStore",
             "GRDB", "GRDBSQLite",
+        ]
+    ),
+    library(
+        "Sources/Cases/CaseRuntime",
+        uses: [
+            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "Primitives", "RaftCore",
+            "ReplicaDriver", "ReplicaStore", "ShardRuntime", "Logging", "NIOCore",
         ]
     ),
 ]
@@ -80,25 +90,25 @@ let server = [
     library(
         "Sources/Server/CaseBackup",
         uses: [
-            "CCurl", "CaseAPI", "CaseDirectory", "CaseModel", "CaseStore", "Mail", "Primitives",
-            "RaftCore", "ShardRuntime",
+            "CCurl", "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseStore", "Mail",
+            "Primitives", "RaftCore", "ReplicaStore", "ShardRuntime",
         ]
     ),
     library(
         "Sources/Server/CaseServices",
         uses: [
-            "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore",
-            "HTTP2Transport", "Mail", "Primitives", "RPC", "RaftCore", "ShardRuntime", "Logging",
-            "NIOCore", "NIOPosix",
+            "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime",
+            "CaseStore", "HTTP2Transport", "Mail", "Primitives", "RPC", "RaftCore", "ReplicaStore",
+            "ShardRuntime", "Logging", "NIOCore", "NIOPosix",
         ]
     ),
     library(
         "Sources/Server/CaseServer",
         uses: [
-            "CaseAPI", "CaseBackup", "CaseDirectory", "CaseModel", "CaseServices", "CaseStore",
-            "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore", "ReplicaDriver",
-            "ReplicationLog", "ShardRuntime", "Hummingbird", "Logging", "NIOCore", "NIOPosix",
-            "ServiceLifecycle",
+            "CaseAPI", "CaseBackup", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices",
+            "CaseStore", "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore",
+            "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime", "Hummingbird",
+            "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
     ),
 ]
@@ -166,7 +176,7 @@ let moduleTests = [
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
             "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard", "Primitives", "RaftCore",
-            "TestSupport", "GRDB", "GRDBSQLite",
+            "ReplicaStore", "TestSupport", "GRDB", "GRDBSQLite",
         ]
     ),
     suite(
@@ -183,8 +193,8 @@ let moduleTests = [
     suite(
         "Tests/Modules/Clients/CaseClientTests",
         uses: [
-            "CaseAPI", "CaseClient", "CaseModel", "HTTP2Transport", "Primitives", "ProcessSupport",
-            "RPC", "TestSupport", "casebench", "casectl", "NIOCore", "NIOPosix",
+            "CaseAPI", "CaseClient", "HTTP2Transport", "Primitives", "ProcessSupport", "RPC",
+            "TestSupport", "casebench", "casectl", "NIOCore", "NIOPosix",
         ]
     ),
     suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk"]),
@@ -213,10 +223,10 @@ let moduleTests = [
     suite(
         "Tests/Modules/Server/CaseServerTests",
         uses: [
-            "CaseAPI", "CaseDirectory", "CaseModel", "CaseServer", "CaseServices", "CaseStore",
-            "DiskSimulator", "HTTP2Transport", "Mail", "Primitives", "ProcessSupport", "RPC",
-            "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime", "TestSupport", "Logging",
-            "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServer", "CaseServices",
+            "CaseStore", "DiskSimulator", "HTTP2Transport", "Mail", "Primitives", "ProcessSupport",
+            "RPC", "RaftCore", "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime",
+            "TestSupport", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
     ),
     suite(
@@ -237,9 +247,10 @@ let simulation = [
     library(
         "Tests/Simulation/ClusterSimulator",
         uses: [
-            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseServices", "CaseStore",
-            "DiskSimulator", "HistoryChecker", "Primitives", "RaftCore", "ReplicaDriver",
-            "ReplicationLog", "ShardRuntime", "GRDB", "GRDBSQLite", "Logging", "NIOCore",
+            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices",
+            "CaseStore", "DiskSimulator", "HistoryChecker", "Primitives", "RaftCore",
+            "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime", "GRDB", "GRDBSQLite",
+            "Logging", "NIOCore",
         ]
     ),
     program(
@@ -250,7 +261,7 @@ let simulation = [
         "Tests/Simulation/ClusterSimulatorTests",
         uses: [
             "CaseModel", "CaseStore", "ClusterSimulator", "DiskSimulator", "HistoryChecker",
-            "Primitives", "RaftCore", "ReplicationLog", "GRDB", "GRDBSQLite",
+            "Primitives", "RaftCore", "ReplicaStore", "ReplicationLog", "GRDB", "GRDBSQLite",
         ]
     ),
 ]
@@ -265,7 +276,7 @@ let chaos = [
         "Tests/Chaos/ChaosHarness",
         uses: [
             "CaseAPI", "CaseClient", "CaseModel", "CaseServices", "CaseStore", "HistoryChecker",
-            "Primitives", "ProcessSupport", "ReplicationLog", "NIOCore", "NIOPosix",
+            "Primitives", "ProcessSupport", "ReplicaStore", "ReplicationLog", "NIOCore", "NIOPosix",
         ]
     ),
     program("Tests/Chaos/casechaos", uses: ["ChaosHarness", "Primitives", "ArgumentParser"]),

@@ -1,6 +1,7 @@
 import GRDB
 import GRDBSQLite
 import Primitives
+import ReplicaStore
 
 /// A prepared statement that is executed directly through SQLite's C API.
 ///

@@ -1,6 +1,7 @@
 import GRDB
 import GRDBSQLite
 import Primitives
+import ReplicaStore
 
 /// A SHA-256 checksum of all rows of all tables in key order. Replicas that applied the same log
 /// have the same checksum, regardless of page layout, batching, restarts and snapshots.

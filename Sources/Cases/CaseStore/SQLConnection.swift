@@ -1,5 +1,6 @@
 import GRDB
 import Primitives
+import ReplicaStore
 
 /// Runs SQL on one connection: each call takes a cached statement, binds its parameters in order,
 /// steps through it and resets it.

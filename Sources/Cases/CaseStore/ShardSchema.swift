@@ -1,4 +1,5 @@
 import Primitives
+import ReplicaStore
 
 /// The tables of a shard's file. `Protocol/Specs/store.md` explains each.
 ///

@@ -1,6 +1,7 @@
 import CaseModel
 import GRDB
 import Primitives
+import ReplicaStore
 
 /// A shard's metadata. It is stored in one row, in the same transaction as each batch.
 ///

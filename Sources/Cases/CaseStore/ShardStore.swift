@@ -3,6 +3,7 @@ import GRDB
 import GRDBSQLite
 import Primitives
 import RaftCore
+import ReplicaStore
 import Synchronization
 
 /// One shard's state: an SQLite file to which a replicated log is applied.

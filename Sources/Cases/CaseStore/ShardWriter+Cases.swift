@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Applies case commands, exactly once per idempotency key. Also records the keys of incoming
 /// messages, to detect duplicates.

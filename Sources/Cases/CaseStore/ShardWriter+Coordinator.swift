@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Applies the coordinator's commands. Each command processes a limited batch of cases. Commands
 /// with an outdated coordinator epoch are rejected.

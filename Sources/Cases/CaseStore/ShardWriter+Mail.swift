@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Tracks outgoing mails to customers and their delivery results.
 ///

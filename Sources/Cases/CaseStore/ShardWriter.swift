@@ -2,6 +2,7 @@ import CaseModel
 import GRDB
 import Primitives
 import RaftCore
+import ReplicaStore
 
 /// The result of applying one entry.
 package struct AppliedResult: Hashable, Sendable {

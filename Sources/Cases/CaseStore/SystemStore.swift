@@ -2,6 +2,7 @@ import CaseDirectory
 import GRDB
 import Primitives
 import RaftCore
+import ReplicaStore
 import Synchronization
 
 /// The applied log position and the membership stored in the system group's file.

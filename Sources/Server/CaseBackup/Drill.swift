@@ -2,6 +2,7 @@ import CaseDirectory
 import CaseModel
 import CaseStore
 import Primitives
+import ReplicaStore
 
 /// Tests a backup by restoring it. It restores one shard at a time to save disk space.
 package struct Drill: Sendable {

@@ -1,5 +1,6 @@
 import CaseStore
 import Foundation
+import ReplicaStore
 
 /// Stores named objects in folders. Every method is blocking and thread-safe.
 protocol ObjectStore: Sendable {

@@ -1,7 +1,9 @@
+import CaseRuntime
 import CaseStore
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import ShardRuntime
 
 /// Restores each Raft group's store to a point in time. It loads the last snapshot before that
@@ -197,7 +199,7 @@ package struct Restorer: Sendable {
     /// Creates a group's store and leaves it closed. Different groups may be rebuilt concurrently.
     package func rebuild(_ group: GroupID, at location: StoreLocation) throws {
         try plans[Int(group.rawValue)].copy.dump.load(
-            as: group.shard.map(StoreKind.shard) ?? .system,
+            as: StoreKind(group),
             at: location
         ) { name in
             try scratch.requireRoom()

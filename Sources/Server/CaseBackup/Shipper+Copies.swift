@@ -2,7 +2,7 @@ import CaseDirectory
 import CaseStore
 import Foundation
 import Primitives
-import ShardRuntime
+import ReplicaStore
 
 // Uploads full copies of the stores to the backup, and removes expired backup objects. This work
 // runs separately from the regular upload of log entries, because a first copy can take hours.

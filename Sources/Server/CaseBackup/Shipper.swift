@@ -1,8 +1,10 @@
 import CaseDirectory
+import CaseRuntime
 import CaseStore
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import ShardRuntime
 import Synchronization
 

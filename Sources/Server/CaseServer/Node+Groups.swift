@@ -1,5 +1,6 @@
 import CaseBackup
 import CaseDirectory
+import CaseRuntime
 import Primitives
 import RaftCore
 import ShardRuntime
@@ -61,7 +62,7 @@ extension Node {
         _ factory: ReplicaFactory,
         _ network: PeerNetwork?,
         _ system: GroupRoute<SystemMachine>
-    ) async throws -> ReplicaManager<ReplicaFactory> {
+    ) async throws -> ReplicaManager<ReplicaFactory, SystemMachine> {
         do {
             let count = system.machine.state.shardCount
             let asked = factory.parts.configuration.shardCount

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseBackup
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseServices
 import CaseStore
 import Foundation
@@ -12,6 +13,7 @@ import NIOPosix
 import Primitives
 import RPC
 import RaftCore
+import ReplicaStore
 import ReplicationLog
 import ServiceLifecycle
 import ShardRuntime
@@ -50,8 +52,8 @@ package final class Node: Service, Sendable {
     private let registration: Task<Void, Never>?
     private let recovery: Task<Void, Never>
     private let clocks: ClockExchange?
-    private let replicaManager: ReplicaManager<ReplicaFactory>
-    private let reconciler: MembershipReconciler<ShardMachine>
+    private let replicaManager: ReplicaManager<ReplicaFactory, SystemMachine>
+    private let reconciler: MembershipReconciler<ShardMachine, SystemMachine>
     private let removal: Removal
     private let context: ServiceContext
     private let coordinator: CoordinatorHost
@@ -205,7 +207,7 @@ package final class Node: Service, Sendable {
             read: { [context] in context.readDispatch($0, from: $1, $2) }
         )
         let coordinator = coordinator
-        network?.routes.hear(coordinator)
+        network?.routes.forward(to: coordinator)
         features = Features(
             context,
             coordinator: coordinator,

@@ -1,4 +1,5 @@
 import CaseDirectory
+import CaseRuntime
 import CaseStore
 import Foundation
 import Glibc
@@ -7,6 +8,7 @@ import NIOCore
 import NIOPosix
 import Primitives
 import RPC
+import ReplicaStore
 import ReplicationLog
 import ShardRuntime
 

@@ -3,6 +3,7 @@ import CaseStore
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import ReplicationLog
 
 /// Replays a shard's committed entries on a copy of its store. The node's own files are only read.

@@ -4,6 +4,7 @@ import DiskSimulator
 import GRDB
 import Primitives
 import RaftCore
+import ReplicaStore
 import Testing
 
 /// A simulated machine. Its name must be unique across tests.

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 extension ShardReader {
     /// Returns the next page of all case IDs, ascending. It includes archived and erased cases.

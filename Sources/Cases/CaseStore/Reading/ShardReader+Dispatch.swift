@@ -1,6 +1,7 @@
 import CaseDirectory
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// The reads that the dispatcher needs to assign cases. The dispatcher first scans all cases that
 /// are waiting or in progress, then follows the change feed.

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Reads a case's history and audit chain from the `changes` table.
 extension ShardReader {

@@ -1,6 +1,7 @@
 import CaseModel
 import GRDB
 import Primitives
+import ReplicaStore
 import Synchronization
 
 /// List queries. SQL filters by column. Conditions without a column (tags, permissions) are checked

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Text search. Scans an index of the searchable texts, newest case first, and reads only the
 /// matching records.

@@ -1,6 +1,7 @@
 import CaseModel
 import GRDB
 import Primitives
+import ReplicaStore
 
 /// Reads from one snapshot of a shard's file. Valid only inside the closure that received it.
 ///

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// The backlog of unsent mails and waiting cases, summed over several shards.
 package struct WaitingWork: Sendable {

@@ -1,22 +1,8 @@
 import GRDB
 import Primitives
+import ReplicaStore
 
-/// A snapshot's metadata. The snapshot holds the state up to and including one log entry.
-package struct SnapshotInfo: Hashable, Sendable {
-    /// The index of the last entry in the snapshot.
-    package let index: LogIndex
-    /// The term of the last entry in the snapshot.
-    package let term: Term
-    /// The group's membership in the snapshot, as encoded by the replica. Empty before the first
-    /// membership change.
-    package let configuration: [UInt8]
-
-    package init(index: LogIndex, term: Term, configuration: [UInt8] = []) {
-        self.index = index
-        self.term = term
-        self.configuration = configuration
-    }
-
+extension SnapshotInfo {
     init(_ state: ShardState) {
         self.init(
             index: state.appliedIndex,
@@ -57,47 +43,16 @@ extension ShardStore {
     }
 }
 
-/// The kind of store that a snapshot file is expected to contain.
-package enum StoreKind: Hashable, Sendable {
-    case system
-    case shard(ShardID)
+extension StoreKind {
+    /// The store of the system group or of a shard.
+    package init(_ group: GroupID) { self = group.shard.map(Self.shard) ?? .system }
 
-    var format: FileFormat {
-        switch self {
-        case .system: SystemStore.format
-        case .shard: ShardSchema.format
-        }
+    package static let system = StoreKind(format: SystemStore.format) { db throws(StoreError) in
+        SnapshotInfo(try SystemStore.loadState(db))
     }
 
-    /// Reads a snapshot file's metadata. Throws if the file is of another kind or is corrupt.
-    func inspect(_ location: StoreLocation) throws(StoreError) -> SnapshotInfo {
-        var settings = Configuration()
-        settings.readonly = true
-        settings.foreignKeysEnabled = false
-        settings.label = "CaseStore.inspect"
-        let format = self.format
-        settings.prepareDatabase { db in
-            try DatabaseFile.checkFormat(db, format, path: location.path)
-        }
-        let uri = location.uri
-        return try translating {
-            let queue = try DatabaseQueue(path: uri, configuration: settings)
-            let info = try queue.read { db in
-                guard try PreparedStatement.firstText(db, "PRAGMA quick_check(1)") == "ok" else {
-                    throw StoreError.corrupt(detail: "a received snapshot fails SQLite's check")
-                }
-                return try contents(of: db)
-            }
-            try queue.close()
-            return info
-        }
-    }
-
-    private func contents(of db: Database) throws(StoreError) -> SnapshotInfo {
-        switch self {
-        case .system:
-            return SnapshotInfo(try SystemStore.loadState(db))
-        case .shard(let shard):
+    package static func shard(_ shard: ShardID) -> StoreKind {
+        StoreKind(format: ShardSchema.format) { db throws(StoreError) in
             guard let (found, state) = try StateTable(sql: SQLConnection(db)).load() else {
                 throw .corrupt(detail: "a received snapshot is empty")
             }

@@ -1,6 +1,7 @@
 import GRDB
 import GRDBSQLite
 import Primitives
+import ReplicaStore
 
 // Dumps a store as blocks of rows, and loads it again.
 //

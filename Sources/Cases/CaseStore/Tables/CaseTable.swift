@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// A case record, and whether it is in the `archived` table. This is a class for speed: copying a
 /// struct would increment about twenty reference counts.

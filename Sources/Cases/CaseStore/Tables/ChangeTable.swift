@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Stores one row per change of a case, plus the raw messages that the rows refer to. The rows are
 /// keyed by feed position and are never deleted.

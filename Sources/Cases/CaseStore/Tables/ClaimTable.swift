@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Records that a mail, chat or call has been received, so that duplicates can be detected by their
 /// key, such as a Message-ID.

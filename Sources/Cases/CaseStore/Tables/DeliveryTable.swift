@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// An outgoing mail that has not been delivered yet.
 package struct Delivery: Hashable, Sendable {

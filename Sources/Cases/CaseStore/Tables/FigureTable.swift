@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// The shard's case statistics per quarter hour, queue, team, agent and channel.
 struct FigureTable {

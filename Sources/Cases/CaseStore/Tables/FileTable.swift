@@ -1,6 +1,7 @@
 import CaseModel
 import GRDB
 import Primitives
+import ReplicaStore
 
 /// Stores a shard's attached files and records which cases use them. Each file is stored once, in
 /// chunks, keyed by its digest. The tables exist from cluster version 3.

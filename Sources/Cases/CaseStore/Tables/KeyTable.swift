@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Stores command results by the digest of their idempotency scope.
 ///

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Lists refused incoming mails. Only the newest are kept, because an attacker who forges the help
 /// desk's address can cause an unlimited number of bounces.

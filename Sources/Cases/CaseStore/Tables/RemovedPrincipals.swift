@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// The principals that were removed from the directory.
 struct RemovedPrincipals {

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// The attributes by which cases are counted.
 struct TallyKey: Hashable, Comparable {

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Stores the case timers, one row per timer, ordered by due time. The coordinator requests that
 /// they be fired when they are due.

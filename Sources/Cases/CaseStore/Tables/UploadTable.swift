@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 
 /// Records who uploaded which file for which case, so that uploads have budgets and an erasure
 /// finds them. `FileTable` holds their content. The table exists from cluster version 5.

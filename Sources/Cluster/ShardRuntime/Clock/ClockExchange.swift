@@ -1,4 +1,3 @@
-import CaseDirectory
 import Logging
 import NIOCore
 import Primitives
@@ -52,7 +51,7 @@ package final class ClockExchange: Sendable {
 
     private let node: NodeID
     private let peers: any PeerClient
-    private let system: SystemMachine
+    private let system: any SystemGroupMachine
     private let clock: SystemClock
     private let handOver: @Sendable () -> Void
     private let watch = ClockWatch()
@@ -65,7 +64,7 @@ package final class ClockExchange: Sendable {
     package init(
         node: NodeID,
         peers: any PeerClient,
-        system: SystemMachine,
+        system: any SystemGroupMachine,
         clock: SystemClock,
         transferTargets: TransferTargets,
         logger: Logger,
@@ -218,7 +217,7 @@ package final class ClockExchange: Sendable {
         _ wall: Timestamp,
         _ monotonic: Int64
     ) -> ClockVerdict {
-        let groups = system.state.shardMap.lazy.map(\.voters)
+        let groups = system.state.shardMap.map(\.voters)
             .filter { [node] in $0.contains(node) }
         let verdicts = ([voters] + groups).lazy.map { [self] in
             watch.verdict(own: node, voters: $0, wall: wall, monotonic: monotonic)

@@ -1,4 +1,4 @@
-import CaseStore
+import ReplicaStore
 
 /// Records the shards that this node has given up, as empty marker files next to the shard files.
 ///

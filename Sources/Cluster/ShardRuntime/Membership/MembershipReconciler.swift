@@ -1,4 +1,3 @@
-import CaseDirectory
 import Logging
 import NIOCore
 import Primitives
@@ -12,7 +11,9 @@ import Synchronization
 /// It is stateless: each step follows from the group's membership and the replicated shard map, so
 /// any leader can continue a move. It reads the map linearizably before each change, because a
 /// leader with a stale map could add back a removed member.
-package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
+package final class MembershipReconciler<Machine: RoutedMachine, System: SystemGroupMachine>:
+    Sendable
+{
     /// The interval between reconciliation passes. It is short because every replica move takes
     /// several passes.
     package static var milliseconds: Int64 { 100 }
@@ -27,7 +28,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
     private typealias Members = (voters: [NodeID], learners: [NodeID])
 
     private let shards: [GroupRoute<Machine>]
-    private let system: GroupRoute<SystemMachine>
+    private let system: GroupRoute<System>
     private let logger: Logger
     private let isLooking = Atomic(false)
     private let isStopped = Atomic(false)
@@ -38,7 +39,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
     ///   - logger: Logs membership changes.
     package init(
         shards: [GroupRoute<Machine>],
-        system: GroupRoute<SystemMachine>,
+        system: GroupRoute<System>,
         logger: Logger
     ) {
         self.shards = shards
@@ -64,7 +65,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
     package func stop() { isStopped.store(true, ordering: .relaxed) }
 
     private func look() {
-        guard system.machine.state.cluster != nil,
+        guard !system.machine.state.shardMap.isEmpty,
             !isLooking.exchange(true, ordering: .relaxed)
         else { return }
         moveSystem { [self] room in look(at: 0, room) }
@@ -91,7 +92,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
             let wanted: @Sendable (RaftStatus) -> Members = { [system] status in
                 let state = system.machine.state
                 let voting = status.configuration.voters.incoming.voters
-                let voters = Placement.systemVoters(state, voting: voting)
+                let voters = state.systemVoters(voting: voting)
                 // A node that is leaving the cluster stays in the system group as a learner. It
                 // needs the current shard map to hand over the shards that it still leads.
                 let others = state.nodesForReplicas.filter { !voters.contains($0) }
@@ -120,7 +121,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
                         let state = system.machine.state
                         // Change nothing while updates to the shard map are pending. Otherwise this
                         // step could remove a replica that a newly joined node needs.
-                        guard Placement.changes(state).isEmpty,
+                        guard !state.hasPendingMoves,
                             let placement = state.placement(of: shard)
                         else { return ([], []) }
                         return (placement.target, state.learnersWanted(of: placement))
@@ -194,37 +195,24 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
             let known = system.machine.state.placement(of: shard),
             Set(known.voters) != Set(now.voters.voters) || known.learners != now.learners
         else { return next() }
-        let report = SystemCommand.reportShard(
-            shard: shard,
-            voters: now.voters.voters,
-            learners: now.learners,
-            configurationIndex: status.applied
-        )
-        propose(report, next)
+        propose(.shard(shard, now, status.applied), next)
     }
 
     /// Removes a replaced node from the cluster once it holds no more replicas.
     private func removeReplaced(_ status: RaftStatus, _ next: @escaping @Sendable () -> Void) {
         let state = system.machine.state
         let leaving = state.nodesLeaving
-        let replaced = state.members.first { record in
-            let id = record.member.id
-            return record.isActive && record.successor != nil && !leaving.contains(id)
-                && !status.configuration.contains(id)
+        let replaced = state.nodesReplaced.first {
+            !leaving.contains($0) && !status.configuration.contains($0)
         }
         guard status.isMembershipSettled, let replaced else { return next() }
-        propose(.removeMember(replaced.member.id), next)
+        propose(.removed(replaced), next)
     }
 
-    private func propose(_ command: SystemCommand, _ next: @escaping @Sendable () -> Void) {
-        system.propose(StampedSystemCommand(at: .zero, command: command)) { [logger] outcome in
-            if case .success(.accepted) = outcome {
-            } else {
-                logger.debug(
-                    "the system group did not take a report",
-                    metadata: ["outcome": "\(outcome)"]
-                )
-            }
+    private func propose(_ report: MembershipReport, _ next: @escaping @Sendable () -> Void) {
+        system.propose(System.command(for: report)) { [logger] outcome in
+            // The next pass repeats a report that was lost or refused.
+            logger.debug("membership reported", metadata: ["outcome": "\(outcome)"])
             next()
         }
     }

@@ -1,90 +1,11 @@
-import CaseDirectory
-import CaseModel
-import CaseStore
 import Logging
 import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ReplicationLog
 import Synchronization
-
-/// Creates a node's shard replicas, and provides their file locations and threads. The server and
-/// the simulator each implement it.
-package protocol ShardFactory: Sendable {
-    associatedtype Machine: RoutedMachine where Machine.Command == ShardCommand
-
-    var recovery: ReplicaRecovery { get }
-    /// The event loop to use for the next replica or `GroupRoute`.
-    var eventLoop: any EventLoop { get }
-
-    /// Returns the location of a shard's store file.
-    func location(of shard: ShardID) -> StoreLocation
-
-    /// Opens or creates a shard's store file.
-    func machine(of shard: ShardID, at location: StoreLocation) throws -> Machine
-
-    /// Creates a replica. `count` is the maximum number of shard replicas on this node.
-    func host(
-        _ machine: Machine,
-        of shard: ShardID,
-        from start: (log: MemoryLog, hardState: HardState),
-        count: Int
-    ) throws -> ReplicaHost<Machine>
-
-    /// Registers a replica, so that it receives messages from peers and reports changes to its
-    /// shard's listeners. Called just before the replica starts.
-    func introduce(_ replica: ReplicaHost<Machine>)
-
-    /// Unregisters a replica.
-    func dismiss(_ replica: ReplicaHost<Machine>)
-
-    /// Reports a fatal disk error. The node must stop.
-    func failed(_ error: any Error)
-}
-
-extension ShardFactory {
-    /// Whether the log has any records for the shard.
-    fileprivate func isKnown(_ shard: ShardID) throws -> Bool {
-        try recovery.found(GroupID(shard: shard)) != nil
-    }
-
-    /// Recovers a shard's replica from the log and the store. `founding` is the initial membership,
-    /// used if neither has data for the shard.
-    package func recovered(
-        _ shard: ShardID,
-        of count: Int,
-        founding: Configuration
-    ) throws -> ReplicaHost<Machine> {
-        let (id, location) = (GroupID(shard: shard), location(of: shard))
-        try recovery.finishInstallation(of: id, at: location, .shard(shard))
-        let machine = try machine(of: shard, at: location)
-        let start = try recovery.start(
-            of: id,
-            applied: machine.applied,
-            membership: machine.file?.membership ?? [],
-            founding: founding
-        )
-        return try host(machine, of: shard, from: start, count: count)
-    }
-
-    /// Creates an empty replica, which waits for the leader to send it the shard's data.
-    fileprivate func fresh(_ shard: ShardID, of count: Int) throws -> ReplicaHost<Machine> {
-        // Delete any store left by an earlier attempt, because the log has no records for it.
-        try removeStore(of: shard)
-        let machine = try machine(of: shard, at: location(of: shard))
-        let nobody = Configuration()
-        recovery.log.submit(LogWriter.Job(founding: nobody, of: GroupID(shard: shard)))
-        let start = (log: MemoryLog(configuration: nobody), hardState: HardState())
-        return try host(machine, of: shard, from: start, count: count)
-    }
-
-    fileprivate func removeStore(of shard: ShardID) throws(StoreError) {
-        let location = location(of: shard)
-        try SnapshotInstaller(location: location, kind: .shard(shard), files: recovery.files)
-            .removeStore()
-    }
-}
 
 /// Manages this node's shard replicas. It opens those that the shard map assigns to the node, and
 /// removes those that the map takes away.
@@ -97,7 +18,7 @@ extension ShardFactory {
 /// deletes any data. This suffices because a leader also reads the map linearizably before it
 /// changes members (`MembershipReconciler`). The work runs in order on a dedicated lane, because it
 /// does file I/O.
-package final class ReplicaManager<Factory: ShardFactory>: Sendable {
+package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMachine>: Sendable {
     package typealias Machine = Factory.Machine
 
     /// The delay before retrying after a failed map read or a full disk. It is about the duration
@@ -114,7 +35,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
     /// The routes to all shards, indexed by shard number.
     package let routes: [GroupRoute<Machine>]
     private let factory: Factory
-    private let system: GroupRoute<SystemMachine>
+    private let system: GroupRoute<System>
     private let logger: Logger
     private let lane: any Lane
     private let left: LeftShards
@@ -124,7 +45,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
     /// `start`.
     package init(
         _ factory: Factory,
-        system: GroupRoute<SystemMachine>,
+        system: GroupRoute<System>,
         lane: any Lane = SerialThread(name: "replicas"),
         logger: Logger
     ) throws {
@@ -151,8 +72,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
     /// Recovers the node's replica of a shard, or bootstraps it if the node is an initial voter.
     /// Returns nil if the node holds no replica.
     private static func known(
-        _ placement: ShardPlacement,
-        _ state: SystemState,
+        _ placement: System.State.Entry,
+        _ state: System.State,
         _ factory: Factory,
         _ left: LeftShards
     ) throws -> ReplicaHost<Machine>? {
@@ -170,7 +91,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         guard try factory.isKnown(shard) || begins else { return nil }
         return try factory.recovered(
             shard,
-            of: state.shardCount,
+            of: state.shardMap.count,
             founding: Configuration(voters: first)
         )
     }
@@ -189,7 +110,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         replica.start()
     }
 
-    private func follow(_ state: SystemState) {
+    private func follow(_ state: System.State) {
         let isNewer = self.state.withLock { known in
             guard known.mapVersion.map({ state.mapVersion > $0 }) ?? true else { return false }
             known.mapVersion = state.mapVersion
@@ -200,7 +121,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
 
     private func look() { lane.submit { [self] in settle(system.machine.state) } }
 
-    private func settle(_ map: SystemState) {
+    private func settle(_ map: System.State) {
         for (route, placement) in zip(routes, map.shardMap) {
             let isFree = state.withLock { !$0.isStopped && !$0.busy.contains(placement.shard) }
             guard isFree else { continue }
@@ -208,28 +129,28 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
                 release(placement.shard, route)
             } else if route.local == nil, belongs(placement, map) {
                 open(placement.shard, route) { [factory] in
-                    try factory.fresh(placement.shard, of: map.shardCount)
+                    try factory.fresh(placement.shard, of: map.shardMap.count)
                 }
             }
             route.local?.prefer(placement.target.first)
         }
     }
 
-    private func belongs(_ placement: ShardPlacement, _ map: SystemState) -> Bool {
+    private func belongs(_ placement: System.State.Entry, _ map: System.State) -> Bool {
         map.belongs(factory.recovery.node, to: placement)
     }
 
     /// Whether this node may remove its replica of a shard. The shard map must not list this node
     /// for the shard, and no replica moves may be pending. During a move, this node could already
     /// be a member although the map does not show it yet.
-    private func mayGo(_ placement: ShardPlacement, _ map: SystemState) -> Bool {
+    private func mayGo(_ placement: System.State.Entry, _ map: System.State) -> Bool {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.letsGoBeforeItsGroup.isOn {
             return !placement.target.contains(factory.recovery.node)
         }
         #endif
         return !belongs(placement, map) && map.isInPlace(placement)
-            && Placement.changes(map).isEmpty
+            && !map.hasPendingMoves
     }
 
     /// Creates a replica with `make` and starts it. Retries while the disk is full.
@@ -313,7 +234,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
             behind(replica.storeLanes) { [self] in
                 withRoom { try replica.machine.file?.close() }
                 open(shard, route) { [self] in
-                    let count = system.machine.state.shardCount
+                    let count = system.machine.state.shardMap.count
                     return try factory.recovered(shard, of: count, founding: Configuration())
                 }
             }

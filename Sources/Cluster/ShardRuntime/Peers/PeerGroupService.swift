@@ -1,4 +1,3 @@
-import CaseDirectory
 import NIOCore
 import Primitives
 import RPC
@@ -48,20 +47,36 @@ extension GroupRoute: GroupAnswering {
     }
 }
 
+/// Handles other nodes' calls to the coordinator, the application's code on the system group's
+/// leader.
+package protocol CoordinatorEndpoint: Sendable {
+    func receive(_ shard: ShardID, _ change: ShardChange)
+
+    func answer(
+        encoded question: [UInt8],
+        _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
+    ) throws(ProtoDecodingError)
+}
+
 /// Implements the unary methods of `casecluster.v1.Peer`, through which other nodes call this
 /// node's groups.
 package final class PeerGroupService: Sendable {
     private let peers: PeerService
     private let groups = Mutex<[GroupID: any GroupAnswering]>([:])
-    private let system: SystemMachine
+    private let system: any SystemGroupMachine
     private let reading = Mutex<ShardAnswering?>(nil)
-    private let coordinator = Mutex<CoordinatorHost?>(nil)
+    private let coordinator = Mutex<(any CoordinatorEndpoint)?>(nil)
 
     private let links: PeerLinks
     private let log: LogWriter
     private let isLeaving = Atomic(false)
 
-    package init(peers: PeerService, system: SystemMachine, links: PeerLinks, log: LogWriter) {
+    package init(
+        peers: PeerService,
+        system: any SystemGroupMachine,
+        links: PeerLinks,
+        log: LogWriter
+    ) {
         self.peers = peers
         self.system = system
         self.links = links
@@ -87,7 +102,7 @@ package final class PeerGroupService: Sendable {
 
     /// Sets the local coordinator, to which other nodes' queries and shard change notifications are
     /// passed.
-    package func hear(_ coordinator: CoordinatorHost) {
+    package func forward(to coordinator: any CoordinatorEndpoint) {
         self.coordinator.withLock { $0 = coordinator }
     }
 
@@ -186,8 +201,8 @@ package final class PeerGroupService: Sendable {
     ) {
         if let shard = GroupID(rawValue: request.group).shard {
             let due = request.dueAt == 0 ? nil : Timestamp(rawValue: request.dueAt)
-            let news = ShardChange(due: due, movesCases: request.movesCases)
-            coordinator.withLock { $0 }?.heard(shard, news)
+            let news = ShardChange(due: due, needsDispatch: request.movesCases)
+            coordinator.withLock { $0 }?.receive(shard, news)
         }
         reply.complete(PBAnnounceResponse())
     }
@@ -215,9 +230,7 @@ package final class PeerGroupService: Sendable {
             return reply.complete(PBReadResponse(.failure(.notLeader(leader: nil))))
         }
         do throws(ProtoDecodingError) {
-            coordinator.answer(try CoordinatorQuestion(decoding: question)) {
-                reply.complete(PBReadResponse($0))
-            }
+            try coordinator.answer(encoded: question) { reply.complete(.init($0)) }
         } catch {
             reply.fail(RPCStatus(.invalidArgument, "question: \(error)"))
         }

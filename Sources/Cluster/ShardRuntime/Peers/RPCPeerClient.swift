@@ -120,7 +120,7 @@ package struct RPCPeerClient: PeerClient {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
             $0.dueAt = news.due?.rawValue ?? 0
-            $0.movesCases = news.movesCases
+            $0.movesCases = news.needsDispatch
         }
         ask(node, PeerMethods.announce, request, within: time) { _ in }
     }

@@ -1,8 +1,8 @@
-import CaseStore
 import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import Synchronization
 
 /// A reference to a replica for objects that may outlive it. It is cleared when the replica stops
@@ -161,7 +161,6 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     /// Applies queued entries in the open transaction, and commits the transaction if a commit is
     /// due. Runs on the store's serial queue.
-    @specialized(where Machine == ShardMachine)
     private func applyGathered() {
         let batch: [DeliveredEntry<Ticket>]? = queue.withLock { queue in
             queue.isFailed || queue.isRetired ? nil : queue.takeSome()

@@ -1,7 +1,7 @@
-import CaseStore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import Synchronization
 
 /// Store checkpoints and the log compaction that follows them.

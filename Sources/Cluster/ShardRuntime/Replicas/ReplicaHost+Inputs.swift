@@ -1,8 +1,8 @@
-import CaseStore
 import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import Synchronization
 
 /// The replica's input methods, which can be called from any thread.
@@ -123,7 +123,6 @@ extension ReplicaHost {
         submit(.request(request))
     }
 
-    @specialized(where Machine == ShardMachine)
     package func submit(_ input: Input) {
         let mustSchedule = inbox.withLock { inbox in
             inbox.inputs.append(input)
@@ -135,7 +134,6 @@ extension ReplicaHost {
 }
 
 extension ReplicaHost: ReplicaReceiver {
-    @specialized(where Machine == ShardMachine)
     package func receive(_ message: Message) {
         guard message.kind != .snapshot else { return }
         let fits = inbox.withLock { inbox in

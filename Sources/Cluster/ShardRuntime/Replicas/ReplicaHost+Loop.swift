@@ -1,13 +1,12 @@
-import CaseStore
 import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import Synchronization
 
 /// The parts of the replica that run on its event loop.
 extension ReplicaHost {
-    @specialized(where Machine == ShardMachine)
     package func drain() {
         eventLoop.assertInEventLoop()
         // Before `start`, leave all inputs in the inbox. `start` calls this method again.

@@ -1,8 +1,8 @@
-import CaseStore
 import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ReplicationLog
 import Synchronization
 
@@ -55,7 +55,9 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
 
     /// A request that only a leader can serve.
     package enum Request: Sendable {
-        case command(Machine.Command, by: NIODeadline?, CommandReply)
+        /// The command is boxed, so that the size of an input does not depend on the machine. The
+        /// loop then copies inputs without looking up their layout at run time.
+        indirect case command(Machine.Command, by: NIODeadline?, CommandReply)
         case read(ReadReply)
         case readIndex(IndexReply)
         case change(ConfigurationChange, ChangeReply)

@@ -1,7 +1,7 @@
-import CaseStore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ReplicationLog
 
 /// The log and a store are inconsistent, which means that synced data was lost. The node must not

@@ -1,7 +1,7 @@
-import CaseStore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import Synchronization
 
 /// Manages one replica's outgoing and incoming snapshot files. Thread-safe.

@@ -1,11 +1,11 @@
-import CaseStore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 
 /// The state that a replica applies its entries to. All calls except `encode` and the read-only
 /// properties run on the store's serial queue.
-package protocol StateMachine: Sendable {
+package protocol StateMachine: AnyObject, Sendable {
     associatedtype Command: Sendable
     associatedtype Answer: Sendable
 

@@ -1,4 +1,4 @@
-import CaseStore
+import ReplicaStore
 import Synchronization
 
 /// The store of a shard or of the system group.
@@ -10,30 +10,28 @@ package protocol MachineStore: AnyObject, Sendable {
     func close() throws(StoreError)
 }
 
-extension ShardStore: MachineStore {}
-extension SystemStore: MachineStore {}
-
 /// Holds a state machine's store, which a snapshot may replace while other threads are using it.
 package final class ReplaceableStore<Store: MachineStore>: Sendable {
     private let current: Mutex<Store>
     /// This lock is held while the store is being replaced.
     private let replacing = Mutex(())
 
-    init(_ store: Store) { current = Mutex(store) }
+    package init(_ store: Store) { current = Mutex(store) }
 
     /// The current store. Another thread may close it at any time to install a snapshot.
-    var now: Store { current.withLock { $0 } }
+    package var now: Store { current.withLock { $0 } }
 
     /// Returns the store that replaced `store`, or nil if it was not replaced. Waits for any
     /// replacement in progress.
-    func successor(of store: Store) -> Store? {
+    package func successor(of store: Store) -> Store? {
         let now = replacing.withLock { _ in self.now }
         return now === store ? nil : now
     }
 
     /// Closes the store, calls `swap` to replace its file, and opens the new file. Passes the new
     /// store to `load` before other threads can see it.
-    func replace(_ swap: () throws -> Void, load: (Store) throws -> Void = { _ in }) throws {
+    package func replace(_ swap: () throws -> Void, load: (Store) throws -> Void = { _ in }) throws
+    {
         try replacing.withLock { _ in
             let old = now
             try old.close()

@@ -284,21 +284,13 @@ private struct LeaderGuess {
     mutating func heard(_ leader: NodeID?) { self.leader = leader }
 }
 
-extension GroupRoute where Machine == SystemMachine {
+extension GroupRoute where Machine: SystemGroupMachine {
     /// The local replica of the system group. Every node has one.
-    package var replica: ReplicaHost<SystemMachine> {
+    package var replica: ReplicaHost<Machine> {
         guard let local else { preconditionFailure("a node without a replica of the system group") }
         return local
     }
 
     /// The system group's state machine.
-    package var machine: SystemMachine { replica.machine }
-}
-
-extension GroupRoute where Machine == ShardMachine {
-    /// The group's shard.
-    package var shard: ShardID {
-        guard let shard = group.shard else { preconditionFailure("\(group) is no shard's") }
-        return shard
-    }
+    package var machine: Machine { replica.machine }
 }

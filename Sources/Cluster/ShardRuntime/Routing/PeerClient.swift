@@ -139,3 +139,17 @@ extension NoPeers: PeerClient {
         within time: TimeAmount
     ) {}
 }
+
+/// A summary of a shard's changes for the coordinator, which may run on another node.
+package struct ShardChange: Hashable, Sendable {
+    /// The earliest expiry of any timer that the changes set. The coordinator may have to wake up
+    /// earlier than planned.
+    package var due: Timestamp?
+    /// True if the coordinator must read the shard's changes now, because it has work to assign.
+    package var needsDispatch: Bool
+
+    package init(due: Timestamp? = nil, needsDispatch: Bool = false) {
+        self.due = due
+        self.needsDispatch = needsDispatch
+    }
+}

@@ -1,5 +1,3 @@
-import CaseDirectory
-import CaseModel
 import Primitives
 
 /// A state machine whose commands and results can be sent between nodes. A command is sent in the
@@ -10,27 +8,4 @@ package protocol RoutedMachine: StateMachine where Answer: ProtoMessage {
 
     /// Encodes a command without a timestamp, in the format that `decode` reads.
     static func encode(unstamped command: Command) -> [UInt8]
-}
-
-extension ShardMachine: RoutedMachine {
-    package static func decode(_ bytes: [UInt8]) throws(ProtoDecodingError) -> ShardCommand {
-        try StampedShardCommand(decoding: bytes).command
-    }
-
-    package static func encode(unstamped command: ShardCommand) -> [UInt8] {
-        StampedShardCommand(at: .zero, command: command).encodedBytes
-    }
-}
-
-extension SystemMachine: RoutedMachine {
-    package static func decode(_ bytes: [UInt8]) throws(ProtoDecodingError) -> StampedSystemCommand
-    {
-        try StampedSystemCommand(decoding: bytes)
-    }
-
-    package static func encode(unstamped command: StampedSystemCommand) -> [UInt8] {
-        var command = command
-        command.at = .zero
-        return command.encodedBytes
-    }
 }

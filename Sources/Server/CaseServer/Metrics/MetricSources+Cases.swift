@@ -5,6 +5,7 @@ import CaseStore
 import NIOCore
 import NIOPosix
 import Primitives
+import ReplicaStore
 import ShardRuntime
 
 /// Gauges of cases and email.

@@ -1,4 +1,5 @@
 import CaseDirectory
+import CaseRuntime
 import CaseServices
 import Glibc
 import HTTP2Transport

@@ -1,9 +1,11 @@
+import CaseRuntime
 import CaseServices
 import CaseStore
 import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ShardRuntime
 import Synchronization
 

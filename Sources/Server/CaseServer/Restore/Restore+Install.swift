@@ -1,13 +1,14 @@
 import CaseBackup
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseServices
 import CaseStore
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import ReplicationLog
-import ShardRuntime
 
 // Turns the restored stores into the data directory of a new cluster.
 //

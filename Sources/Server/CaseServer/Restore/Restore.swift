@@ -5,6 +5,7 @@ import CaseStore
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import ReplicationLog
 
 /// Turns a stopped node into a member of a new cluster, using data from a backup or from the node's
@@ -186,7 +187,7 @@ package struct Restore: Sendable {
         let (group, location) = (found.group, directory.location(of: found.group, in: storePath))
         _ = try SnapshotInstaller(
             location: location,
-            kind: group.shard.map(StoreKind.shard) ?? .system
+            kind: StoreKind(group)
         ).recover(named: found.snapshot.map { SnapshotInfo(index: $0.index, term: $0.term) })
         try Restorer.replay(group, at: location) { applied in
             // If the files were copied while the node was running, the log may not contain the next

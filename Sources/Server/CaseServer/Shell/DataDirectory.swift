@@ -4,6 +4,7 @@ import CaseStore
 import Foundation
 import Glibc
 import Primitives
+import ReplicaStore
 import Synchronization
 
 /// The reasons why a data directory can't be used. The directory is left unchanged.

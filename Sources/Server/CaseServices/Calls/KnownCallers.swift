@@ -1,6 +1,6 @@
 import CaseModel
+import CaseRuntime
 import Primitives
-import ShardRuntime
 import Synchronization
 
 /// Caches authenticated callers by `authorization` header until their token expires. Any directory

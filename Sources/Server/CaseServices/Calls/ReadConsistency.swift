@@ -1,3 +1,4 @@
+import CaseRuntime
 import RPC
 import ShardRuntime
 

@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Primitives
 import RPC

@@ -3,7 +3,6 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
-import ShardRuntime
 
 /// A command for the system group, and a function that builds the response once it is applied.
 struct SystemChange<Response> {

@@ -1,8 +1,10 @@
 import CaseAPI
+import CaseRuntime
 import CaseStore
 import NIOCore
 import Primitives
 import RPC
+import ReplicaStore
 import ShardRuntime
 import Synchronization
 

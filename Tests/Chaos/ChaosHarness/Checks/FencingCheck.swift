@@ -2,6 +2,7 @@ import CaseModel
 import CaseStore
 import Foundation
 import Primitives
+import ReplicaStore
 
 /// Checks that every shard would reject commands from an outdated coordinator. It reads the shard
 /// files of stopped nodes.

@@ -1,6 +1,8 @@
 import CaseModel
+import GRDB
 import Primitives
 import RaftCore
+import ReplicaStore
 import Testing
 
 @testable import CaseStore
@@ -160,7 +162,7 @@ import Testing
     /// Raises SQLite's page limit to simulate freed disk space.
     private func makeRoom(_ fixture: ShardFixture) throws {
         try fixture.store.file.onWriter { db throws(StoreError) in
-            _ = try PreparedStatement.firstText(db, "PRAGMA max_page_count = 10000")
+            try translating { try db.execute(sql: "PRAGMA max_page_count = 10000") }
         }
     }
 

@@ -2,6 +2,7 @@ import CaseModel
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 import Testing
 
 @testable import CaseStore

@@ -1,6 +1,7 @@
 import CaseModel
 import Foundation
 import Primitives
+import ReplicaStore
 import Testing
 
 @testable import CaseStore

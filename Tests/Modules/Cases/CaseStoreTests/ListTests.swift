@@ -1,6 +1,7 @@
 import CaseDirectory
 import CaseModel
 import Primitives
+import ReplicaStore
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import Foundation
 import Primitives
+import ReplicaStore
 import TestSupport
 import Testing
 

@@ -1,6 +1,7 @@
 import CaseDirectory
 import Primitives
 import RaftCore
+import ReplicaStore
 import TestSupport
 import Testing
 

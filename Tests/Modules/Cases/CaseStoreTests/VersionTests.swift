@@ -1,5 +1,7 @@
 import CaseModel
+import GRDB
 import Primitives
+import ReplicaStore
 import TestSupport
 import Testing
 
@@ -11,10 +13,8 @@ import Testing
 @Suite struct VersionTests {
     private func hasNewIndex(_ store: ShardStore) throws -> Bool {
         try store.read { reader throws(StoreError) in
-            try PreparedStatement.firstText(
-                reader.db,
-                "SELECT name FROM sqlite_schema WHERE name = 'cases_of_queue'"
-            ) != ""
+            try translating { try reader.db.indexes(on: "cases") }
+                .contains { $0.name == "cases_of_queue" }
         }
     }
 

@@ -1,12 +1,12 @@
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import Primitives
 import RaftCore
 import Testing
 
 @testable import CaseServer
 @testable import CaseServices
-@testable import ShardRuntime
 
 @Suite struct KnownCallersTests {
     private let callers = KnownCallers()

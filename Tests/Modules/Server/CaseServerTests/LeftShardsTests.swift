@@ -2,6 +2,7 @@ import CaseAPI
 import CaseStore
 import Foundation
 import Primitives
+import ReplicaStore
 import TestSupport
 import Testing
 

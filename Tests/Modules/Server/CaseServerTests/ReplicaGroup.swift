@@ -1,4 +1,5 @@
 import CaseModel
+import CaseRuntime
 import CaseStore
 import DiskSimulator
 import Foundation
@@ -7,6 +8,7 @@ import NIOPosix
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ReplicationLog
 import Synchronization
 import TestSupport

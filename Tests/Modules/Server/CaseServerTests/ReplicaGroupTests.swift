@@ -1,9 +1,11 @@
 import CaseModel
+import CaseRuntime
 import CaseStore
 import DiskSimulator
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import TestSupport
 import Testing
 

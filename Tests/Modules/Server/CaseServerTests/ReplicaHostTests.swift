@@ -4,6 +4,7 @@ import NIOPosix
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ReplicationLog
 import Synchronization
 import TestSupport

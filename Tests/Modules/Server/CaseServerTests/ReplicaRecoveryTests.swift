@@ -1,9 +1,11 @@
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Foundation
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ReplicationLog
 import TestSupport
 import Testing

@@ -1,8 +1,10 @@
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import Synchronization
 import TestSupport
 import Testing

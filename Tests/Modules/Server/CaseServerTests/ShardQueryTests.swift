@@ -1,15 +1,16 @@
 import CaseAPI
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Foundation
 import Primitives
 import RaftCore
+import ReplicaStore
 import TestSupport
 import Testing
 
 @testable import CaseServer
 @testable import CaseServices
-@testable import ShardRuntime
 
 /// Goal: a shard query gives the same result or refusal remotely as it does locally.
 /// Method: run each query on a store with one case, once directly and once with the query and its

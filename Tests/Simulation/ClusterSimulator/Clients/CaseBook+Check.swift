@@ -2,6 +2,7 @@ import CaseModel
 import CaseStore
 import HistoryChecker
 import Primitives
+import ReplicaStore
 import ShardRuntime
 
 /// Compares the final contents of the stores with the results that the clients observed.

@@ -1,6 +1,7 @@
 import CaseModel
 import CaseStore
 import Primitives
+import ReplicaStore
 import ShardRuntime
 
 /// Records incoming mails and their cases. Each mail must map to one case, however often it is

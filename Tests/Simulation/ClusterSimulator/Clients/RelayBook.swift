@@ -1,6 +1,7 @@
 import CaseModel
 import CaseStore
 import Primitives
+import ReplicaStore
 import ShardRuntime
 
 /// Records the outgoing mails that the simulated mail relay accepted, and checks them when the

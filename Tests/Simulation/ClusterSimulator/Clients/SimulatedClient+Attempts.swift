@@ -4,7 +4,7 @@ import CaseStore
 import HistoryChecker
 import NIOCore
 import Primitives
-import ShardRuntime
+import ReplicaStore
 
 /// Sends client requests to nodes and retries until a node responds.
 extension SimulatedClient {

@@ -1,5 +1,6 @@
 import CaseStore
 import DiskSimulator
+import ReplicaStore
 
 /// The snapshot installer's view of a simulated disk.
 ///

@@ -1,7 +1,9 @@
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Primitives
 import RaftCore
+import ReplicaStore
 import ShardRuntime
 
 /// Wraps the server's shard state machine to check that replicas agree. Their rows are compared at

@@ -1,6 +1,7 @@
 import CaseCoordinator
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseServices
 import CaseStore
 import DiskSimulator
@@ -9,6 +10,7 @@ import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ReplicationLog
 import ShardRuntime
 
@@ -49,8 +51,8 @@ final class NodeProcess: @unchecked Sendable {
     private var shardReplicas: [ReplicaHost<CheckedShard>] = []
     /// The replicas that this process has dropped.
     private var retired: [ReplicaHost<CheckedShard>] = []
-    private var replicaManager: ReplicaManager<NodeProcess>?
-    private var reconciler: MembershipReconciler<CheckedShard>?
+    private var replicaManager: ReplicaManager<NodeProcess, SystemMachine>?
+    private var reconciler: MembershipReconciler<CheckedShard, SystemMachine>?
     private(set) lazy var recovery = ReplicaRecovery(
         node: node.id,
         log: log,
@@ -94,8 +96,7 @@ final class NodeProcess: @unchecked Sendable {
             if let shard = group.shard, isLeaving(shard) { world.checks.forget(node.id, group) }
             try world.checks.recovered(node.id, group, recovered[group], opened)
             let place = group.shard.map(location) ?? location("system")
-            let kind = group.shard.map { StoreKind.shard($0) } ?? .system
-            if try recovery.finishInstallation(of: group, at: place, kind) {
+            if try recovery.finishInstallation(of: group, at: place, StoreKind(group)) {
                 world.coverage[.installationResumed] += 1
             }
         }

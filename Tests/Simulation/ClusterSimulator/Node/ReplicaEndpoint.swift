@@ -3,6 +3,7 @@ import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ReplicaStore
 import ShardRuntime
 
 /// The simulator's interface for inspecting and controlling a replica of any group. Do not use it

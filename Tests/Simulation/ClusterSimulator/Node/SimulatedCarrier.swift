@@ -3,6 +3,7 @@ import CaseServices
 import CaseStore
 import NIOCore
 import Primitives
+import ReplicaStore
 import ShardRuntime
 
 /// A simulated mail relay that accepts most mails after a delay and refuses some.

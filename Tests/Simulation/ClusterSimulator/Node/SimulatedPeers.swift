@@ -191,7 +191,7 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
             from: process.node.id.rawValue,
             to: node,
             by: nil,
-            { server, _ in server.coordinator?.heard(shard, news) },
+            { server, _ in server.coordinator?.receive(shard, news) },
             { (_: Bool) in }
         )
     }

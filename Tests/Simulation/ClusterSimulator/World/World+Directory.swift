@@ -1,5 +1,6 @@
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import Primitives
 import ShardRuntime
 

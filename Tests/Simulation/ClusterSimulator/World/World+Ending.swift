@@ -5,6 +5,7 @@ import CaseStore
 import DiskSimulator
 import Primitives
 import RaftCore
+import ReplicaStore
 
 /// The final phase: all faults are removed, and the cluster must become healthy within a bounded
 /// time and stay healthy.

@@ -1,6 +1,7 @@
 import CaseStore
 import DiskSimulator
 import Primitives
+import ReplicaStore
 import ReplicationLog
 
 /// Starts, crashes and restarts nodes.

@@ -1,9 +1,11 @@
 import CaseCoordinator
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseServices
 import CaseStore
 import Primitives
+import ReplicaStore
 import ShardRuntime
 
 /// Simulates agent activity while nodes crash. Agents connect to random nodes, type on their cases,

@@ -1,7 +1,6 @@
 import DiskSimulator
 import Primitives
 import RaftCore
-import ShardRuntime
 
 /// Simulates snapshot transfers. Each sends a message and a file over a separate connection that
 /// may break.

@@ -5,7 +5,6 @@ import CaseModel
 import CaseStore
 import Primitives
 import RPC
-import ShardRuntime
 
 /// Implements `casecluster.v1.Backups`.
 struct BackupService: Sendable {

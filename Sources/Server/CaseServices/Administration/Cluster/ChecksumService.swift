@@ -1,9 +1,9 @@
 import CaseAPI
 import CaseModel
+import CaseRuntime
 import NIOPosix
 import Primitives
 import RPC
-import ShardRuntime
 
 /// Implements `casecluster.v1.Cluster/Checksums` for this node's own replicas, without contacting
 /// other nodes.

@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import Logging
 import Primitives
 import RPC

@@ -1,8 +1,8 @@
 import CaseAPI
 import CaseDirectory
+import CaseRuntime
 import Primitives
 import RPC
-import ShardRuntime
 
 /// Implements `casecluster.v1.Directory/Changes`, `VerifyChanges` and `Restore` on the directory's
 /// audit chain.

@@ -3,7 +3,6 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
-import ShardRuntime
 
 /// Implements `casecluster.v1.Directory`, which manages principals, teams, queues and tokens. Every
 /// change is a system group command.

@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Mail
 import Primitives

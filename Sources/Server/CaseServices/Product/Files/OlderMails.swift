@@ -1,7 +1,6 @@
 import CaseAPI
 import Mail
 import Primitives
-import ShardRuntime
 import Synchronization
 
 /// Serves the full texts and attachments of mails that were stored before cluster version 5, and

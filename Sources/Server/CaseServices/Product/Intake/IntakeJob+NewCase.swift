@@ -3,7 +3,6 @@ import CaseDirectory
 import CaseModel
 import Mail
 import Primitives
-import ShardRuntime
 
 /// Creates a case for an incoming mail, chat or call. Also handles the automatic acknowledgement
 /// and the link to an earlier case.

@@ -3,7 +3,6 @@ import CaseDirectory
 import CaseModel
 import Mail
 import Primitives
-import ShardRuntime
 
 /// Matches delivery reports, such as bounces, to the case whose outgoing mail they are about.
 extension IntakeJob {

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseCoordinator
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Mail
 import Primitives

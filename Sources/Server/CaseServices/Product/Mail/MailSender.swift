@@ -1,12 +1,14 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Logging
 import Mail
 import NIOCore
 import NIOPosix
 import Primitives
+import ReplicaStore
 import ShardRuntime
 import Synchronization
 

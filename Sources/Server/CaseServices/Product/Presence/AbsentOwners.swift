@@ -1,9 +1,11 @@
 import CaseCoordinator
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import NIOCore
 import Primitives
+import ReplicaStore
 import ShardRuntime
 import Synchronization
 

@@ -1,4 +1,5 @@
 import CaseModel
+import CaseRuntime
 import ShardRuntime
 
 /// Copies each queue's team and service levels to the shards that this node leads. Shards need

@@ -4,7 +4,6 @@ import CaseModel
 import CaseStore
 import Primitives
 import RPC
-import ShardRuntime
 
 /// Implements `casecluster.v1.Cases/Figures`: daily statistics in the cluster's time zone, summed
 /// over all shards.

@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseRuntime
 import CaseStore
 import NIOCore
 import Primitives

@@ -1,10 +1,10 @@
 import CaseAPI
 import CaseModel
+import CaseRuntime
 import CaseStore
 import NIOCore
 import Primitives
 import RPC
-import ShardRuntime
 import Synchronization
 
 /// Implements `casecluster.v1.Cases/Watch`, which merges the shards' change feeds into one

@@ -1,10 +1,12 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import NIOCore
 import Primitives
 import RPC
+import ReplicaStore
 import ShardRuntime
 import Synchronization
 

@@ -2,6 +2,8 @@ import CaseDirectory
 import CaseStore
 import Primitives
 import RaftCore
+import ReplicaStore
+import ShardRuntime
 import Synchronization
 
 /// The system group's state machine. It keeps its state in memory and persists it in a separate
@@ -145,5 +147,48 @@ extension SystemMachine {
 
     private func tellListeners(_ state: SystemState) {
         for listener in listeners.withLock({ $0 }) { listener(state) }
+    }
+}
+
+extension SystemMachine: SystemGroupMachine {
+    package static func command(for report: MembershipReport) -> StampedSystemCommand {
+        switch report {
+        case .shard(let shard, let members, let index):
+            let command = SystemCommand.reportShard(
+                shard: shard,
+                voters: members.voters.voters,
+                learners: members.learners,
+                configurationIndex: index
+            )
+            return StampedSystemCommand(at: .zero, command: command)
+        case .removed(let node):
+            return StampedSystemCommand(at: .zero, command: .removeMember(node))
+        }
+    }
+
+    package static func decode(_ bytes: [UInt8]) throws(ProtoDecodingError) -> StampedSystemCommand
+    {
+        try StampedSystemCommand(decoding: bytes)
+    }
+
+    package static func encode(unstamped command: StampedSystemCommand) -> [UInt8] {
+        var command = command
+        command.at = .zero
+        return command.encodedBytes
+    }
+}
+
+extension SystemStore: MachineStore {}
+extension ShardPlacement: ShardMapEntry {}
+
+extension SystemState: ClusterMap {
+    package var hasPendingMoves: Bool { !Placement.changes(self).isEmpty }
+
+    package var nodesReplaced: [NodeID] {
+        members.filter { $0.isActive && $0.successor != nil }.map(\.member.id)
+    }
+
+    package func systemVoters(voting: [NodeID]) -> [NodeID] {
+        Placement.systemVoters(self, voting: voting)
     }
 }

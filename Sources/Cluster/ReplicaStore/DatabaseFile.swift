@@ -5,13 +5,19 @@ import Primitives
 import Synchronization
 
 /// The identification and schema of one kind of database file.
-struct FileFormat: Sendable {
+package struct FileFormat: Sendable {
     /// The value of `PRAGMA application_id`, which identifies the kind of file.
-    let applicationID: Int64
+    package let applicationID: Int64
     /// The schema version, stored as `PRAGMA user_version`. This program supports no other version.
-    let version: Int64
+    package let version: Int64
     /// The SQL that creates the tables in an empty file.
-    let schema: String
+    package let schema: String
+
+    package init(applicationID: Int64, version: Int64, schema: String) {
+        self.applicationID = applicationID
+        self.version = version
+        self.schema = schema
+    }
 }
 
 /// The connections to one SQLite file: a writer, readers and a checkpoint connection. Applies the
@@ -19,22 +25,22 @@ struct FileFormat: Sendable {
 ///
 /// Invariants: the file uses WAL mode, `synchronous = NORMAL` and no automatic checkpoints, all
 /// verified after opening. Nothing is written after a fatal failure.
-final class DatabaseFile: Sendable {
-    let location: StoreLocation
-    let configuration: StoreConfiguration
+package final class DatabaseFile: Sendable {
+    package let location: StoreLocation
+    package let configuration: StoreConfiguration
     private let pool: DatabasePool
     private let checkpointer: Mutex<DatabaseQueue?>
     private let failed = Mutex(false)
     private let gate = UseGate()
     /// True if the WAL may hold erased content, so the next checkpoint must truncate it. Initially
     /// true, because an earlier run may have left such content.
-    let wantsEmptyLog = Mutex(true)
+    package let wantsEmptyLog = Mutex(true)
     /// True while a checkpoint needs the write lock.
-    let wantsTurn = Atomic(false)
+    package let wantsTurn = Atomic(false)
 
     /// Opens or creates the file.
     /// - Throws: `.foreignFile` or `.otherFormat`, leaving the file unchanged, or an I/O error.
-    init(
+    package init(
         _ location: StoreLocation,
         format: FileFormat,
         configuration: StoreConfiguration
@@ -73,7 +79,7 @@ final class DatabaseFile: Sendable {
         settings.foreignKeysEnabled = false
         settings.maximumReaderCount = configuration.readersMax
         settings.busyMode = .timeout(configuration.busySecondsMax)
-        settings.label = "CaseStore"
+        settings.label = "ReplicaStore"
         // Allow a transaction to stay open between calls, because `extend` applies several batches
         // in one transaction.
         settings.allowsUnsafeTransactions = true
@@ -109,9 +115,7 @@ final class DatabaseFile: Sendable {
         let application = try pragma(db, "application_id")
         let version = try pragma(db, "user_version")
         if application == 0, version == 0 {
-            let tables = try PreparedStatement(uncached: "SELECT 1 FROM sqlite_schema", in: db)
-            guard try !tables.step() else {
-                tables.reset()
+            guard try Int.fetchOne(db, sql: "SELECT 1 FROM sqlite_schema") == nil else {
                 throw StoreError.foreignFile(path: path)
             }
             return  // The file is empty and can be initialized.
@@ -131,7 +135,7 @@ final class DatabaseFile: Sendable {
         guard try pragma(db, "synchronous") == 1,
             try pragma(db, "wal_autocheckpoint") == 0,
             try pragma(db, "secure_delete") == 1,
-            try PreparedStatement.firstText(db, "PRAGMA journal_mode") == "wal"
+            try String.fetchOne(db, sql: "PRAGMA journal_mode") == "wal"
         else {
             throw StoreError.sqlite(code: SQLITE_MISUSE, message: "a setting did not hold")
         }
@@ -147,14 +151,12 @@ final class DatabaseFile: Sendable {
     }
 
     private static func pragma(_ db: Database, _ name: String) throws(StoreError) -> Int64 {
-        let statement = try PreparedStatement(uncached: "PRAGMA \(name)", in: db)
-        defer { statement.reset() }
-        return try statement.step() ? statement.integer(0) : 0
+        try translating { try Int64.fetchOne(db, sql: "PRAGMA \(name)") } ?? 0
     }
 
     /// Runs `body` in one immediate transaction on the writer connection, without retries. After a
     /// rollback, `undo` runs on the writer's queue. A fatal failure blocks all further writes.
-    func write<Value>(
+    package func write<Value>(
         undo: () -> Void = {},
         _ body: (Database) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
@@ -185,7 +187,7 @@ final class DatabaseFile: Sendable {
     /// Runs `body` in the writer's open transaction, and begins one if needed. The transaction
     /// stays open until `commit`. A failure rolls back the whole transaction, including earlier
     /// calls, and runs `undo` on the writer's queue.
-    func extend<Value>(
+    package func extend<Value>(
         undo: () -> Void,
         _ body: (Database) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
@@ -198,7 +200,7 @@ final class DatabaseFile: Sendable {
 
     /// Runs `body`, then commits the transaction opened by `extend`, if any. A failure rolls it
     /// back and runs `undo`.
-    func commit<Value>(
+    package func commit<Value>(
         undo: () -> Void,
         _ body: (Database) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
@@ -234,7 +236,7 @@ final class DatabaseFile: Sendable {
     }
 
     /// Runs `body` on the writer's connection without a transaction.
-    func onWriter<Value>(
+    package func onWriter<Value>(
         _ body: (Database) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
         try using { try pool.writeWithoutTransaction { db in try body(db) } }
@@ -243,7 +245,7 @@ final class DatabaseFile: Sendable {
     /// Runs VACUUM to remove leftover copies of deleted rows, unless the file is larger than
     /// `bytesMax`. SQLite leaves such copies when it splits or merges pages, and DELETE does not
     /// overwrite them. Call this on the apply thread with no transaction open.
-    func rewrite(bytesMax: Int64) throws(StoreError) {
+    package func rewrite(bytesMax: Int64) throws(StoreError) {
         do {
             try onWriter { db throws(StoreError) in
                 let bytes = try Self.pragma(db, "page_count") * Self.pragma(db, "page_size")
@@ -266,7 +268,7 @@ final class DatabaseFile: Sendable {
     }
 
     /// Runs `body` in one read transaction, and interrupts it after `ageMax`.
-    func read<Value>(
+    package func read<Value>(
         ageMax: Duration? = nil,
         _ body: (Database) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
@@ -281,7 +283,7 @@ final class DatabaseFile: Sendable {
     }
 
     /// Runs `body` on the connection that checkpoints use, opened on first use.
-    func onCheckpointer<Value>(
+    package func onCheckpointer<Value>(
         _ body: (Database) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
         try requireSound()
@@ -304,7 +306,7 @@ final class DatabaseFile: Sendable {
     private func openCheckpointer() throws(StoreError) -> DatabaseQueue {
         var settings = Configuration()
         settings.foreignKeysEnabled = false
-        settings.label = "CaseStore.checkpoint"
+        settings.label = "ReplicaStore.checkpoint"
         settings.prepareDatabase { db in
             // With `synchronous = NORMAL`, a checkpoint first syncs the WAL, then copies its pages
             // to the database file, and then syncs that file.
@@ -338,13 +340,13 @@ final class DatabaseFile: Sendable {
 
     /// Copies a consistent snapshot of the database to a new, self-contained file. Returns the
     /// result of running `inspect` on the copy.
-    func copy<Value>(
+    package func copy<Value>(
         to destination: StoreLocation,
         inspect: (Database) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
         var settings = Configuration()
         settings.foreignKeysEnabled = false
-        settings.label = "CaseStore.copy"
+        settings.label = "ReplicaStore.copy"
         let uri = destination.uri
         return try using {
             let target = try DatabaseQueue(path: uri, configuration: settings)
@@ -353,7 +355,7 @@ final class DatabaseFile: Sendable {
             try pool.backup(to: target)
             // Leave WAL mode so that the copy is a single file.
             let value = try target.writeWithoutTransaction { db in
-                let mode = try PreparedStatement.firstText(db, "PRAGMA journal_mode = DELETE")
+                let mode = try String.fetchOne(db, sql: "PRAGMA journal_mode = DELETE")
                 guard mode == "delete" else { throw StoreError.busy }
                 return try inspect(db)
             }
@@ -364,7 +366,7 @@ final class DatabaseFile: Sendable {
 
     /// Waits for running operations, then closes all connections. Later calls throw `.stopped`. The
     /// caller must release all prepared statements first.
-    func close() throws(StoreError) {
+    package func close() throws(StoreError) {
         failed.withLock { $0 = true }
         gate.close()
         let queue = checkpointer.withLock { queue in
@@ -388,15 +390,6 @@ final class DatabaseFile: Sendable {
     }
 }
 
-extension PreparedStatement {
-    /// Returns the first column of the first row as text, or an empty string if there is no row.
-    static func firstText(_ db: Database, _ sql: String) throws(StoreError) -> String {
-        let statement = try PreparedStatement(uncached: sql, in: db)
-        defer { statement.reset() }
-        return try statement.step() ? statement.text(0) : ""
-    }
-}
-
 /// Interrupts a read that takes too long, using SQLite's progress handler.
 ///
 /// An open read transaction prevents the WAL from being reset, so one stuck reader could let the
@@ -405,7 +398,7 @@ private final class ReadDeadline: Sendable {
     private let end: ContinuousClock.Instant
     /// The number of SQLite VM steps between deadline checks (about 10 µs). With a higher value,
     /// short queries could finish without any check, so a loop of them might never time out.
-    private static let stepsPerLook: Int32 = 200
+    private static let stepsPerCheck: Int32 = 200
 
     init(after age: Duration) { end = ContinuousClock.now + age }
 
@@ -414,7 +407,7 @@ private final class ReadDeadline: Sendable {
     func watch(_ db: Database) {
         sqlite3_progress_handler(
             db.sqliteConnection,
-            Self.stepsPerLook,
+            Self.stepsPerCheck,
             { context in
                 guard let context else { return 0 }
                 let deadline = Unmanaged<ReadDeadline>.fromOpaque(context).takeUnretainedValue()

@@ -6,6 +6,7 @@ import NIOCore
 import Primitives
 import RaftCore
 import ReplicaDriver
+import ShardRuntime
 import Synchronization
 
 /// Tells the coordinator how far the mailboxes have been read. A customer's reply that waits there
@@ -26,7 +27,7 @@ package protocol MailboxProgress: Sendable {
 ///
 /// A new leader first waits until its `beginEpoch` command is applied, which makes the previous
 /// coordinator's epoch invalid. Only then does it send anything to the shards.
-package final class CoordinatorHost: ShardListener {
+package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     private struct LoopState {
         var coordinator: Coordinator?
         var term = Term.zero
@@ -135,27 +136,27 @@ package final class CoordinatorHost: ShardListener {
 
     /// Passes a shard's changes to the coordinator. Called on the store's thread.
     package func coordinatorNews(_ shard: ShardID, _ news: ShardChange) {
-        heard(shard, news)
+        receive(shard, news)
         // A coordinator on another node normally learns of the change from its own replica of this
         // shard. Notify it directly if it has no such replica. Also do so if the change affects
         // case assignment, because that replica lags and a free agent should not have to wait.
         let group = shards[Int(shard.rawValue)]
         guard group.isLeader, let leader = system.leader, leader != node,
             let placement = system.machine.state.placement(of: shard),
-            news.movesCases || !system.machine.state.belongs(leader, to: placement)
+            news.needsDispatch || !system.machine.state.belongs(leader, to: placement)
         else { return }
         let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
         peers.announce(news, of: group.group, to: leader, within: time)
     }
 
     /// Handles a shard's change notification from this node or a peer.
-    package func heard(_ shard: ShardID, _ news: ShardChange) {
+    package func receive(_ shard: ShardID, _ news: ShardChange) {
         eventLoop.execute { [self] in
             if let due = news.due {
                 state.value.due[shard] = min(state.value.due[shard] ?? due, due)
                 step(.dueAt(shard, due))
             }
-            if news.movesCases { step(.shardChanged(shard)) }
+            if news.needsDispatch { step(.shardChanged(shard)) }
         }
     }
 
@@ -208,6 +209,13 @@ package final class CoordinatorHost: ShardListener {
                 reply(.success(absences.encodedBytes))
             }
         }
+    }
+
+    package func answer(
+        encoded question: [UInt8],
+        _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
+    ) throws(ProtoDecodingError) {
+        answer(try CoordinatorQuestion(decoding: question), reply)
     }
 
     // MARK: On the loop

@@ -2,6 +2,8 @@ import CaseModel
 import CaseStore
 import Primitives
 import RaftCore
+import ReplicaStore
+import ShardRuntime
 import Synchronization
 
 /// A shard's state machine, backed by its SQLite file.
@@ -93,7 +95,7 @@ package final class ShardMachine: StoredMachine {
         for result in results {
             if !result.changes.isEmpty { hasChanges.store(true, ordering: .relaxed) }
             if let at = result.dueAt { news.due = min(news.due ?? at, at) }
-            if result.changes.contains(where: \.movesCase) { news.movesCases = true }
+            if result.changes.contains(where: \.movesCase) { news.needsDispatch = true }
             if case .answered(let answer, _) = result.outcome {
                 answers.append(answer)
             } else {
@@ -142,7 +144,7 @@ extension ShardMachine {
         // Report the snapshot's earliest case timer to the coordinator. Timers are normally
         // reported when commands are applied, but installing the snapshot skipped those commands.
         let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }
-        tell(ShardChange(due: due, movesCases: true))
+        tell(ShardChange(due: due, needsDispatch: true))
         for listener in listeners.withLock({ $0 }) { listener.shardChanged(shard) }
     }
 }
@@ -168,11 +170,26 @@ extension ShardListener {
     package func coordinatorNews(_ shard: ShardID, _ news: ShardChange) {}
 }
 
-/// A summary of a shard's changes for the coordinator.
-package struct ShardChange: Hashable, Sendable {
-    /// The earliest expiry of any case timer that the changes set. The coordinator may have to wake
-    /// up earlier than planned.
-    package var due: Timestamp?
-    /// True if cases were created, or changed in a way that affects their assignment.
-    var movesCases = false
+extension ShardMachine: RoutedMachine {
+    package static func decode(_ bytes: [UInt8]) throws(ProtoDecodingError) -> ShardCommand {
+        try StampedShardCommand(decoding: bytes).command
+    }
+
+    package static func encode(unstamped command: ShardCommand) -> [UInt8] {
+        StampedShardCommand(at: .zero, command: command).encodedBytes
+    }
+}
+
+extension ShardStore: MachineStore {}
+
+extension ShardFactory where Machine.Command == ShardCommand {
+    package func storeKind(of shard: ShardID) -> StoreKind { .shard(shard) }
+}
+
+extension GroupRoute where Machine == ShardMachine {
+    /// The group's shard.
+    package var shard: ShardID {
+        guard let shard = group.shard else { preconditionFailure("\(group) is no shard's") }
+        return shard
+    }
 }

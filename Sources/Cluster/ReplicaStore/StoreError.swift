@@ -5,8 +5,7 @@ import Primitives
 /// A failure of a store operation. Each enum case documents what the caller should do.
 ///
 /// These errors concern only this replica's file. A refusal by a business rule is not an error but
-/// a result (`ShardResult.refused`), and is the same on every replica. Errors never contain case
-/// content, tokens or keys.
+/// a result, and is the same on every replica. Errors never contain stored content, tokens or keys.
 package enum StoreError: Error, Equatable, Sendable {
     /// The file is not a store of the expected kind. Point the node at its own data directory.
     case foreignFile(path: String)
@@ -67,7 +66,7 @@ package enum StoreError: Error, Equatable, Sendable {
     }
 
     /// Creates the error from SQLite's extended result code.
-    init(code: Int32, message: String) {
+    package init(code: Int32, message: String) {
         switch code & 0xFF {
         case SQLITE_FULL: self = .diskFull
         case SQLITE_BUSY, SQLITE_LOCKED: self = .busy
@@ -107,7 +106,7 @@ extension StoreError: CustomStringConvertible {
 }
 
 /// Runs `body` and converts its errors, including GRDB's, to `StoreError`.
-func translating<Value>(_ body: () throws -> Value) throws(StoreError) -> Value {
+package func translating<Value>(_ body: () throws -> Value) throws(StoreError) -> Value {
     do {
         return try body()
     } catch let error as StoreError {
@@ -117,8 +116,8 @@ func translating<Value>(_ body: () throws -> Value) throws(StoreError) -> Value 
             code: error.extendedResultCode.rawValue,
             message: error.message ?? "no message"
         )
-    } catch let fault as ProtoDecodingError {
-        throw .corrupt(detail: "a row can't be read back: \(fault)")
+    } catch let error as ProtoDecodingError {
+        throw .corrupt(detail: "a row can't be read back: \(error)")
     } catch {
         throw .sqlite(code: SQLITE_ERROR, message: String(describing: type(of: error)))
     }

@@ -28,7 +28,7 @@ extension DatabaseFile {
     /// checkpoint tries again.
     ///
     /// `durableIndex` is the applied index committed before this call.
-    func checkpoint(durableIndex: LogIndex) throws(StoreError) -> CheckpointOutcome {
+    package func checkpoint(durableIndex: LogIndex) throws(StoreError) -> CheckpointOutcome {
         let walBytesMax = configuration.walBytesMax
         let frameBytes = 4_096 + 24
         return try onCheckpointer { db throws(StoreError) in

@@ -21,13 +21,13 @@ package struct StoreLocation: Hashable, Sendable {
     package var path: String { "\(directory)/\(name).sqlite" }
 
     /// The path of SQLite's write-ahead log.
-    var walPath: String { path + "-wal" }
+    package var walPath: String { path + "-wal" }
 
     /// The path of the write-ahead log's shared-memory index.
     var sharedMemoryPath: String { path + "-shm" }
 
     /// The URI passed to SQLite.
-    var uri: String {
+    package var uri: String {
         let escaped = Self.percentEncoded(path)
         guard let vfs else { return "file:\(escaped)" }
         return "file:\(escaped)?vfs=\(Self.percentEncoded(vfs))"
