@@ -9,7 +9,8 @@ import sys
 
 from swift_types import TYPES, block, camel, generated, listed, option, source, switch, write
 
-EXAMPLE_ID = "0H5K2N8QT40V7"
+# The first of these fields that an action has is its text in casectl: the last argument, or --text.
+TEXTS = ["text", "message", "reason", "remarks"]
 MODEL = TYPES[".casecluster.node.CaseAction"]
 
 
@@ -38,7 +39,7 @@ class Argument:
     def declaration(self):
         text = paragraphs(self.field.doc)[0].replace(" Required.", "")
         text += " Use - for standard input." * self.is_text
-        text += " Write 2025-01-31T08:00:00Z, or a span such as 2h." * (self.type == "Int64")
+        text += " Write 2025-01-31, '2025-01-31 08:00', or a duration such as 2h." * (self.type == "Int64")
         text = literal(text)[:-1] + f" One of: \\({self.type}.choices)." * self.is_enumeration + '"'
         transform = f", transform: {self.type}.parse" if self.is_enumeration else ""
         type = ("String" if self.is_asked else "String?") if self.type == "Int64" else self.type
@@ -80,6 +81,7 @@ class Action:
         self.verb = self.row.verb or self.label
         self.command = f"{self.name[0].upper()}{self.name[1:]}Verb"
         self.arguments = [a for a in (Argument(field, self) for field in member.target.fields) if a.option]
+        self.text = next((a for name in TEXTS for a in self.arguments if a.name == name), None)
         self.function, *labels = re.findall(r"\w+", self.row.function) or [self.name]
         self.labels = labels + [a.name for a in self.arguments[len(labels):]]
         unknown = {*self.row.required, *self.row.asked, *self.row.names} - {f.described.name for f in member.target.fields}
@@ -107,19 +109,30 @@ class Action:
 
     def casectl(self):
         abstract, *rest = paragraphs(self.member.doc)
-        examples = "".join(f"\n  casectl case {self.verb} {EXAMPLE_ID} {example}" for example in self.row.example)
+        examples = "".join(f"\n  casectl case {self.verb} ID {example}" for example in self.row.example)
         texts = {"commandName": self.verb, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples)),
-                 "shouldDisplay": False if self.row.withdrawn else None, "aliases": [self.label] * bool(self.row.verb)}
+                 "shouldDisplay": False if self.row.withdrawn else None}
         body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text or text is False])
+        if text := self.text:
+            help = paragraphs(text.field.doc)[0].replace(" Required.", "") if text.option == text.name else f"The {text.option}."
+            body += [f"static let textHelp = {literal(help)}", f"static let isTextRequired = {literal(text.is_asked)}"]
         if "verb" in self.row.custom:
-            return block(f"extension {self.command} {{", body)
-        body += [line for a in self.arguments for line in a.declaration()]
-        body += ["@OptionGroup var attached: FileOptions", "var files: [String] { attached.file }"] * self.row.files
+            return block(f"extension {self.command}{': TextCommand' * bool(text)} {{", body)
+        body += [line for a in self.arguments if a is not text for line in a.declaration()]
+        body += ["@OptionGroup var attached: FileOptions", "var files: [String] { attached.paths }"] * self.row.files
         body += ["@OptionGroup var copies: CopyOptions"] * self.row.copies + ["@OptionGroup var target: VerbOptions"]
-        if len(texts := [a.name for a in self.arguments if a.is_text]) > 1:
+        body += ["@OptionGroup var text: TextOptions<Self>"] * bool(text)
+        if len(texts := ["text.given" if a is text else a.name for a in self.arguments if a.is_text]) > 1:
             body += [f"func validate() throws {{ try Texts.checkStandardInput({', '.join(texts)}) }}"]
-        body += block("func action() throws -> CaseOperation {", [self.call(Argument.from_option) + ".inCopy(copies)" * self.row.copies])
-        return block(f"struct {self.command}: CaseVerb {{", body)
+        call = self.call(lambda a: "try text.read()" if a is text else a.from_option())
+        body += block("func action() throws -> CaseOperation {", [call + ".inCopy(copies)" * self.row.copies])
+        return block(f"struct {self.command}: CaseVerb{', TextCommand' * bool(text)} {{", body)
+
+    def former_names(self):
+        """The names in the protocol, which casectl accepts too, and today's."""
+        pairs = [(self.label, self.verb)] * bool(self.row.verb) + [(f"{self.verb} --file", "--attach")] * self.row.files
+        pairs += [(f"{self.verb} --{a.option}", "--text") for a in self.arguments if a is self.text and a.option != "text"]
+        return [f'"case {old}": "{new}"' for old, new in pairs]
 
     def button(self):
         b = self.row.button
@@ -158,7 +171,8 @@ def sources():
     groups = [f'CommandGroup(name: "{group}", subcommands: [{", ".join(a.command + ".self" for a in actions if a.row.group == group)}])'
               for group in dict.fromkeys(a.row.group for a in actions)]
     yield file("casectl", ["ArgumentParser", "CaseClient", "CaseModel"],
-               block("extension CaseCommand {", listed("static let verbs = [", groups, "]")), *(a.casectl() for a in actions))
+               block("extension CaseCommand {", listed("static let verbs = [", groups, "]")
+                     + listed("static let formerNames = [", [name for a in actions for name in a.former_names()], "]")), *(a.casectl() for a in actions))
     buttons = [a.button() for a in sorted(actions, key=lambda a: a.row.button.order) if a.row.HasField("button")]
     yield file("CaseDesk", [], block("extension Move {", listed("static let all = [", buttons, "]")))
     checks = ['case nil: throw RequestError("action", "is required, or is not known here")', *(a.check() for a in actions)]

@@ -205,16 +205,16 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage, CustomReflectabl
 /// One action on a case.
 public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
     public enum Action: Hashable, Sendable {
-        /// Write a comment that the customer reads.
+        /// Reply to the customer.
         ///
-        /// If the case waits in a queue, you become its owner, even above your case limit. The mail also
-        /// goes to everyone on the customer's CC list.
+        /// If the case waits in a queue, you become its owner, even above your case limit. The email also
+        /// goes to everyone on the customer's Cc list.
         case comment(PBTextAction)
         /// As a supervisor, answer a waiting case and leave it in its queue.
         ///
         /// Withdrawn in cluster version 5.
         case answerWithoutTaking(PBTextAction)
-        /// Write a note that only staff can read.
+        /// Write an internal note, which only staff can read.
         case note(PBTextAction)
         /// As an AI agent, suggest an answer.
         ///
@@ -223,9 +223,9 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         case draft(PBTextAction)
         /// Ask the customer a question; the case waits for the answer.
         case requestInfo(PBQuestionAction)
-        /// Mail a message of the case, with its files, to a third party.
+        /// Email a message and its attachments to a third party.
         ///
-        /// The mail is kept as a note. Replies come back into the case; the customer sees neither.
+        /// The email is kept as an internal note. Replies come back into the case; the customer sees neither.
         case forward(PBForwardAction)
         /// As the customer, rate a case that has ended. Works once.
         case submitSurvey(Survey)
@@ -235,26 +235,26 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         case accept(PBEmptyAction)
         /// Give back a case that was offered to you.
         case decline(PBReasonAction)
-        /// Take a case and start work on it.
+        /// Assign a case to yourself and start work on it.
         ///
         /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
         case assignToMe(PBTakeAction)
         /// Escalate a case to a queue, a team or a supervisor.
         case escalate(PBEscalateAction)
-        /// Move a case to another queue, with the status new.
+        /// Transfer a case to another queue, with the status new.
         ///
-        /// `take-back` can undo the move within ten minutes, unless work on the case has begun.
+        /// `take-back` can undo the transfer within ten minutes, unless work on the case has begun.
         case transferToQueue(PBQueueAction)
-        /// Offer your case to another agent.
+        /// Transfer your case to another agent.
         case transferToAgent(PBAgentAction)
-        /// As a supervisor, give a case to any agent, even above their case limit.
+        /// As a supervisor, assign a case to any agent, even above their case limit.
         case reassign(PBAgentAction)
-        /// Undo your move of a case to another queue.
+        /// Undo your transfer of a case to another queue.
         ///
         /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
         /// begun.
         case takeBack(PBEmptyAction)
-        /// As a supervisor, clear the alert that a case needs help.
+        /// As a supervisor, dismiss a case's supervisor alert.
         case helped(PBEmptyAction)
         /// Put a case on hold for an internal reason.
         case park(PBParkAction)
@@ -283,13 +283,13 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         case close(PBTextAction)
         /// As the customer, close a resolved case and remove it from your page.
         case withdraw(PBEmptyAction)
-        /// Put a case into the bin.
+        /// Move a case to the trash.
         ///
-        /// Only supervisors see the bin. They can restore the case for 30 days, after which it is
+        /// Only supervisors see the trash. They can restore the case for 30 days, after which it is
         /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
         /// may delete any case.
         case delete(PBReasonAction)
-        /// As a supervisor, restore a case from the bin.
+        /// As a supervisor, restore a case from the trash.
         ///
         /// If its owner has left meanwhile, the case waits in its queue.
         case restore(PBEmptyAction)
@@ -297,20 +297,20 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         ///
         /// The audit trail and the statistics are kept. Running nodes erase the contents within a
         /// minute; a node that is down does so when it returns. If a message was split off into another
-        /// case, erase that case too.
+        /// case, erase that case too. The reason is kept: leave names out.
         case erase(PBReasonAction)
         /// Change a case's fields; the others keep their values.
         case update(PBUpdateAction)
-        /// Adds a tag.
+        /// Add a tag.
         case addTag(PBTextAction)
-        /// Removes a tag.
+        /// Remove a tag.
         case removeTag(PBTextAction)
         /// Link a case to another one.
         case link(PBCaseLink)
         /// Set the role of another sender in a case.
         ///
-        /// Mail from a `customer` (the customer at another address) or a `participant` can change the
-        /// case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as
+        /// Email from a `customer` (the customer at another address) or a `participant` can change the
+        /// case's status. Participants also get a copy of each reply. Email from a `machine` is stored as
         /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
         /// access.
         case markSender(Sender)
@@ -318,7 +318,7 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         ///
         /// The message's sender becomes the new case's customer. The result refers to the new case.
         case split(PBSplitAction)
-        /// As a reviewer, grade a case and add remarks. The customer sees neither.
+        /// As a reviewer, rate a case and add remarks. The customer sees neither.
         case review(Review)
     }
 

@@ -3,10 +3,10 @@
 import CaseAPI
 
 extension CaseOperation {
-    /// Write a comment that the customer reads.
+    /// Reply to the customer.
     ///
-    /// If the case waits in a queue, you become its owner, even above your case limit. The mail also
-    /// goes to everyone on the customer's CC list.
+    /// If the case waits in a queue, you become its owner, even above your case limit. The email also
+    /// goes to everyone on the customer's Cc list.
     public static func comment(_ text: String) -> CaseOperation {
         CaseOperation(.comment(.with {
             $0.text = text
@@ -22,7 +22,7 @@ extension CaseOperation {
         }))
     }
 
-    /// Write a note that only staff can read.
+    /// Write an internal note, which only staff can read.
     public static func note(_ text: String) -> CaseOperation {
         CaseOperation(.note(.with {
             $0.text = text
@@ -47,9 +47,9 @@ extension CaseOperation {
         }))
     }
 
-    /// Mail a message of the case, with its files, to a third party.
+    /// Email a message and its attachments to a third party.
     ///
-    /// The mail is kept as a note. Replies come back into the case; the customer sees neither.
+    /// The email is kept as an internal note. Replies come back into the case; the customer sees neither.
     public static func forward(to: String, text: String, entry: UInt64 = 0) -> CaseOperation {
         CaseOperation(.forward(.with {
             $0.to = to
@@ -81,7 +81,7 @@ extension CaseOperation {
         }))
     }
 
-    /// Take a case and start work on it.
+    /// Assign a case to yourself and start work on it.
     ///
     /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
     public static func takeOver(from: String) -> CaseOperation {
@@ -90,9 +90,9 @@ extension CaseOperation {
         }))
     }
 
-    /// Move a case to another queue, with the status new.
+    /// Transfer a case to another queue, with the status new.
     ///
-    /// `take-back` can undo the move within ten minutes, unless work on the case has begun.
+    /// `take-back` can undo the transfer within ten minutes, unless work on the case has begun.
     public static func transfer(toQueue queue: String, reason: String = "") -> CaseOperation {
         CaseOperation(.transferToQueue(.with {
             $0.queue = queue
@@ -100,7 +100,7 @@ extension CaseOperation {
         }))
     }
 
-    /// Offer your case to another agent.
+    /// Transfer your case to another agent.
     public static func transfer(toAgent agent: String, reason: String = "") -> CaseOperation {
         CaseOperation(.transferToAgent(.with {
             $0.agent = agent
@@ -108,7 +108,7 @@ extension CaseOperation {
         }))
     }
 
-    /// As a supervisor, give a case to any agent, even above their case limit.
+    /// As a supervisor, assign a case to any agent, even above their case limit.
     public static func reassign(to agent: String, reason: String = "") -> CaseOperation {
         CaseOperation(.reassign(.with {
             $0.agent = agent
@@ -116,13 +116,13 @@ extension CaseOperation {
         }))
     }
 
-    /// Undo your move of a case to another queue.
+    /// Undo your transfer of a case to another queue.
     ///
     /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
     /// begun.
     public static let takeBack = CaseOperation(.takeBack(.init()))
 
-    /// As a supervisor, clear the alert that a case needs help.
+    /// As a supervisor, dismiss a case's supervisor alert.
     public static let helped = CaseOperation(.helped(.init()))
 
     /// Put a case on hold for an internal reason.
@@ -194,9 +194,9 @@ extension CaseOperation {
     /// As the customer, close a resolved case and remove it from your page.
     public static let withdraw = CaseOperation(.withdraw(.init()))
 
-    /// Put a case into the bin.
+    /// Move a case to the trash.
     ///
-    /// Only supervisors see the bin. They can restore the case for 30 days, after which it is
+    /// Only supervisors see the trash. They can restore the case for 30 days, after which it is
     /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
     /// may delete any case.
     public static func delete(reason: String) -> CaseOperation {
@@ -205,7 +205,7 @@ extension CaseOperation {
         }))
     }
 
-    /// As a supervisor, restore a case from the bin.
+    /// As a supervisor, restore a case from the trash.
     ///
     /// If its owner has left meanwhile, the case waits in its queue.
     public static let restore = CaseOperation(.restore(.init()))
@@ -214,21 +214,21 @@ extension CaseOperation {
     ///
     /// The audit trail and the statistics are kept. Running nodes erase the contents within a
     /// minute; a node that is down does so when it returns. If a message was split off into another
-    /// case, erase that case too.
+    /// case, erase that case too. The reason is kept: leave names out.
     public static func erase(reason: String) -> CaseOperation {
         CaseOperation(.erase(.with {
             $0.reason = reason
         }))
     }
 
-    /// Adds a tag.
+    /// Add a tag.
     public static func addTag(_ text: String) -> CaseOperation {
         CaseOperation(.addTag(.with {
             $0.text = text
         }))
     }
 
-    /// Removes a tag.
+    /// Remove a tag.
     public static func removeTag(_ text: String) -> CaseOperation {
         CaseOperation(.removeTag(.with {
             $0.text = text
@@ -245,8 +245,8 @@ extension CaseOperation {
 
     /// Set the role of another sender in a case.
     ///
-    /// Mail from a `customer` (the customer at another address) or a `participant` can change the
-    /// case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as
+    /// Email from a `customer` (the customer at another address) or a `participant` can change the
+    /// case's status. Participants also get a copy of each reply. Email from a `machine` is stored as
     /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
     /// access.
     public static func markSender(_ address: String, as kind: SenderKind) -> CaseOperation {
@@ -262,7 +262,7 @@ extension CaseOperation {
         }))
     }
 
-    /// As a reviewer, grade a case and add remarks. The customer sees neither.
+    /// As a reviewer, rate a case and add remarks. The customer sees neither.
     public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
         CaseOperation(.review(.init(mark: mark, remarks: remarks)))
     }

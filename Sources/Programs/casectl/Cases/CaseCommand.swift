@@ -6,13 +6,13 @@ struct CaseCommand: AsyncParsableCommand {
         commandName: "case",
         abstract: "Create, read and work on cases.",
         discussion: """
-            Pass a text as an option's value, or pass a single dash to read it from standard input.
+            A text is the last argument, or the value of --text. A single dash reads it from standard input.
 
             EXAMPLES
-              casectl case create --message - --requester-address eva@example.com < letter.txt
-              casectl case show 0H5K2N8QT40V7
-              casectl case propose-solution 0H5K2N8QT40V7 --note "Reset" --message "Try again"
-              casectl case close 0H5K2N8QT40V7 --notes "Duplicate" --expect-version 4
+              casectl case create - --requester-address eva@example.com < letter.txt
+              casectl case show ID
+              casectl case resolve ID "Try again" --note "Reset"
+              casectl case close ID "Duplicate" --expect-version 4
             """,
         groupedSubcommands: [
             CommandGroup(

@@ -24,7 +24,7 @@ extension Session {
         lines.add("team", record.team)
         lines.add("priority", label(record.priority))
         lines.add("requester", Self.people(record.requester))
-        lines.add("in copy", record.copies.joined(separator: ", "))
+        lines.add("cc", record.copies.joined(separator: ", "))
         lines.add("channel", label(record.channel))
         for fact in record.channelInfo { lines.add("  \(fact.name)", fact.value) }
         lines.add("tags", record.tags.joined(separator: ", "))
@@ -36,7 +36,7 @@ extension Session {
             lines.add("escalated for", escalation.reason)
         }
         for call in record.helpCalls {
-            lines.add("needs help", "\(call.reason.label) since \(Times.text(call.since))")
+            lines.add("supervisor alert", "\(call.reason.label) since \(Times.text(call.since))")
         }
         lines.add("parked for", record.parkedReason)
         if let externalWait = record.externalWait {
@@ -47,11 +47,11 @@ extension Session {
         lines.add("first response", Times.text(record.firstResponseAt))
         lines.add("resolved", Times.text(record.resolvedAt))
         lines.add("due", Times.text(record.dueAt))
-        lines.add("answer promised by", Times.text(record.answerDue))
-        lines.add("solution promised by", Times.text(record.solutionDue))
+        lines.add("response SLA target", Times.text(record.answerDue))
+        lines.add("resolution SLA target", Times.text(record.solutionDue))
         lines.add("closed", Times.text(record.closedAt))
         lines.add("archived", Times.text(record.archivedAt))
-        for delivery in record.deliveries { lines.add("on its way", delivery.text) }
+        for delivery in record.deliveries { lines.add("sending", delivery.text) }
         if let draft = record.draft { lines.add("draft by \(draft.by)", draft.text) }
         if record.reopenCount > 0 { lines.add("reopened", "\(record.reopenCount) times") }
         for sender in record.senders {
@@ -103,9 +103,9 @@ extension CaseEscalationTarget {
 }
 
 extension PendingDelivery: ListRow {
-    /// The delivery as text, such as `entry 4 by mail; tried 2 times, again at …: 451 try later`.
+    /// The delivery as text, such as `entry 4 by email; tried 2 times, again at …: 451 try later`.
     var text: String {
-        var text = "entry \(number) by mail\(copy > 0 ? ", copy \(copy)" : "")"
+        var text = "entry \(number) by email\(copy > 0 ? ", copy \(copy)" : "")"
         if tries > 0 { text += "; tried \(tries) times, again at \(Times.text(nextAt))" }
         return problem.isEmpty ? text : "\(text): \(problem)"
     }

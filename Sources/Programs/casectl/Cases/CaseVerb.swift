@@ -25,10 +25,10 @@ struct VerbOptions: ParsableArguments {
 
 /// The options that add or remove Cc recipients, for commands that write to the customer.
 struct CopyOptions: ParsableArguments {
-    @Option(help: "Send it to this mail address in copy as well. May be repeated.")
+    @Option(help: "Also send it to this email address. Repeatable.")
     var cc: [String] = []
 
-    @Option(help: "Leave out this address, which the customer had in copy. May be repeated.")
+    @Option(help: "Leave out this address of the customer's Cc list. Repeatable.")
     var without: [String] = []
 }
 

@@ -1,20 +1,23 @@
 import ArgumentParser
 import CaseClient
 
-struct CreateCommand: AsyncParsableCommand {
+struct CreateCommand: AsyncParsableCommand, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
         abstract: "Create a case.",
         discussion: """
             EXAMPLES
-              casectl case create --message "The door is stuck" --requester-name "Eva Lind"
-              casectl case create --message - --as-owner --channel call --requester-name "Eva"
-              casectl case create --message "Again" --link follow-up-of:0H5K2N8QT40V7
+              casectl case create "The door is stuck" --requester-name "Eva Lind"
+              casectl case create - --as-owner --channel call --requester-name "Eva"
+              casectl case create "Again" --link follow-up-of:ID
             """
     )
 
-    @Option(help: "The first message, or - for standard input. From staff it is an internal note.")
-    var message: String
+    static let textHelp =
+        "The first message. From staff it is an internal note, unless --send is given."
+    static let isTextRequired = true
+
+    @OptionGroup var text: TextOptions<Self>
 
     @Flag(help: "As staff, send the message to the customer.")
     var send = false
@@ -30,7 +33,7 @@ struct CreateCommand: AsyncParsableCommand {
     @Option(help: "The requester's name.")
     var requesterName: String = ""
 
-    @Option(help: "The requester's mail address.")
+    @Option(help: "The requester's email address.")
     var requesterAddress: String = ""
 
     @Option(help: "The requester's number, as +46701234567.")
@@ -57,7 +60,7 @@ struct CreateCommand: AsyncParsableCommand {
     @Option(help: "A link, as follow-up-of:ID or related-to:ID. Repeatable.")
     var link: [String] = []
 
-    @Flag(help: "Take the case immediately: for an agent on a call, or an AI agent.")
+    @Flag(help: "Assign the case to yourself: for an agent on a call, or an AI agent.")
     var asOwner = false
 
     @OptionGroup var attached: FileOptions
@@ -69,9 +72,8 @@ struct CreateCommand: AsyncParsableCommand {
         let fields = try field.map { try NamedValues.read($0, option: "--field") }
         let links = try link.map(Self.readLink)
         try await Session.run(global, key: keyOption.key) { session in
-            let text = try Texts.read(message)
             var new = CaseDraft()
-            new.message = text
+            new.message = try text.read()
             new.title = title
             new.channel = channel
             new.channelInfo = facts
@@ -90,14 +92,14 @@ struct CreateCommand: AsyncParsableCommand {
             )
             if who != CaseRequester() { new.requester = who }
             let options = CaseCallOptions(idempotencyKey: session.key ?? session.client.makeKey())
-            new.files = try await session.upload(attached.file, for: nil, options)
+            new.files = try await session.upload(attached.paths, for: nil, options)
             try session.show(try await session.client.create(new, options: options))
         }
     }
 
     static func readLink(_ text: String) throws -> LinkedCase {
         guard let colon = text.firstIndex(of: ":") else {
-            throw ValidationError("--link: '\(text)' is not kind:ID, as follow-up-of:0H5K2N8QT40V7")
+            throw ValidationError("--link: '\(text)' is not kind:ID, as follow-up-of:ID")
         }
         let kind = try CaseLinkKind.parse(String(text[..<colon]))
         return LinkedCase.with {

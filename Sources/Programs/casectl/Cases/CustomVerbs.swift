@@ -6,20 +6,18 @@ import CaseClient
 // entirely from cases.proto.
 
 struct CommentVerb: CaseVerb {
-    @Option(help: "The text, or - for standard input.")
-    var text: String
-
     /// Withdrawn in cluster version 5.
     @Flag(help: .private)
     var withoutTaking = false
 
     @OptionGroup var attached: FileOptions
-    var files: [String] { attached.file }
+    var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
 
     func action() throws -> CaseOperation {
-        let text = try Texts.read(text)
+        let text = try text.read()
         let said = withoutTaking ? CaseOperation.answerWithoutTaking(text) : .comment(text)
         return said.inCopy(copies)
     }
@@ -40,8 +38,6 @@ struct AssignToMeVerb: AsyncParsableCommand {
 }
 
 struct EscalateVerb: CaseVerb {
-    @Option(help: "The reason. Use - for standard input.")
-    var reason: String
 
     @Option(help: "Escalate to this queue's team.")
     var toQueue: String?
@@ -56,13 +52,14 @@ struct EscalateVerb: CaseVerb {
     var summary: String = ""
 
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
 
     func validate() throws {
         let targets = [toQueue != nil, toTeam != nil, toSupervisor].filter { $0 }.count
         guard targets == 1 else {
             throw ValidationError("say to whom: one of --to-queue, --to-team, --to-supervisor")
         }
-        try Texts.checkStandardInput(reason, summary)
+        try Texts.checkStandardInput(text.given, summary)
     }
 
     func action() throws -> CaseOperation {
@@ -74,40 +71,38 @@ struct EscalateVerb: CaseVerb {
             }
         return .escalate(
             to: whom,
-            reason: try Texts.read(reason),
+            reason: try text.read(),
             summary: try Texts.read(summary)
         )
     }
 }
 
 struct DeleteVerb: CaseVerb {
-    @Option(help: "The reason. Use - for standard input.")
-    var reason: String
 
     /// This flag is ignored and exists only for older scripts. `delete` used to erase a case
-    /// immediately. It now moves the case to the bin, which needs no confirmation.
+    /// immediately. It now moves the case to the trash, which needs no confirmation.
     @Flag(help: .hidden)
     var yes = false
 
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
 
-    func action() throws -> CaseOperation { .delete(reason: try Texts.read(reason)) }
+    func action() throws -> CaseOperation { .delete(reason: try text.read()) }
 }
 
 struct EraseVerb: CaseVerb {
-    @Option(help: "The reason, which is kept: leave names out. Use - for standard input.")
-    var reason: String
 
     @Flag(help: "Do not ask for confirmation.")
     var yes = false
 
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
 
     func action() throws -> CaseOperation {
-        if !yes, reason != "-" {
+        if !yes, text.given != "-" {
             try Terminal.confirm("Erase all that case \(target.caseID) says, for good?")
         }
-        return .erase(reason: try Texts.read(reason))
+        return .erase(reason: try text.read())
     }
 }
 
@@ -120,7 +115,7 @@ struct UpdateVerb: CaseVerb {
 
     @Option(
         help:
-            "The requester's mail address. A new address gets access to what is written from then on."
+            "The requester's email address. A new address gets access to what is written from then on."
     )
     var requesterAddress: String?
 

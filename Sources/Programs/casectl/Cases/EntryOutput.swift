@@ -27,7 +27,7 @@ extension CaseEntry {
 
     /// The name of the entry's action, or the entry's kind if it has no action.
     var title: String {
-        (action.isEmpty ? kind.label : action) + (staffOnly ? " (staff)" : "")
+        (action.isEmpty ? kind.label : action) + (staffOnly ? " (internal)" : "")
     }
 
     /// The entry's message, formatted with its time and sender. Empty if the entry is not a
@@ -37,7 +37,7 @@ extension CaseEntry {
         let writer = linkSentTo.isEmpty ? actor : "by the link sent to \(linkSentTo)"
         let named = interaction.first { $0.name == "from" }?.value ?? writer
         let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
-        let mark = kind == .draft ? " (draft)" : staffOnly ? " (for staff)" : ""
+        let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
         var text = "\n\(Times.text(at))  \(sender)\(mark)\n"
         for line in self.text.split(separator: "\n", omittingEmptySubsequences: false) {
             text += line.isEmpty ? "\n" : "    \(line)\n"
@@ -54,7 +54,7 @@ extension CaseEntry {
             switch (fact.name, fact.value) {
             case ("through", let address): "through \(address)"
             case ("sender", "forged"), ("sender", "own-address"): "unverified sender"
-            case ("answers-our-mail", "no"): "answers none of our mails"
+            case ("answers-our-mail", "no"): "answers none of our emails"
             default: nil
             }
         }

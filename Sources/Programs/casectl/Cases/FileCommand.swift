@@ -1,10 +1,13 @@
 import ArgumentParser
 import CaseClient
-import Foundation
 
 struct FileOptions: ParsableArguments {
-    @Option(help: "A file to attach. Repeatable; 25 MiB in all.", completion: .file()) var file:
-        [String] = []
+    @Option(
+        name: .customLong("attach"),
+        help: .init("A file to attach. Repeatable; 25 MiB in all.", valueName: "path"),
+        completion: .file()
+    )
+    var paths: [String] = []
 }
 
 extension Session {
@@ -28,14 +31,14 @@ extension Session {
 
 struct FileCommand: SessionCommand {
     static let configuration = CommandConfiguration(
-        commandName: "file",
+        commandName: "attachment",
         abstract: "Write an entry's attachment to standard output.",
-        discussion: "EXAMPLE\n  casectl case file 0H5K2N8QT40V7 1 2 > photo.jpg"
+        discussion: "EXAMPLES\n  casectl case attachment ID 1 2 > photo.jpg"
     )
 
     @Argument(help: "The case's id.") var caseID: String
     @Argument(help: "The entry's number, as case history shows it.") var entry: UInt64
-    @Argument(help: "The file's position in the entry, from 1.") var position: UInt32 = 1
+    @Argument(help: "The attachment's position in the entry, from 1.") var position: UInt32 = 1
     @OptionGroup var global: GlobalOptions
 
     func validate() throws {
@@ -50,7 +53,7 @@ struct FileCommand: SessionCommand {
                 index: position - 1,
                 chunk: number
             )
-            try Terminal.write(Data(chunk.content))
+            try Terminal.write(chunk.content)
             guard chunk.more else { return }
         }
     }

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CaseClient
-import Foundation
 import Primitives
 
 struct ShowCommand: SessionCommand {
@@ -13,7 +12,7 @@ struct ShowCommand: SessionCommand {
     @Argument(help: "The case's id; lower case, hyphens and spaces are fine.")
     var caseID: String
 
-    @Flag(help: "Include the whole conversation, with the quoted text in mails.")
+    @Flag(help: "Include the whole conversation, with the quoted text in emails.")
     var full = false
 
     @OptionGroup var staleness: StaleOptions
@@ -57,8 +56,8 @@ struct FilterOptions: ParsableArguments {
     @Option(help: "Only this requester's cases.")
     var requester: String = ""
 
-    @Option(help: "Only cases that need this supervisor's help; me for yourself.")
-    var needsHelpFrom: String = ""
+    @Option(help: "Only cases that have an alert for this supervisor; me for yourself.")
+    var alerted: String = ""
 
     var query: CaseFilter {
         CaseFilter.with {
@@ -68,7 +67,7 @@ struct FilterOptions: ParsableArguments {
             $0.team = team
             $0.owner = owner
             $0.requester = requester
-            $0.needsHelpFrom = needsHelpFrom
+            $0.needsHelpFrom = alerted
         }
     }
 }
@@ -80,7 +79,7 @@ struct ListCommand: SessionCommand {
         discussion: """
             Without --status, lists all cases except deleted ones, which supervisors find with \
             --status deleted. Work lists (by queue, team or owner, or with --order queue or due) \
-            also omit archived cases. --find and --requester list ended cases last, with their end \
+            also omit archived cases. --find and --requester list closed cases last, with their closing \
             date. An agent who searches by a customer's address or number also sees the title and \
             date of that customer's cases in other teams. JSON: one case per line.
 
@@ -88,8 +87,8 @@ struct ListCommand: SessionCommand {
               casectl case list --find "berg invoice"
               casectl case list --find "070-123 45 67"
               casectl case list --owner me --status open --status pending
-              casectl case list --queue support --order queue --limit 20
-              casectl case list --all --output json | jq -r .id
+              casectl case list --queue default --order queue --limit 20
+              casectl case list --all -o json | jq -r .id
             """
     )
 
@@ -111,8 +110,8 @@ struct ListCommand: SessionCommand {
 
     @Option(
         help: """
-            newest, oldest, queue (next to be served first) or due (earliest service-level \
-            deadline first). Default: newest; --find and --requester list ended cases last.
+            newest, oldest, queue (next to be served first) or due (earliest SLA \
+            target first). Default: newest; --find and --requester list closed cases last.
             """
     )
     var order: Order?
@@ -156,10 +155,10 @@ struct ListCommand: SessionCommand {
     }
 
     func run(_ session: Session) async throws {
-        let time = order == .due ? "PROMISED" : "UPDATED"
-        let ended = showsEnds ? ["ENDED"] : []
+        let time = order == .due ? "SLA TARGET" : "UPDATED"
+        let ended = showsEnds ? ["CLOSED"] : []
         var table = Table(
-            ["ID", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended + ["TITLE"]
+            ["ID", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended + ["CUSTOMER", "TITLE"]
         )
         var oldest: Duration?
         var left = all ? Int.max : limit
@@ -201,8 +200,15 @@ struct ListCommand: SessionCommand {
         let ended = showsEnds ? [Times.text(record.closedAt)] : []
         table.add(
             [record.id] + (record.isOutline ? ["", ""] : [status, priority])
-                + [record.queue, record.owner, time] + ended + [record.title]
+                + [record.queue, record.owner, time] + ended + [
+                    Self.customer(record.requester), record.title,
+                ]
         )
+    }
+
+    /// The customer's name, or else the best of what is known about them.
+    private static func customer(_ who: CaseRequester) -> String {
+        [who.name, who.address, who.phone].first { !$0.isEmpty } ?? who.principal.rawValue
     }
 
     /// Whether the table has a column for the closing time. True for searches, because their
@@ -215,7 +221,7 @@ extension CaseListReach {
     fileprivate var text: String {
         let day = Times.text(since).prefix(10)
         return ended
-            ? "there may be more that ended before \(day): --all" : "there may be more: --all"
+            ? "there may be more that were closed before \(day): --all" : "there may be more: --all"
     }
 }
 
@@ -232,7 +238,7 @@ struct HistoryCommand: SessionCommand {
     @Option(help: "Only entries above this number.")
     var after: UInt64 = 0
 
-    @Flag(help: "Show the quoted text in mails, which is hidden by default.")
+    @Flag(help: "Show the quoted text in emails, which is hidden by default.")
     var full = false
 
     @OptionGroup var staleness: StaleOptions
@@ -341,7 +347,7 @@ struct VerifyCommand: SessionCommand {
             "the chain \(verdict): \(found.links) links, \(found.erased) with erased content, "
                 + "head \(head)\n"
         )
-        guard found.valid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
+        guard found.valid else { throw Failure(.someFailed) }
     }
 }
 
@@ -350,8 +356,8 @@ struct RawCommand: SessionCommand {
         commandName: "raw",
         abstract: "Write the raw message that came with an entry to standard output.",
         discussion: """
-            EXAMPLE
-              casectl case raw 0H5K2N8QT40V7 1 > first.eml
+            EXAMPLES
+              casectl case raw ID 1 > first.eml
             """
     )
 
@@ -365,6 +371,6 @@ struct RawCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         let bytes = try await session.client.raw(caseID, entry: number)
-        try Terminal.write(Data(bytes))
+        try Terminal.write(bytes)
     }
 }

@@ -1,6 +1,6 @@
 import ArgumentParser
 import CaseClient
-import Foundation
+import FoundationEssentials
 import Primitives
 
 struct BackupCommand: AsyncParsableCommand {
@@ -13,7 +13,7 @@ struct BackupCommand: AsyncParsableCommand {
 
             EXAMPLES
               export AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=...
-              casectl backup create s3://backups/cases --region eu-north-1 --key-file backup.key
+              casectl backup create s3://backups/cases --key-file backup.key
               casectl backup create /mnt/backup
               casectl backup verify
             """,
@@ -74,12 +74,12 @@ struct BackupCommand: AsyncParsableCommand {
                 backup.target.accessKey = environment["AWS_ACCESS_KEY_ID"] ?? ""
                 backup.secret = environment["AWS_SECRET_ACCESS_KEY"] ?? ""
             } else {
-                backup.target.location = URL(filePath: target).standardizedFileURL.path
+                backup.target.location = Files.absolute(target)
             }
             guard let keyFile else { return backup }
-            if keyFile != "-", !FileManager.default.fileExists(atPath: keyFile) {
+            if keyFile != "-", !Files.exists(keyFile) {
                 let key = (0..<SealedBytes.keyBytes).map { _ in UInt8.random(in: .min ... .max) }
-                try Files.writeSecret(Hex.encode(key) + "\n", to: keyFile)
+                try Files.create(keyFile, with: Hex.encode(key) + "\n")
                 Terminal.note(
                     "A new key is in \(keyFile). Without it the backup can't be restored."
                 )
@@ -192,16 +192,17 @@ extension BackupStatus {
             "target",
             "\(target.location), \(encrypted ? "encrypted" : "not encrypted"), kept for \(TimeSpan(milliseconds: keep))"
         )
+        // These times are in UTC, so that they can be pasted into casenode restore.
         let age = Times.length(UInt64(max(0, Times.now.rawValue - restorableUntil)))
         lines.add(
             "restorable",
             restorableUntil == 0
                 ? "not known yet"
-                : "\(Times.text(restorableFrom)) to \(Times.text(restorableUntil)) (\(age) ago)"
+                : "\(Times.utc(restorableFrom)) to \(Times.utc(restorableUntil)) (\(age) ago)"
         )
-        if gapUntil > 0 { lines.add("GAP", "\(Times.text(gapFrom)) to \(Times.text(gapUntil))") }
+        if gapUntil > 0 { lines.add("GAP", "\(Times.utc(gapFrom)) to \(Times.utc(gapUntil))") }
         if damagedBefore > 0 {
-            lines.add("DAMAGED", "some times before \(Times.text(damagedBefore))")
+            lines.add("DAMAGED", "some times before \(Times.utc(damagedBefore))")
         }
         lines.add("drill", drillText)
         if verifiedAt != drill.finishedAt.rawValue {

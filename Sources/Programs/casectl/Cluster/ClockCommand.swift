@@ -25,7 +25,7 @@ struct ClockCommand: AsyncParsableCommand {
                 carried out (cases close, reminders are sent), and tokens that expire by then stop \
                 working.
 
-                EXAMPLE
+                EXAMPLES
                   casectl cluster status
                   casectl clock accept
                 """

@@ -18,7 +18,7 @@ struct ClusterCommand: AsyncParsableCommand {
             abstract:
                 "Show problems, nodes and replication groups, as the answering node knows them.",
             discussion: """
-                EXAMPLE
+                EXAMPLES
                   casenode &
                   casectl cluster status --wait 30s
                 """
@@ -48,7 +48,9 @@ struct ClusterCommand: AsyncParsableCommand {
             let end = ContinuousClock.now + (try patience())
             while ContinuousClock.now < end {
                 do {
-                    let client = try CaseClient(global.clientConfiguration())
+                    let client = try CaseClient(
+                        Connection(global).clientConfiguration(deadline: global.deadline())
+                    )
                     do {
                         _ = try await client.clusterStatus()
                         return await client.shutdown()

@@ -5,7 +5,7 @@ import CaseClient
 struct OpenCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "open",
-        abstract: "Let a restored or recovered cluster read mailboxes, fire timers and send mail.",
+        abstract: "Let a restored or recovered cluster read mailboxes, fire timers and send email.",
         discussion: """
             It first says what would leave, and at a terminal asks before it goes on. The former \
             cluster must be stopped, or both would answer your customers.
@@ -18,7 +18,7 @@ struct OpenCommand: AsyncParsableCommand {
     @Flag(help: "Only say what would happen.") var dryRun = false
     @Flag(
         help:
-            "Send the mails that were waiting at the restored time, although they may have arrived already."
+            "Send the emails that were waiting at the restored time, although they may have arrived already."
     ) var sendWaiting = false
     @OptionGroup var global: GlobalOptions
 
@@ -79,7 +79,7 @@ struct OpenCommand: AsyncParsableCommand {
         guard mails.count > 0 else { return }
         try session.show(mails.waiting, columns: "case_id", "entry", "since", "tries", "problem")
         if mails.count > mails.waiting.count {
-            try Terminal.write("casectl mail list shows more\n")
+            try Terminal.write("casectl email list shows more\n")
         }
     }
 }

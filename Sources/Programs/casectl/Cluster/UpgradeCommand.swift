@@ -14,7 +14,7 @@ struct UpgradeCommand: SessionCommand {
             version they behave as the old program did, and you can go back in the same way. \
             Afterwards the old program does not start.
 
-            EXAMPLE
+            EXAMPLES
               casectl cluster upgrade --dry-run
               casectl cluster upgrade
             """

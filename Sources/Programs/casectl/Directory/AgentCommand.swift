@@ -8,10 +8,10 @@ struct AgentCommand: AsyncParsableCommand {
         abstract: "Agents, supervisors and other staff in the directory.",
         discussion: """
             EXAMPLES
-              casectl agent add anna --team support --maximum 5 --display-name "Anna Berg"
-              casectl agent add triage-bot --role ai-agent --queue support
+              casectl agent add anna --maximum 5 --display-name "Anna Berg"
+              casectl agent add triage-bot --role ai-agent --queue default
               casectl agent presence available
-              casectl agent relieve anna --reason "ill today"
+              casectl agent relieve anna "ill today"
               casectl token issue anna
             """,
         subcommands: AgentOptions.commands + [
@@ -20,7 +20,7 @@ struct AgentCommand: AsyncParsableCommand {
         ]
     )
 
-    struct Relieve: SessionCommand {
+    struct Relieve: SessionCommand, TextCommand {
         static let configuration = CommandConfiguration(
             commandName: "relieve",
             abstract: "Return all of an agent's cases to their queues, or to a colleague.",
@@ -39,12 +39,15 @@ struct AgentCommand: AsyncParsableCommand {
         )
         var to: String?
 
-        @Option(help: "The reason, recorded in each case.")
-        var reason: String = ""
+        static let textHelp = "The reason, recorded in each case."
+        static let isTextRequired = false
+
+        @OptionGroup var text: TextOptions<Self>
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
+            let reason = try text.read()
             var receipts: [CommandReceipt] = []
             var failure: CaseClientError?
             do throws(CaseClientError) {

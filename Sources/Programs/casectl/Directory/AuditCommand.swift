@@ -7,7 +7,7 @@ import Primitives
 struct AuditCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "audit",
-        abstract: "Show who changed settings, queues, people and tokens.",
+        abstract: "The audit log: who changed settings, queues, people and tokens.",
         discussion: """
             The changes form a hash chain, like the entries of a case (see casectl case verify). \
             To undo a removal, use casectl queue restore, team restore or agent restore. Needs an \
@@ -15,7 +15,7 @@ struct AuditCommand: AsyncParsableCommand {
 
             EXAMPLES
               casectl audit list
-              casectl audit list --limit 500 --output json
+              casectl audit list --limit 500 -o json
               casectl audit verify
             """,
         subcommands: [List.self, Verify.self],
@@ -79,7 +79,7 @@ struct AuditCommand: AsyncParsableCommand {
                 ]),
                 "the chain \(verdict): \(found.count) changes, head \(head)\n"
             )
-            guard isValid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
+            guard isValid else { throw Failure(.someFailed) }
         }
     }
 }

@@ -87,25 +87,28 @@ extension Session {
     }
 
     /// Prints a list as a table, or as one JSON object per line.
-    func show(rows: [JSONValue], _ table: Table) throws {
-        switch format {
-        case .table: try Terminal.write(table.text)
-        case .json: for row in rows { try Terminal.write(row.text + "\n") }
-        }
-    }
+    func show(rows: [JSONValue], _ table: Table) throws { try format.show(rows, table) }
 
     /// Prints a list. `columns` names the fields that appear in table output.
     func show(_ list: [some ListRow], columns: String...) throws {
-        let rows = list.map(\.json)
+        try format.show(list.map(\.json), columns: columns)
+    }
+}
+
+extension OutputFormat {
+    fileprivate func show(_ rows: [JSONValue], _ table: Table) throws {
+        try Terminal.write(self == .table ? table.text : rows.map { $0.text + "\n" }.joined())
+    }
+
+    /// Prints one JSON object per line, or a table of the members that `columns` names.
+    func show(_ rows: [JSONValue], columns: [String]) throws {
         var table = Table(columns.map { JSONValue.Member($0, .null).title.uppercased() })
         for row in rows {
             table.add(
-                columns.map { column in
-                    row.members.first { $0.name == column }?.value.cell ?? ""
-                }
+                columns.map { name in row.members.first { $0.name == name }?.value.cell ?? "" }
             )
         }
-        try show(rows: rows, table)
+        try show(rows, table)
     }
 }
 
@@ -117,7 +120,7 @@ protocol ListRow {
 
 extension JSONValue {
     /// The members of an object. Empty for any other JSON value.
-    fileprivate var members: [Member] {
+    var members: [Member] {
         guard case .object(let members) = self else { return [] }
         return members
     }
@@ -128,6 +131,7 @@ extension JSONValue {
         case .null: ""
         case .bool(let value): value ? "yes" : "no"
         case .string(let text): text
+        case .time(let time): Times.text(time)
         case .array(let values): values.map(\.cell).joined(separator: ", ")
         case .number, .unsigned, .decimal, .object: text
         }

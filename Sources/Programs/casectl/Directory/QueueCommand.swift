@@ -6,10 +6,10 @@ struct QueueCommand: AsyncParsableCommand {
         commandName: "queue",
         abstract: "Queues in the directory.",
         discussion: """
-            EXAMPLE
-              casectl queue add billing --team finance --address billing@example.com
-              casectl queue set billing --service-level "first-answer 4h" --service-level "urgent first-answer 30m" \
-                  --hours "mon-fri 08:00-17:00" --zone Europe/Stockholm --holiday 2026-12-25
+            EXAMPLES
+              casectl queue add billing --address billing@example.com
+              casectl queue set billing --service-level "first-answer 4h"
+              casectl queue set billing --hours "mon-fri 08:00-17:00" --holiday 2026-12-25
             """,
         subcommands: QueueOptions.commands + [
             BringBackCommand<Self>.self
@@ -20,7 +20,7 @@ struct QueueCommand: AsyncParsableCommand {
 
 private struct QueueOptions: EntryOptions {
     static let noun = "a queue"
-    static let removal = "Remove a queue whose cases have all ended. The default queue stays."
+    static let removal = "Remove a queue whose cases are all closed. The default queue stays."
 
     @Option(
         help:
@@ -28,16 +28,16 @@ private struct QueueOptions: EntryOptions {
     )
     var team: String?
 
-    @Option(help: "A mail address, number or widget whose contacts wait here. Repeatable.")
+    @Option(help: "An email address, number or widget whose contacts wait here. Repeatable.")
     var address: [String] = []
 
     @Flag(inversion: .prefixedNo, help: "A public comment by the owner makes the case pending.")
     var commentPends: Bool?
 
-    @Flag(inversion: .prefixedNo, help: "Acknowledge each mail that opens a case.")
+    @Flag(inversion: .prefixedNo, help: "Acknowledge each email that opens a case.")
     var acknowledge: Bool?
 
-    @Option(help: "The signature below each answer by mail.")
+    @Option(help: "The signature below each reply by email.")
     var signature: String?
 
     @Option(help: "Offer cases only to agents with this skill. Repeatable.")
@@ -66,7 +66,7 @@ private struct QueueOptions: EntryOptions {
 
     @Option(
         help: """
-            A promise to customers, in opening hours: "first-answer 4h", "next-answer 8h", \
+            An SLA target, in opening hours: "first-answer 4h", "next-answer 8h", \
             "solution 40h", or for one priority "urgent first-answer 30m". Repeatable.
             """
     )
@@ -92,16 +92,17 @@ private struct QueueOptions: EntryOptions {
     var zone: String?
 
     @Flag(
+        name: .customLong("alert"),
         inversion: .prefixedNo,
         help: """
-            Notify supervisors when an answer or a solution is late; the owner keeps the case. \
-            Urgent cases always notify them immediately.
+            Alert supervisors when a reply or a resolution is overdue; the owner keeps the case. \
+            Urgent cases always alert them immediately.
             """
     )
     var callForHelp: Bool?
 
-    @Option(help: "A supervisor to call for help. Repeatable. Default: all of the team's.")
-    var helper: [String] = []
+    @Option(help: "A supervisor to alert. Repeatable. Default: all of the team's.")
+    var supervisor: [String] = []
 
     @Option(
         help: """
@@ -150,7 +151,7 @@ private struct QueueOptions: EntryOptions {
         if !holiday.isEmpty { entry.holidays = holiday.given }
         if let zone { entry.zone = zone }
         if let callForHelp { entry.callsForHelp = callForHelp }
-        if !helper.isEmpty { entry.helpers = helper.given }
+        if !supervisor.isEmpty { entry.helpers = supervisor.given }
         if let absentTime { entry.absentTime = absentTime }
         if let remindAfter { entry.remindAfter = remindAfter }
         if let reminder { entry.reminder = reminder }

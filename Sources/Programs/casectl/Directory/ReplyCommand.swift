@@ -1,36 +1,39 @@
 import ArgumentParser
 import CaseClient
 
-/// Commands that manage canned replies.
+/// Commands that manage saved replies.
 struct ReplyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "reply",
+        commandName: "saved-reply",
         abstract: "Manage saved replies, which staff can choose from at the desk.",
         discussion: """
             {customer} and {agent} in a text are replaced by their names. Needs a supervisor's or \
             an admin's token.
 
-            EXAMPLE
-              casectl reply set "Restart the router" --text "Hello {customer}! Please restart ..."
+            EXAMPLES
+              casectl saved-reply set Restart "Hello {customer}! Please restart it."
             """,
         subcommands: [Set.self, List.self, Remove.self]
     )
 
-    struct Set: AsyncParsableCommand {
+    struct Set: AsyncParsableCommand, TextCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Add a reply, or change its text."
+            abstract: "Add a saved reply, or change its text."
         )
 
-        @Option(help: "The reply's text, or - for standard input.")
-        var text: String
+        static let textHelp = "The reply's text."
+        static let isTextRequired = true
 
         @OptionGroup var target: NameOptions
+        @OptionGroup var text: TextOptions<Self>
 
         func run() async throws {
-            let text = try Texts.read(text)
-            guard !text.isEmpty else { throw ValidationError("--text: is empty; see reply remove") }
-            try await target.change("is a reply") { session, name in
+            let text = try text.read()
+            guard !text.isEmpty else {
+                throw ValidationError("the text is empty: use saved-reply remove")
+            }
+            try await target.change("is a saved reply") { session, name in
                 let reply = StandardReply.with {
                     $0.name = name
                     $0.text = text
@@ -43,7 +46,7 @@ struct ReplyCommand: AsyncParsableCommand {
     struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List replies."
+            abstract: "List saved replies."
         )
 
         @OptionGroup var global: GlobalOptions
@@ -56,7 +59,7 @@ struct ReplyCommand: AsyncParsableCommand {
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove",
-            abstract: "Remove a reply."
+            abstract: "Remove a saved reply."
         )
 
         @OptionGroup var target: NameOptions

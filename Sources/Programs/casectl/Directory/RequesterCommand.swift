@@ -7,8 +7,7 @@ struct RequesterCommand: AsyncParsableCommand {
         commandName: "requester",
         abstract: "Customers in the directory, with their verified addresses and numbers.",
         discussion: """
-            Mail from a verified address, and a call from a verified number, is this requester's own
-            word.
+            Email from a verified address, and a call from a verified number, count as the customer's own.
 
             EXAMPLES
               casectl requester add eva --address eva@example.com --phone +46701234567
@@ -23,7 +22,7 @@ private struct RequesterOptions: EntryOptions {
     static let noun = "a requester"
     static let removal = "Remove a requester: their tokens are revoked, their cases stay."
 
-    @Option(help: "A verified mail address. Repeatable.")
+    @Option(help: "A verified email address. Repeatable.")
     var address: [String] = []
 
     @Option(help: "A verified number, as +46701234567. Repeatable.")

@@ -9,8 +9,8 @@ struct TokenCommand: AsyncParsableCommand {
         discussion: """
             EXAMPLES
               casectl token issue anna --to anna.token
-              casectl token issue eva --lifetime 30d --output json
-              casectl token issue eva --once      # for the desk: signs her in, in one browser
+              casectl token issue eva --lifetime 30d -o json
+              casectl token issue eva --once      # one sign-in at the desk
 
             A browser that signs in gets a session, which "token list" shows as well. It ends \
             after 30 days, at "Sign out", or when you revoke the session or the token that started \
@@ -52,7 +52,9 @@ struct TokenCommand: AsyncParsableCommand {
         func run() async throws {
             try await Session.run(global, key: keyOption.key) { session in
                 // Check the path first, to avoid issuing a token whose secret can't be saved.
-                if let to { try Files.requireAbsent(to) }
+                if let to, Files.exists(to) {
+                    throw Failure(.badInput, "\(to): already exists", hints: ["name a new file"])
+                }
                 let token = try await session.client.issueToken(
                     for: principal,
                     lifetime: lifetime,
@@ -66,7 +68,7 @@ struct TokenCommand: AsyncParsableCommand {
                             + "again: revoke it and issue another"
                     )
                 }
-                if let to { try Files.writeSecret(token.secret + "\n", to: to) }
+                if let to { try Files.create(to, with: token.secret + "\n") }
                 let json = JSONValue.object([
                     .init("id", .string(token.tokenID)),
                     .init("principal", .string(principal)),

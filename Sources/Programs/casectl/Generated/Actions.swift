@@ -12,129 +12,171 @@ extension CaseCommand {
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, RestoreVerb.self, EraseVerb.self]),
         CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, ReviewVerb.self])
     ]
+    static let formerNames = [
+        "case comment --file": "--attach",
+        "case answer-without-taking --file": "--attach",
+        "case note --file": "--attach",
+        "case request-info --file": "--attach",
+        "case forward --file": "--attach",
+        "case submit-survey": "survey",
+        "case assign --reason": "--text",
+        "case decline --reason": "--text",
+        "case escalate --reason": "--text",
+        "case transfer-to-queue": "transfer-queue",
+        "case transfer-queue --reason": "--text",
+        "case transfer-to-agent": "transfer-agent",
+        "case transfer-agent --reason": "--text",
+        "case reassign --reason": "--text",
+        "case helped": "dismiss-alert",
+        "case park --reason": "--text",
+        "case wait-for-external": "wait-external",
+        "case wait-external --reason": "--text",
+        "case propose-solution": "resolve",
+        "case resolve --file": "--attach",
+        "case resolve --message": "--text",
+        "case reject-solution --reason": "--text",
+        "case thanks": "no-reply-needed",
+        "case reopen --reason": "--text",
+        "case close --notes": "--text",
+        "case delete --reason": "--text",
+        "case erase --reason": "--text",
+        "case add-tag": "tag",
+        "case tag --tag": "--text",
+        "case remove-tag": "untag",
+        "case untag --tag": "--text",
+        "case review --remarks": "--text"
+    ]
 }
 
-extension CommentVerb {
+extension CommentVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "comment",
-        abstract: "Write a comment that the customer reads.",
-        discussion: "If the case waits in a queue, you become its owner, even above your case limit. The mail also goes to everyone on the customer's CC list.\n\nEXAMPLES\n  casectl case comment 0H5K2N8QT40V7 --text \"We are looking into it\"\n  casectl case comment 0H5K2N8QT40V7 --text Done --cc caretaker@example.net\n  casectl case comment 0H5K2N8QT40V7 --text - < answer.txt"
+        abstract: "Reply to the customer.",
+        discussion: "If the case waits in a queue, you become its owner, even above your case limit. The email also goes to everyone on the customer's Cc list.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID - < answer.txt"
     )
+    static let textHelp = "The text."
+    static let isTextRequired = true
 }
 
-struct AnswerWithoutTakingVerb: CaseVerb {
+struct AnswerWithoutTakingVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "answer-without-taking",
         abstract: "As a supervisor, answer a waiting case and leave it in its queue.",
         discussion: "Withdrawn in cluster version 5.",
         shouldDisplay: false
     )
-    @Option(name: .customLong("text"), help: .init("The text. Use - for standard input.", valueName: "text"))
-    var text: String
+    static let textHelp = "The text."
+    static let isTextRequired = true
     @OptionGroup var attached: FileOptions
-    var files: [String] { attached.file }
+    var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .answerWithoutTaking(try Texts.read(text)).inCopy(copies)
+        .answerWithoutTaking(try text.read()).inCopy(copies)
     }
 }
 
-struct NoteVerb: CaseVerb {
+struct NoteVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "note",
-        abstract: "Write a note that only staff can read."
+        abstract: "Write an internal note, which only staff can read."
     )
-    @Option(name: .customLong("text"), help: .init("The text. Use - for standard input.", valueName: "text"))
-    var text: String
+    static let textHelp = "The text."
+    static let isTextRequired = true
     @OptionGroup var attached: FileOptions
-    var files: [String] { attached.file }
+    var files: [String] { attached.paths }
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .note(try Texts.read(text))
+        .note(try text.read())
     }
 }
 
-struct DraftVerb: CaseVerb {
+struct DraftVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "draft",
         abstract: "As an AI agent, suggest an answer.",
         discussion: "Staff see it beside the answer field until the next draft or answer. The customer never sees it."
     )
-    @Option(name: .customLong("text"), help: .init("The text. Use - for standard input.", valueName: "text"))
-    var text: String
+    static let textHelp = "The text."
+    static let isTextRequired = true
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .draft(try Texts.read(text))
+        .draft(try text.read())
     }
 }
 
-struct RequestInfoVerb: CaseVerb {
+struct RequestInfoVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "request-info",
         abstract: "Ask the customer a question; the case waits for the answer."
     )
-    @Option(name: .customLong("text"), help: .init("The question. Use - for standard input.", valueName: "text"))
-    var text: String
+    static let textHelp = "The question."
+    static let isTextRequired = true
     @Flag(name: .customLong("keep-open"), help: .private)
     var keepOpen: Bool = false
     @OptionGroup var attached: FileOptions
-    var files: [String] { attached.file }
+    var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .requestInfo(try Texts.read(text), keepOpen: keepOpen).inCopy(copies)
+        .requestInfo(try text.read(), keepOpen: keepOpen).inCopy(copies)
     }
 }
 
-struct ForwardVerb: CaseVerb {
+struct ForwardVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "forward",
-        abstract: "Mail a message of the case, with its files, to a third party.",
-        discussion: "The mail is kept as a note. Replies come back into the case; the customer sees neither."
+        abstract: "Email a message and its attachments to a third party.",
+        discussion: "The email is kept as an internal note. Replies come back into the case; the customer sees neither."
     )
+    static let textHelp = "Your own text, above the forwarded message."
+    static let isTextRequired = true
     @Option(name: .customLong("to"), help: .init("The third party's mail address.", valueName: "to"))
     var to: String
-    @Option(name: .customLong("text"), help: .init("Your own text, above the forwarded message. Use - for standard input.", valueName: "text"))
-    var text: String
     @Option(name: .customLong("entry"), help: .init("The number of the message to forward; 0 sends only your text. Internal notes are refused.", valueName: "entry"))
     var entry: UInt64 = 0
     @OptionGroup var attached: FileOptions
-    var files: [String] { attached.file }
+    var files: [String] { attached.paths }
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .forward(to: to, text: try Texts.read(text), entry: entry)
+        .forward(to: to, text: try text.read(), entry: entry)
     }
 }
 
-struct SubmitSurveyVerb: CaseVerb {
+struct SubmitSurveyVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "survey",
-        abstract: "As the customer, rate a case that has ended. Works once.",
-        aliases: ["submit-survey"]
+        abstract: "As the customer, rate a case that has ended. Works once."
     )
+    static let textHelp = "An optional comment."
+    static let isTextRequired = false
     @Option(name: .customLong("rating"), help: .init("The rating, from 1 to 5.", valueName: "rating"))
     var rating: UInt8
-    @Option(name: .customLong("text"), help: .init("An optional comment. Use - for standard input.", valueName: "text"))
-    var text: String = ""
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .submitSurvey(rating: rating, text: try Texts.read(text))
+        .submitSurvey(rating: rating, text: try text.read())
     }
 }
 
-struct AssignVerb: CaseVerb {
+struct AssignVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "assign",
         abstract: "Offer a waiting case to an agent."
     )
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
     @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
     var agent: String
-    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
-    var reason: String = ""
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .assign(to: agent, reason: try Texts.read(reason))
+        .assign(to: agent, reason: try text.read())
     }
 }
 
@@ -149,88 +191,91 @@ struct AcceptVerb: CaseVerb {
     }
 }
 
-struct DeclineVerb: CaseVerb {
+struct DeclineVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "decline",
         abstract: "Give back a case that was offered to you."
     )
-    @Option(name: .customLong("reason"), help: .init("The reason. Use - for standard input.", valueName: "reason"))
-    var reason: String = ""
+    static let textHelp = "The reason."
+    static let isTextRequired = false
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .decline(reason: try Texts.read(reason))
+        .decline(reason: try text.read())
     }
 }
 
 extension AssignToMeVerb {
     static let configuration = CommandConfiguration(
-        commandName: "take",
-        abstract: "Take a case and start work on it.",
-        discussion: "A case can be taken from its queue, from an AI agent, or from a colleague who is offline.",
-        aliases: ["assign-to-me"]
+        commandName: "assign-to-me",
+        abstract: "Assign a case to yourself and start work on it.",
+        discussion: "A case can be taken from its queue, from an AI agent, or from a colleague who is offline."
     )
 }
 
-extension EscalateVerb {
+extension EscalateVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "escalate",
         abstract: "Escalate a case to a queue, a team or a supervisor.",
-        discussion: "EXAMPLES\n  casectl case escalate 0H5K2N8QT40V7 --to-team second-line --reason \"Needs a refund\"\n  casectl case escalate 0H5K2N8QT40V7 --to-supervisor --reason Threat --summary -"
+        discussion: "EXAMPLES\n  casectl case escalate ID --to-team second-line \"Needs a refund\"\n  casectl case escalate ID --to-supervisor Threat --summary -"
     )
+    static let textHelp = "The reason."
+    static let isTextRequired = true
 }
 
-struct TransferToQueueVerb: CaseVerb {
+struct TransferToQueueVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer-queue",
-        abstract: "Move a case to another queue, with the status new.",
-        discussion: "`take-back` can undo the move within ten minutes, unless work on the case has begun.",
-        aliases: ["transfer-to-queue"]
+        abstract: "Transfer a case to another queue, with the status new.",
+        discussion: "`take-back` can undo the transfer within ten minutes, unless work on the case has begun."
     )
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
     @Option(name: .customLong("to"), help: .init("The queue's name in the directory.", valueName: "queue"))
     var queue: String
-    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
-    var reason: String = ""
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .transfer(toQueue: queue, reason: try Texts.read(reason))
+        .transfer(toQueue: queue, reason: try text.read())
     }
 }
 
-struct TransferToAgentVerb: CaseVerb {
+struct TransferToAgentVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer-agent",
-        abstract: "Offer your case to another agent.",
-        aliases: ["transfer-to-agent"]
+        abstract: "Transfer your case to another agent."
     )
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
     @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
     var agent: String
-    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
-    var reason: String = ""
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .transfer(toAgent: agent, reason: try Texts.read(reason))
+        .transfer(toAgent: agent, reason: try text.read())
     }
 }
 
-struct ReassignVerb: CaseVerb {
+struct ReassignVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "reassign",
-        abstract: "As a supervisor, give a case to any agent, even above their case limit."
+        abstract: "As a supervisor, assign a case to any agent, even above their case limit."
     )
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
     @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
     var agent: String
-    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
-    var reason: String = ""
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .reassign(to: agent, reason: try Texts.read(reason))
+        .reassign(to: agent, reason: try text.read())
     }
 }
 
 struct TakeBackVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "take-back",
-        abstract: "Undo your move of a case to another queue.",
+        abstract: "Undo your transfer of a case to another queue.",
         discussion: "The case gets its status and owner back. Works for ten minutes, unless work on the case has begun."
     )
     @OptionGroup var target: VerbOptions
@@ -241,8 +286,8 @@ struct TakeBackVerb: CaseVerb {
 
 struct HelpedVerb: CaseVerb {
     static let configuration = CommandConfiguration(
-        commandName: "helped",
-        abstract: "As a supervisor, clear the alert that a case needs help."
+        commandName: "dismiss-alert",
+        abstract: "As a supervisor, dismiss a case's supervisor alert."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -250,35 +295,36 @@ struct HelpedVerb: CaseVerb {
     }
 }
 
-struct ParkVerb: CaseVerb {
+struct ParkVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "park",
         abstract: "Put a case on hold for an internal reason.",
-        discussion: "EXAMPLES\n  casectl case park 0H5K2N8QT40V7 --reason \"Asked the lab\" --until 2h"
+        discussion: "EXAMPLES\n  casectl case park ID \"Asked the lab\" --until 2h\n  casectl case park ID \"Part on order\" --until 2030-03-01"
     )
-    @Option(name: .customLong("reason"), help: .init("The reason. Use - for standard input.", valueName: "reason"))
-    var reason: String
-    @Option(name: .customLong("until"), help: .init("The time at which the case resumes by itself. Write 2025-01-31T08:00:00Z, or a span such as 2h.", valueName: "until"))
+    static let textHelp = "The reason."
+    static let isTextRequired = true
+    @Option(name: .customLong("until"), help: .init("The time at which the case resumes by itself. Write 2025-01-31, '2025-01-31 08:00', or a duration such as 2h.", valueName: "until"))
     var until: String?
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .park(reason: try Texts.read(reason), until: try Times.future(until))
+        .park(reason: try text.read(), until: try Times.future(until))
     }
 }
 
-struct WaitForExternalVerb: CaseVerb {
+struct WaitForExternalVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "wait-external",
-        abstract: "Wait for a third party.",
-        aliases: ["wait-for-external"]
+        abstract: "Wait for a third party."
     )
+    static let textHelp = "The reason for waiting. Shown to staff only."
+    static let isTextRequired = true
     @Option(name: .customLong("party"), help: .init("Identifies the external party, by address if one is known.", valueName: "party"))
     var party: String
-    @Option(name: .customLong("reason"), help: .init("The reason for waiting. Shown to staff only. Use - for standard input.", valueName: "reason"))
-    var reason: String
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .waitForExternal(party: party, reason: try Texts.read(reason))
+        .waitForExternal(party: party, reason: try text.read())
     }
 }
 
@@ -293,51 +339,53 @@ struct ResumeVerb: CaseVerb {
     }
 }
 
-struct ProposeSolutionVerb: CaseVerb {
+struct ProposeSolutionVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "resolve",
         abstract: "Resolve a case; the customer can object during the reopen window.",
-        discussion: "EXAMPLES\n  casectl case resolve 0H5K2N8QT40V7 --message \"We have changed the fuse.\"",
-        aliases: ["propose-solution"]
+        discussion: "EXAMPLES\n  casectl case resolve ID \"We have changed the fuse.\"\n  casectl case resolve ID \"It works again.\" --note \"Fuse 3\""
     )
+    static let textHelp = "The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution."
+    static let isTextRequired = false
     @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Optional. Use - for standard input.", valueName: "note"))
     var note: String = ""
-    @Option(name: .customLong("message"), help: .init("The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution. Use - for standard input.", valueName: "message"))
-    var message: String = ""
     @OptionGroup var attached: FileOptions
-    var files: [String] { attached.file }
+    var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
-    func validate() throws { try Texts.checkStandardInput(note, message) }
+    @OptionGroup var text: TextOptions<Self>
+    func validate() throws { try Texts.checkStandardInput(note, text.given) }
     func action() throws -> CaseOperation {
-        .proposeSolution(note: try Texts.read(note), message: try Texts.read(message)).inCopy(copies)
+        .proposeSolution(note: try Texts.read(note), message: try text.read()).inCopy(copies)
     }
 }
 
-struct AcceptSolutionVerb: CaseVerb {
+struct AcceptSolutionVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "accept-solution",
         abstract: "As the customer, accept the solution; the case closes.",
         discussion: "An optional text is kept as the customer's comment."
     )
-    @Option(name: .customLong("text"), help: .init("The text. Use - for standard input.", valueName: "text"))
-    var text: String = ""
+    static let textHelp = "The text."
+    static let isTextRequired = false
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .acceptSolution(saying: try Texts.read(text))
+        .acceptSolution(saying: try text.read())
     }
 }
 
-struct RejectSolutionVerb: CaseVerb {
+struct RejectSolutionVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "reject-solution",
         abstract: "As the customer, reject the solution; the case opens again."
     )
-    @Option(name: .customLong("reason"), help: .init("The reason. Use - for standard input.", valueName: "reason"))
-    var reason: String = ""
+    static let textHelp = "The reason."
+    static let isTextRequired = false
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .rejectSolution(reason: try Texts.read(reason))
+        .rejectSolution(reason: try text.read())
     }
 }
 
@@ -345,8 +393,7 @@ struct ThanksVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "no-reply-needed",
         abstract: "Resolve a case whose last message needs no reply, such as a thank-you.",
-        discussion: "This works if the customer wrote after a solution and staff have not replied since, and on a follow-up case without a reply. Nothing is sent. The reopen window starts again.",
-        aliases: ["thanks"]
+        discussion: "This works if the customer wrote after a solution and staff have not replied since, and on a follow-up case without a reply. Nothing is sent. The reopen window starts again."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -365,29 +412,31 @@ struct MarkReadVerb: CaseVerb {
     }
 }
 
-struct ReopenVerb: CaseVerb {
+struct ReopenVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "reopen",
         abstract: "Reopen a resolved case."
     )
-    @Option(name: .customLong("reason"), help: .init("The reason. Use - for standard input.", valueName: "reason"))
-    var reason: String
+    static let textHelp = "The reason."
+    static let isTextRequired = true
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .reopen(reason: try Texts.read(reason))
+        .reopen(reason: try text.read())
     }
 }
 
-struct CloseVerb: CaseVerb {
+struct CloseVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "close",
         abstract: "Close a case. Staff must give close notes; customers need none."
     )
-    @Option(name: .customLong("notes"), help: .init("The text. Use - for standard input.", valueName: "text"))
-    var text: String = ""
+    static let textHelp = "The notes."
+    static let isTextRequired = false
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .close(notes: try Texts.read(text))
+        .close(notes: try text.read())
     }
 }
 
@@ -402,18 +451,20 @@ struct WithdrawVerb: CaseVerb {
     }
 }
 
-extension DeleteVerb {
+extension DeleteVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "delete",
-        abstract: "Put a case into the bin.",
-        discussion: "Only supervisors see the bin. They can restore the case for 30 days, after which it is erased. Agents may delete their own cases and cases on which work has not begun. Supervisors may delete any case."
+        abstract: "Move a case to the trash.",
+        discussion: "Only supervisors see the trash. They can restore the case for 30 days, after which it is erased. Agents may delete their own cases and cases on which work has not begun. Supervisors may delete any case."
     )
+    static let textHelp = "The reason."
+    static let isTextRequired = true
 }
 
 struct RestoreVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "As a supervisor, restore a case from the bin.",
+        abstract: "As a supervisor, restore a case from the trash.",
         discussion: "If its owner has left meanwhile, the case waits in its queue."
     )
     @OptionGroup var target: VerbOptions
@@ -422,47 +473,49 @@ struct RestoreVerb: CaseVerb {
     }
 }
 
-extension EraseVerb {
+extension EraseVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "erase",
         abstract: "As a supervisor, permanently erase a case's contents and customer data.",
-        discussion: "The audit trail and the statistics are kept. Running nodes erase the contents within a minute; a node that is down does so when it returns. If a message was split off into another case, erase that case too."
+        discussion: "The audit trail and the statistics are kept. Running nodes erase the contents within a minute; a node that is down does so when it returns. If a message was split off into another case, erase that case too. The reason is kept: leave names out."
     )
+    static let textHelp = "The reason."
+    static let isTextRequired = true
 }
 
 extension UpdateVerb {
     static let configuration = CommandConfiguration(
         commandName: "update",
         abstract: "Change a case's fields; the others keep their values.",
-        discussion: "EXAMPLES\n  casectl case update 0H5K2N8QT40V7 --title \"Door stuck, floor 3\" --priority high\n  casectl case update 0H5K2N8QT40V7 --field floor=3 --field colour="
+        discussion: "EXAMPLES\n  casectl case update ID --title \"Door stuck, floor 3\" --priority high\n  casectl case update ID --field floor=3 --field colour="
     )
 }
 
-struct AddTagVerb: CaseVerb {
+struct AddTagVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "tag",
-        abstract: "Adds a tag.",
-        aliases: ["add-tag"]
+        abstract: "Add a tag."
     )
-    @Option(name: .customLong("tag"), help: .init("The text.", valueName: "text"))
-    var text: String
+    static let textHelp = "The tag."
+    static let isTextRequired = true
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .addTag(text)
+        .addTag(try text.read())
     }
 }
 
-struct RemoveTagVerb: CaseVerb {
+struct RemoveTagVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "untag",
-        abstract: "Removes a tag.",
-        aliases: ["remove-tag"]
+        abstract: "Remove a tag."
     )
-    @Option(name: .customLong("tag"), help: .init("The text.", valueName: "text"))
-    var text: String
+    static let textHelp = "The tag."
+    static let isTextRequired = true
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .removeTag(text)
+        .removeTag(try text.read())
     }
 }
 
@@ -477,7 +530,7 @@ struct MarkSenderVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "mark-sender",
         abstract: "Set the role of another sender in a case.",
-        discussion: "Mail from a `customer` (the customer at another address) or a `participant` can change the case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no access."
+        discussion: "Email from a `customer` (the customer at another address) or a `participant` can change the case's status. Participants also get a copy of each reply. Email from a `machine` is stored as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no access."
     )
     @Option(name: .customLong("address"), help: .init("The address, without a display name.", valueName: "address"))
     var address: String
@@ -503,17 +556,18 @@ struct SplitVerb: CaseVerb {
     }
 }
 
-struct ReviewVerb: CaseVerb {
+struct ReviewVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "review",
-        abstract: "As a reviewer, grade a case and add remarks. The customer sees neither."
+        abstract: "As a reviewer, rate a case and add remarks. The customer sees neither."
     )
-    @Option(name: .customLong("mark"), help: .init("1 (poor) to 5 (excellent).", valueName: "mark"))
+    static let textHelp = "At most 4,096 bytes; may be empty."
+    static let isTextRequired = false
+    @Option(name: .customLong("rating"), help: .init("1 (poor) to 5 (excellent).", valueName: "mark"))
     var mark: UInt32
-    @Option(name: .customLong("remarks"), help: .init("At most 4,096 bytes; may be empty. Use - for standard input.", valueName: "remarks"))
-    var remarks: String = ""
     @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .review(mark: mark, remarks: try Texts.read(remarks))
+        .review(mark: mark, remarks: try text.read())
     }
 }

@@ -1,5 +1,36 @@
 import ArgumentParser
-import Foundation
+
+/// A command that takes a text: a comment, a note, a reason.
+protocol TextCommand {
+    /// Says what the text is for, and who reads it.
+    static var textHelp: String { get }
+    static var isTextRequired: Bool { get }
+}
+
+/// The text of a command: its last argument, or the value of `--text`.
+struct TextOptions<Command: TextCommand>: ParsableArguments {
+    @Argument(help: .init("\(Command.textHelp) Use - for standard input.", valueName: "text"))
+    private var argument: String?
+
+    @Option(name: .customLong("text"), help: .init("The text, as an option.", valueName: "text"))
+    private var option: String?
+
+    /// The text as it was typed, which may be `-`.
+    var given: String { argument ?? option ?? "" }
+
+    func validate() throws {
+        guard argument == nil || option == nil else {
+            throw ValidationError("the text is given twice: put a text of several words in quotes")
+        }
+        guard argument != nil || option != nil || !Command.isTextRequired else {
+            throw ValidationError(
+                "the text is missing: give it as the last argument, or - for standard input"
+            )
+        }
+    }
+
+    func read() throws(Failure) -> String { try Texts.read(given) }
+}
 
 /// Reads texts from an option's value, or from standard input if the value is `-`.
 enum Texts {
@@ -21,7 +52,7 @@ enum Texts {
     /// At most one of the options may be `-`: there is one standard input.
     static func checkStandardInput(_ options: String?...) throws {
         guard options.filter({ $0 == "-" }).count <= 1 else {
-            throw ValidationError("only one option can read standard input (-)")
+            throw ValidationError("only one text can come from standard input (-)")
         }
     }
 
@@ -31,4 +62,14 @@ enum Texts {
         }
         return (String(text[..<equals]), String(text[text.index(after: equals)...]))
     }
+}
+
+extension StringProtocol {
+    /// The text without white space at either end.
+    var trimmed: String {
+        String(drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
+    }
+
+    /// The items of a list such as `a, b`, without empty ones.
+    var commaSeparated: [String] { split(separator: ",").map(\.trimmed).filter { !$0.isEmpty } }
 }

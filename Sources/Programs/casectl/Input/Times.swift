@@ -1,19 +1,29 @@
-import Foundation
+import FoundationEssentials
+import Glibc
 import Primitives
 
-/// Formats and parses timestamps. The output is ISO 8601 in UTC.
+/// Formats and parses times. People read and write local times; JSON has ISO 8601 in UTC.
 enum Times {
-    /// Formats a timestamp like `2025-01-31T12:00:00.000Z`. Returns an empty string for 0, which
-    /// means "not set".
+    /// Formats a time in the local zone, like `2025-01-31 13:00:00`. Returns an empty string for 0,
+    /// which means "not set".
     static func text(_ milliseconds: Int64) -> String {
+        var (seconds, parts) = (time_t(milliseconds / 1_000), tm())
+        guard milliseconds != 0, localtime_r(&seconds, &parts) != nil else { return "" }
+        var bytes = [UInt8](repeating: 0, count: 32)
+        let count = strftime(&bytes, bytes.count, "%F %T", &parts)
+        return String(decoding: bytes[..<count], as: UTF8.self)
+    }
+
+    /// Formats a time like `2025-01-31T12:00:00.000Z`, for programs. Returns an empty string for 0.
+    static func utc(_ milliseconds: Int64) -> String {
         milliseconds == 0 ? "" : Timestamp(millisecondsSince1970: milliseconds).description
     }
 
-    /// Formats a timestamp as a JSON string. Returns null for 0, which means "not set".
-    static func json(_ milliseconds: Int64) -> JSONValue { .optional(text(milliseconds)) }
+    static func json(_ milliseconds: Int64) -> JSONValue { .time(milliseconds) }
 
-    /// Parses a timestamp with a time zone (`2025-01-31T12:00Z` or more precise), or a duration
-    /// such as `2h`. A duration is added to `now`, or subtracted if `isPast` is true.
+    /// Parses a date, a date with a time, or a duration such as `2h`. A date alone means its first
+    /// moment, and a time without a zone is local. A duration is added to `now`, or subtracted if
+    /// `isPast` is true.
     static func instant(
         _ text: String,
         now: Timestamp,
@@ -22,21 +32,40 @@ enum Times {
         if let span = TimeSpan(text)?.milliseconds {
             return (now + TimeSpan(milliseconds: isPast ? -span : span)).rawValue
         }
-        for style in styles {
-            do {
-                let date = try style.parse(text)
-                return Int64((date.timeIntervalSince1970 * 1_000).rounded())
-            } catch {
-                continue  // Try the next format.
-            }
-        }
+        if let time = calendarTime(text) { return time }
         throw Failure(
             .badInput,
-            """
-            '\(text)' is not a time: write 2025-01-31T12:00:00Z, with the zone, or a duration such \
-            as 2h
-            """
+            "'\(text)' is not a time",
+            hints: [
+                "write 2025-01-31, '2025-01-31 14:00', 2025-01-31T13:00:00Z or a duration such as 2h"
+            ]
         )
+    }
+
+    private static func calendarTime(_ text: String) -> Int64? {
+        let date = /([0-9]{4})-([0-9]{2})-([0-9]{2})/
+        let clock = /[T ]([01][0-9]|2[0-3]):([0-5][0-9])(?::([0-5][0-9])(?:\.([0-9]+))?)?/
+        let zone = /Z|([-+])([01][0-9]):?([0-5][0-9])?/
+        guard let day = text.prefixMatch(of: date) else { return nil }
+        let time = text[day.range.upperBound...].prefixMatch(of: clock)
+        let rest = text[(time?.range ?? day.range).upperBound...]
+        let offset = time == nil ? nil : rest.wholeMatch(of: zone)
+        guard rest.isEmpty || offset != nil else { return nil }
+        func number(_ digits: Substring?) -> Int32 { digits.flatMap { Int32($0) } ?? 0 }
+        var parts = tm()
+        (parts.tm_year, parts.tm_mon, parts.tm_mday) = (
+            number(day.1) - 1_900, number(day.2) - 1, number(day.3)
+        )
+        (parts.tm_hour, parts.tm_min, parts.tm_sec) = (
+            number(time?.1), number(time?.2), number(time?.3)
+        )
+        parts.tm_isdst = -1
+        let seconds = offset == nil ? mktime(&parts) : timegm(&parts)
+        // Both functions move a day that doesn't exist into another month.
+        guard parts.tm_mon == number(day.2) - 1 else { return nil }
+        let ahead = (number(offset?.2) * 60 + number(offset?.3)) * (offset?.1 == "-" ? -60 : 60)
+        let milliseconds = number(((time?.4 ?? "") + "000").prefix(3))
+        return (Int64(seconds) - Int64(ahead)) * 1_000 + Int64(milliseconds)
     }
 
     /// Parses an option that holds a timestamp or a duration from now. Returns milliseconds since
@@ -57,12 +86,12 @@ enum Times {
         }
     }
 
-    /// Formats a deadline relative to now, such as `in 3 h` or `5 min late`. Returns an empty
+    /// Formats a deadline relative to now, such as `in 3 h` or `5 min overdue`. Returns an empty
     /// string for 0, which means "not set".
     static func distance(to milliseconds: Int64) -> String {
         guard milliseconds != 0 else { return "" }
         let left = milliseconds - now.rawValue
-        return left < 0 ? "\(length(left.magnitude)) late" : "in \(length(left.magnitude))"
+        return left < 0 ? "\(length(left.magnitude)) overdue" : "in \(length(left.magnitude))"
     }
 
     /// The current wall-clock time.
@@ -70,10 +99,4 @@ enum Times {
         Timestamp(millisecondsSince1970: Int64(Date().timeIntervalSince1970 * 1_000))
     }
 
-    private static var styles: [Date.ISO8601FormatStyle] {
-        [
-            Date.ISO8601FormatStyle(),
-            Date.ISO8601FormatStyle(includingFractionalSeconds: true),
-        ]
-    }
 }

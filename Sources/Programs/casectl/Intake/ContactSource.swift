@@ -1,5 +1,4 @@
 import CaseClient
-import Foundation
 
 /// A mail, chat or call record to submit. Holds its display name, and either its bytes or the error
 /// from reading it.
@@ -21,7 +20,7 @@ struct ContactSource {
 
     private struct OpenMbox {
         let path: String
-        let handle: FileHandle
+        let descriptor: Int32
         var splitter: MboxSplitter
         var items: ArraySlice<MboxSplitter.Item> = []
         var number = 0
@@ -45,7 +44,7 @@ struct ContactSource {
             do throws(Failure) {
                 mbox = OpenMbox(
                     path: path,
-                    handle: try Files.open(path),
+                    descriptor: try Files.open(path),
                     splitter: MboxSplitter(bytesMax: RawContact.bytesMax)
                 )
             } catch {
@@ -68,7 +67,7 @@ struct ContactSource {
         defer { mbox = open.isAtEnd && open.items.isEmpty ? nil : open }
         while open.items.isEmpty, !open.isAtEnd {
             do throws(Failure) {
-                let chunk = try Files.next(open.handle, open.path)
+                let chunk = try Files.next(open.descriptor, open.path)
                 open.isAtEnd = chunk.isEmpty
                 open.items =
                     (chunk.isEmpty ? open.splitter.finish() : open.splitter.take(chunk))[...]
@@ -76,7 +75,7 @@ struct ContactSource {
                 open.isAtEnd = true
                 return PendingContact(name: Files.name(open.path), content: .failure(error))
             }
-            if open.isAtEnd { Files.close(open.handle, open.path) }
+            if open.isAtEnd { Files.close(open.descriptor) }
         }
         guard let item = open.items.popFirst() else { return nil }
         open.number += 1
@@ -105,19 +104,13 @@ struct ContactSource {
 
     private static func expand(_ path: String) throws(Failure) -> [String] {
         guard path != "-" else { return ["-"] }
-        var isDirectory: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) else {
+        guard Files.exists(path) else {
             throw Failure(.notFound, "\(path): no such file or directory")
         }
-        guard isDirectory.boolValue else { return [path] }
-        let names: [String]
-        do {
-            names = try FileManager.default.contentsOfDirectory(atPath: path)
-        } catch {
-            throw Failure(.badInput, "\(path): can't be read: \(error.localizedDescription)")
-        }
+        guard Files.isDirectory(path) else { return [path] }
+
         var all: [String] = []
-        for name in names.sorted() where !name.hasPrefix(".") {
+        for name in try Files.names(in: path) where !name.hasPrefix(".") {
             all += try expand(path.hasSuffix("/") ? path + name : "\(path)/\(name)")
         }
         return all

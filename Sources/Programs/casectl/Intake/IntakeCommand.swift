@@ -11,16 +11,16 @@ struct IntakeCommand: AsyncParsableCommand {
             again has no effect, so an interrupted run can simply be repeated. A rejected contact \
             does not block the others: it is listed at the end, and the exit status is 2.
 
-            A mail server can pipe each mail into "casectl intake mail -". While the cluster can't \
-            accept mail, the exit status is 75, which tells the server to retry later. No mail is \
+            A mail server can pipe each email into "casectl intake email -". While the cluster can't \
+            accept email, the exit status is 75, which tells the server to retry later. No email is \
             lost.
 
             EXAMPLES
-              casectl intake mail letter.eml maildir/new
-              casectl intake mail --mbox inbox.mbox
-              casectl intake mail - < letter.eml
+              casectl intake email letter.eml maildir/new
+              casectl intake email --mbox inbox.mbox
+              casectl intake email - < letter.eml
               casectl intake chat chats/
-              casectl intake call call.json --queue support
+              casectl intake call call.json --queue default
               casectl intake refused
             """,
         subcommands: [Mail.self, Chat.self, Call.self, Refused.self]
@@ -29,10 +29,10 @@ struct IntakeCommand: AsyncParsableCommand {
     struct Refused: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "refused",
-            abstract: "List mails that did not become a case, latest first, with the reason.",
+            abstract: "List emails that did not become a case, latest first, with the reason.",
             discussion: """
-                A delivery report for a mail that you never sent means that your address is being \
-                forged. Refused mails are kept for 30 days. Needs a supervisor's or an admin's \
+                A delivery report for an email that you never sent means that your address is being \
+                forged. Refused emails are kept for 30 days. Needs a supervisor's or an admin's \
                 token.
                 """
         )
@@ -50,7 +50,7 @@ struct IntakeCommand: AsyncParsableCommand {
 
     struct Mail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "mail",
+            commandName: "email",
             abstract: "Submit messages as RFC 5322 files or mbox files."
         )
 
@@ -124,10 +124,9 @@ struct IntakeOptions: ParsableArguments {
     ) async throws {
         do {
             try await handIn(isMbox: isMbox, contact)
-        } catch let code as ExitCode
-            where isPiped && code.rawValue != ExitStatus.someFailed.rawValue
-        {
-            throw ExitCode(ExitStatus.tryAgain.rawValue)
+        } catch var failure as Failure where isPiped && failure.status != .someFailed {
+            failure.status = .tryAgain
+            throw failure
         }
     }
 
@@ -157,7 +156,7 @@ struct IntakeOptions: ParsableArguments {
                             meter.end(tally.line)
                             Terminal.note("casectl: stopped at \(pending.name); \(tally.line)")
                             Terminal.note(
-                                "casectl: run it again: contacts already accepted are skipped"
+                                "hint: run it again: contacts already accepted are skipped"
                             )
                             throw error
                         }
@@ -170,7 +169,7 @@ struct IntakeOptions: ParsableArguments {
             if session.format == .table { try Terminal.write(tally.line + "\n") }
             guard tally.failures.isEmpty else {
                 for failure in tally.failures { Terminal.note("casectl: \(failure)") }
-                throw ExitCode(ExitStatus.someFailed.rawValue)
+                throw Failure(.someFailed)
             }
         }
     }

@@ -4,16 +4,16 @@ import CaseClient
 /// Commands for customer mails that are waiting to be sent.
 struct MailCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "mail",
-        abstract: "List and retry unsent mails to customers.",
+        commandName: "email",
+        abstract: "List and retry unsent emails to customers.",
         discussion: """
-            A failed mail is retried automatically for two days, and within seconds if the mail \
+            A failed email is retried automatically for two days, and within seconds if the mail \
             relay was unreachable. Needs a supervisor's or an admin's token.
 
             EXAMPLES
-              casectl mail list
-              casectl mail retry
-              casectl mail retry 0H5K2N8QT40V7
+              casectl email list
+              casectl email retry
+              casectl email retry ID
             """,
         subcommands: [List.self, Retry.self]
     )
@@ -21,7 +21,7 @@ struct MailCommand: AsyncParsableCommand {
     struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List unsent mails, oldest first, with the reason."
+            abstract: "List unsent emails, oldest first, with the reason."
         )
 
         @Option(help: "At most this many, 1 to 500.")
@@ -48,7 +48,7 @@ struct MailCommand: AsyncParsableCommand {
     struct Retry: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "retry",
-            abstract: "Retry failed mails now, for all cases or for one."
+            abstract: "Retry failed emails now, for all cases or for one."
         )
 
         @Argument(help: "The case's id. Default: all cases.")
@@ -60,7 +60,7 @@ struct MailCommand: AsyncParsableCommand {
             let count = try await session.client.retryMails(of: id)
             try session.show(
                 .object([.init("count", .unsigned(count))]),
-                "\(count) \(count == 1 ? "mail is" : "mails are") tried now\n"
+                "\(count) \(count == 1 ? "email is" : "emails are") tried now\n"
             )
         }
     }

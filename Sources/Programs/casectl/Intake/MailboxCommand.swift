@@ -10,7 +10,8 @@ struct MailboxCommand: AsyncParsableCommand {
             "Cases". You choose which of the emails that were there before do. Signing in with Google or Microsoft needs a browser: use "Mailboxes" on the desk.
 
             EXAMPLES
-              casectl mailbox add help@example.com --imap imap.example.com --smtp smtp.example.com --password-file secret.txt
+              casectl mailbox add help@example.com --imap imap.example.com \\
+                  --smtp smtp.example.com --password-file secret.txt
               casectl mailbox import help@example.com unread
               casectl mailbox test help@example.com --reply-to me@example.com
             """,
@@ -38,7 +39,7 @@ struct MailboxCommand: AsyncParsableCommand {
         @Option(help: "A file with the password for sending, if it is another.")
         var smtpPasswordFile: String?
         @Option(name: .customLong("import"), help: Import.help) var imports: Import.Choice?
-        @Option(help: "The queue that gets its mail. Default: the default queue.") var queue = ""
+        @Option(help: "The queue that gets its email. Default: the default queue.") var queue = ""
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
@@ -122,7 +123,7 @@ struct MailboxCommand: AsyncParsableCommand {
 
     struct Test: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Send a test mail to the mailbox, and show each step until it is a case."
+            abstract: "Send a test email to the mailbox, and show each step until it is a case."
         )
 
         @Argument(help: "The mailbox's address.") var address: String
@@ -160,7 +161,7 @@ struct MailboxCommand: AsyncParsableCommand {
 
     struct Remove: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Stop reading a mailbox, and forget its sign-in. No mail is deleted."
+            abstract: "Stop reading a mailbox, and forget its sign-in. No email is deleted."
         )
 
         @Argument(help: "The mailbox's address.") var address: String

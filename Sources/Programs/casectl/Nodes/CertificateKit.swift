@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 import HTTP2Transport
 
 /// Generates the six certificate and key files that a small cluster with its own CA needs.
@@ -13,7 +13,7 @@ struct CertificateKit {
     /// Generates all certificates and keys, then writes them. Fails without writing if any of the
     /// files exists.
     func write(hosts: [String], days: Int, authority name: String) throws {
-        for file in Self.fileNames where FileManager.default.fileExists(atPath: path(file)) {
+        for file in Self.fileNames where Files.exists(path(file)) {
             throw Failure(
                 .badInput,
                 """
@@ -28,11 +28,7 @@ struct CertificateKit {
             let client = try authority.issue(
                 CertificateRequest(commonName: "casecluster-client", usage: .client, days: days)
             )
-            try FileManager.default.createDirectory(
-                atPath: directory,
-                withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700]
-            )
+            try Files.createDirectory(directory)
             try PEMFiles.write(certificate: authority.certificatePEM, to: path("ca.pem"))
             try PEMFiles.write(key: authority.keyPEM, to: path("ca.key"))
             try PEMFiles.write(certificate: node.certificatePEM, to: path("node.pem"))
@@ -41,8 +37,6 @@ struct CertificateKit {
             try PEMFiles.write(key: client.keyPEM, to: path("client.key"))
         } catch let error as TransportError {
             throw Failure(.badInput, Self.explain(error))
-        } catch let error as CocoaError {
-            throw Failure(.badInput, "\(directory): \(error.localizedDescription)")
         }
     }
 
@@ -51,7 +45,7 @@ struct CertificateKit {
     /// - Returns: the names of the files written.
     func writeNode(id: UInt64, cluster: String, hosts: [String], days: Int) throws -> [String] {
         let files = ["node-\(id).pem", "node-\(id).key"]
-        for file in files where FileManager.default.fileExists(atPath: path(file)) {
+        for file in files where Files.exists(path(file)) {
             throw Failure(.badInput, "\(path(file)) already exists: nothing was written")
         }
         let (_, node) = try issue(id: id, cluster: cluster, hosts: hosts, days: days)

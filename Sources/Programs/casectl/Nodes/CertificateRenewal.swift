@@ -1,4 +1,3 @@
-import Foundation
 import HTTP2Transport
 
 /// Replaces the certificates in a directory with ones that expire later.
@@ -13,16 +12,13 @@ struct CertificateRenewal {
 
     /// Returns the directory's certificate files except the CA's, sorted by name.
     func certificates() throws -> [String] {
-        do {
-            let names = try FileManager.default.contentsOfDirectory(atPath: directory).sorted()
-            let found = names.filter { $0.hasSuffix(".pem") && $0 != Self.authorityFile }
-            guard !found.isEmpty else {
-                throw Failure(.notFound, "\(directory): contains only the authority's certificate")
-            }
-            return found
-        } catch let error as CocoaError {
-            throw Failure(.badInput, "\(directory): \(error.localizedDescription)")
+        let found = try Files.names(in: directory).filter {
+            $0.hasSuffix(".pem") && $0 != Self.authorityFile
         }
+        guard !found.isEmpty else {
+            throw Failure(.notFound, "\(directory): contains only the authority's certificate")
+        }
+        return found
     }
 
     /// Renews the given certificates. Signs all of them before writing any.

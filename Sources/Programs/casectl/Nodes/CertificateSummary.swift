@@ -1,5 +1,4 @@
 import COpenSSL
-import Foundation
 import HTTP2Transport
 import Primitives
 

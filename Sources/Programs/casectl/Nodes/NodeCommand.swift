@@ -1,6 +1,6 @@
 import ArgumentParser
 import CaseClient
-import Foundation
+import FoundationEssentials
 
 /// Commands that add, remove and replace nodes, and change their addresses.
 struct NodeCommand: AsyncParsableCommand {
@@ -62,7 +62,7 @@ struct NodeCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let address = NodeFolder.address(peerAddress)
-            let authority = try to.map { _ in try global.signingDirectory() }
+            let authority = try to.map { _ in try session.connection.signingDirectory() }
             let added = try await session.client.addNode(id, peerAddress: address)
             let entry = NodeEntry(id: id, lost: nil, added: added, folder: to)
             if let to, let authority {
@@ -129,7 +129,7 @@ struct NodeCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let address = NodeFolder.address(peerAddress)
-            let authority = try to.map { _ in try global.signingDirectory() }
+            let authority = try to.map { _ in try session.connection.signingDirectory() }
             let added = try await session.client.addNode(id, peerAddress: address, replacing: lost)
             let entry = NodeEntry(id: id, lost: lost, added: added, folder: to)
             if let to, let authority {
@@ -142,17 +142,17 @@ struct NodeCommand: AsyncParsableCommand {
     }
 }
 
-extension GlobalOptions {
+extension Connection {
     /// Returns the directory of the CA that will sign the new node's certificate. Throws if the
     /// CA's key is missing, so call this before adding the node to the cluster.
     ///
     /// If a node on this machine has created its own peer certificate (`peer.pem`), that node's
     /// CA is used. Otherwise the CA that casectl trusts is used.
     fileprivate func signingDirectory() throws -> String {
-        let own = dataDirectory() + "/tls"
+        let own = dataDirectory + "/tls"
         let files = FileManager.default
         let isOwn = files.fileExists(atPath: own + "/peer.pem")
-        let roots = isOwn ? own + "/ca.pem" : trustedRoots() ?? own + "/ca.pem"
+        let roots = isOwn ? own + "/ca.pem" : settings.ca ?? own + "/ca.pem"
         let directory = URL(filePath: roots).deletingLastPathComponent().path
         guard files.isReadableFile(atPath: directory + "/ca.key") else {
             throw Failure(

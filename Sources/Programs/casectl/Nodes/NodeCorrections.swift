@@ -12,7 +12,7 @@ extension NodeCommand {
                 immediately. The node's own options still decide where it listens: restart it to \
                 change its port.
 
-                EXAMPLE
+                EXAMPLES
                   casectl node set --id 2 --peer-address case2.example.com
                 """
         )
@@ -50,7 +50,7 @@ extension NodeCommand {
                 Removes a node that never connected or is only a learner. A voter can't be \
                 removed: use `casectl node replace` instead. The id is never reused.
 
-                EXAMPLE
+                EXAMPLES
                   casectl node remove --id 2
                 """
         )

@@ -13,7 +13,7 @@ extension NodeCommand {
 
                 Refused if the other nodes have no quorum without it, or one of them is drained.
 
-                EXAMPLE
+                EXAMPLES
                   casectl node drain 2 && ssh case2 reboot
                 """
         )

@@ -1,5 +1,4 @@
 import CaseClient
-import Foundation
 import HTTP2Transport
 
 /// A folder with everything that a new node needs to start: its options, its certificate and key,
@@ -30,8 +29,7 @@ struct NodeFolder {
         address: String,
         authority: String
     ) throws {
-        let files = FileManager.default
-        guard !files.fileExists(atPath: path) else { return }
+        guard !Files.exists(path) else { return }
         let peer = try CaseEndpoint(address)
         let issued = try CertificateKit(directory: authority).issue(
             id: id,
@@ -59,19 +57,13 @@ struct NodeFolder {
                 """
         }
         do {
-            try files.createDirectory(
-                atPath: path,
-                withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700]
-            )
+            try Files.createDirectory(path)
             try PEMFiles.write(certificate: issued.authority, to: path + "/ca.pem")
             try PEMFiles.write(certificate: issued.node.certificatePEM, to: path + "/node.pem")
             try PEMFiles.write(key: issued.node.keyPEM, to: path + "/node.key")
-            try Data(options.utf8).write(to: URL(filePath: path + "/casenode.yaml"))
+            try Files.create(path + "/casenode.yaml", with: options, mode: 0o644)
         } catch let error as TransportError {
             throw Failure(.badInput, CertificateKit.explain(error))
-        } catch let error as CocoaError {
-            throw Failure(.badInput, "\(path): \(error.localizedDescription)")
         }
     }
 }

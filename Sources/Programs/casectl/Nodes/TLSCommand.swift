@@ -1,15 +1,14 @@
 import ArgumentParser
-import Foundation
 
 /// Commands that manage the certificates of a cluster with its own CA.
-struct TLSCommand: AsyncParsableCommand {
+struct TLSCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tls",
         abstract: "Create and inspect certificates. Needs no cluster.",
         subcommands: [Init.self, Node.self, Renew.self, Show.self]
     )
 
-    struct Init: AsyncParsableCommand {
+    struct Init: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "init",
             abstract:
@@ -40,26 +39,21 @@ struct TLSCommand: AsyncParsableCommand {
 
         func validate() throws {
             guard (1...3_650).contains(days) else { throw ValidationError("--days: 1 to 3,650") }
-            guard !hostList.isEmpty else { throw ValidationError("--hosts: name at least one") }
+            guard !hosts.commaSeparated.isEmpty else {
+                throw ValidationError("--hosts: name at least one")
+            }
         }
 
-        private var hostList: [String] {
-            hosts.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }
-                .filter { !$0.isEmpty }
-        }
-
-        func run() async throws {
-            try Session.local {
-                let kit = CertificateKit(directory: directory)
-                try kit.write(hosts: hostList, days: days, authority: name)
-                for file in CertificateKit.fileNames {
-                    try Terminal.write("\(directory)/\(file)\n")
-                }
+        func run() throws {
+            let kit = CertificateKit(directory: directory)
+            try kit.write(hosts: hosts.commaSeparated, days: days, authority: name)
+            for file in CertificateKit.fileNames {
+                try Terminal.write("\(directory)/\(file)\n")
             }
         }
     }
 
-    struct Node: AsyncParsableCommand {
+    struct Node: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "node",
             abstract: "Create the certificate for one node of a multi-node cluster.",
@@ -96,18 +90,15 @@ struct TLSCommand: AsyncParsableCommand {
             guard id > 0 else { throw ValidationError("--id: 1 and up") }
         }
 
-        func run() async throws {
-            try Session.local {
-                let hosts = hosts.split(separator: ",")
-                    .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
-                let kit = CertificateKit(directory: directory)
-                let files = try kit.writeNode(id: id, cluster: cluster, hosts: hosts, days: days)
-                for file in files { try Terminal.write("\(directory)/\(file)\n") }
-            }
+        func run() throws {
+            let hosts = hosts.commaSeparated
+            let kit = CertificateKit(directory: directory)
+            let files = try kit.writeNode(id: id, cluster: cluster, hosts: hosts, days: days)
+            for file in files { try Terminal.write("\(directory)/\(file)\n") }
         }
     }
 
-    struct Renew: AsyncParsableCommand {
+    struct Renew: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "renew",
             abstract: "Renew certificates, keeping their keys and names.",
@@ -146,21 +137,19 @@ struct TLSCommand: AsyncParsableCommand {
             }
         }
 
-        func run() async throws {
-            try Session.local {
-                let renewal = CertificateRenewal(directory: directory, days: days)
-                let renewed =
-                    if authority { try renewal.renewAuthority() } else if let id {
-                        try renewal.renew(["node-\(id).pem"])
-                    } else { try renewal.renew(try renewal.certificates()) }
-                for (file, until) in renewed {
-                    try Terminal.write("\(directory)/\(file) until \(Times.text(until))\n")
-                }
+        func run() throws {
+            let renewal = CertificateRenewal(directory: directory, days: days)
+            let renewed =
+                if authority { try renewal.renewAuthority() } else if let id {
+                    try renewal.renew(["node-\(id).pem"])
+                } else { try renewal.renew(try renewal.certificates()) }
+            for (file, until) in renewed {
+                try Terminal.write("\(directory)/\(file) until \(Times.text(until))\n")
             }
         }
     }
 
-    struct Show: AsyncParsableCommand {
+    struct Show: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "show",
             abstract: "Show a certificate's names and expiry date."
@@ -169,17 +158,14 @@ struct TLSCommand: AsyncParsableCommand {
         @Argument(help: "A PEM file.", completion: .file())
         var file: String
 
-        @Option(help: "A table for people, or JSON for programs.")
-        var output: OutputFormat = .table
+        @OptionGroup var format: OutputOption
 
-        func run() async throws {
-            try Session.local {
-                let summaries = try CertificateSummary.read(file)
-                for (index, summary) in summaries.enumerated() {
-                    switch output {
-                    case .json: try Terminal.write(summary.json.text + "\n")
-                    case .table: try Terminal.write((index > 0 ? "\n" : "") + summary.text)
-                    }
+        func run() throws {
+            let summaries = try CertificateSummary.read(file)
+            for (index, summary) in summaries.enumerated() {
+                switch format.output {
+                case .json: try Terminal.write(summary.json.text + "\n")
+                case .table: try Terminal.write((index > 0 ? "\n" : "") + summary.text)
                 }
             }
         }

@@ -10,6 +10,8 @@ indirect enum JSONValue: Hashable, Sendable {
     case unsigned(UInt64)
     case decimal(Double)
     case string(String)
+    /// Milliseconds since 1970. JSON has the time in UTC, or null for 0.
+    case time(Int64)
     case array([JSONValue])
     case object([Member])
 
@@ -42,6 +44,7 @@ indirect enum JSONValue: Hashable, Sendable {
         case .unsigned(let value): out += "\(value)"
         case .decimal(let value): out += value.isFinite ? "\(value)" : "null"
         case .string(let value): Self.quote(value, into: &out)
+        case .time(let value): Self.optional(Times.utc(value)).write(into: &out)
         case .array(let values):
             out += "["
             for (index, value) in values.enumerated() {

@@ -18,7 +18,8 @@ extension ProtoEnumeration {
 
     static func parse(_ text: String) throws -> Self {
         guard let value = Self(label: text) else {
-            throw ValidationError("'\(text)' is none of \(choices)")
+            let meant = Spelling.closest(to: text, in: labels)
+            throw ValidationError("'\(text)' is none of \(choices)" + Spelling.question(meant))
         }
         return value
     }

@@ -1,6 +1,6 @@
 import CaseClient
 import Dispatch
-import Foundation
+import Glibc
 import Synchronization
 
 /// A full-screen terminal display. It uses the alternate screen, hides the cursor and reads keys
@@ -105,7 +105,7 @@ final class Screen: Sendable {
     /// Calls `action` when the user presses q or Ctrl-C, the terminal closes, or a termination
     /// signal arrives.
     func whenLeft(_ action: @escaping @Sendable () -> Void) -> [any DispatchSourceSignal] {
-        Thread.detachNewThread {
+        DispatchQueue(label: "keyboard").async {
             var keys = [UInt8](repeating: 0, count: Self.keyBytesMax)
             while true {
                 let count = read(STDIN_FILENO, &keys, keys.count)

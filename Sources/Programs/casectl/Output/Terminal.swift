@@ -1,19 +1,17 @@
-import Foundation
+import Dispatch
+import Glibc
 
 /// Writes whole lines to standard output and standard error without buffering, so that a program
 /// that reads `casectl watch` gets each line immediately.
 enum Terminal {
     /// Writes text to standard output.
-    static func write(_ text: String) throws(Failure) { try write(Data(text.utf8)) }
+    static func write(_ text: String) throws(Failure) { try write(Array(text.utf8)) }
 
     /// Writes bytes to standard output.
-    static func write(_ bytes: Data) throws(Failure) {
-        do {
-            try FileHandle.standardOutput.write(contentsOf: bytes)
-        } catch {
-            // The reader closed the pipe, as `head` does. Exit without a message.
-            throw Failure(.outputClosed, "")
-        }
+    static func write(_ bytes: [UInt8]) throws(Failure) {
+        guard !Files.write(bytes, to: STDOUT_FILENO) else { return }
+        // A reader such as `head` may close the pipe, which needs no message.
+        throw errno == EPIPE ? Failure(.outputClosed) : Files.failure("standard output")
     }
 
     /// Writes a line to standard error. Write errors are ignored.
@@ -27,17 +25,13 @@ enum Terminal {
     }
 
     private static func complain(_ text: String) {
-        do {
-            try FileHandle.standardError.write(contentsOf: Data(text.utf8))
-        } catch {
-            // Standard error is closed, so the failure can't be reported.
-        }
+        _ = Files.write(Array(text.utf8), to: STDERR_FILENO)
     }
 
     /// Calls `action` when the reader closes standard output, as `head` does. A command that rarely
     /// writes would otherwise not notice until its next write.
     static func whenOutputCloses(_ action: @escaping @Sendable () -> Void) {
-        Thread.detachNewThread {
+        DispatchQueue(label: "output").async {
             // No events are requested, so `poll` returns only on an error or a hang-up of the pipe.
             var output = pollfd(fd: STDOUT_FILENO, events: 0, revents: 0)
             while poll(&output, 1, -1) < 0 && errno == EINTR {}

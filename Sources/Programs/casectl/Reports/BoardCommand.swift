@@ -4,16 +4,16 @@ import Primitives
 
 struct BoardCommand: SessionCommand {
     static let configuration = CommandConfiguration(
-        commandName: "board",
-        abstract: "Show each agent's load and the waiting cases.",
+        commandName: "dashboard",
+        abstract: "Show each agent's load and the unassigned cases.",
         discussion: """
             Cases are assigned automatically to agents who are present and available: see casectl \
-            agent presence --help. If a case can't be assigned, the board shows why.
+            agent presence --help. If a case can't be assigned, the dashboard shows why.
 
             EXAMPLES
-              casectl board
-              casectl board --follow
-              casectl board --output json
+              casectl dashboard
+              casectl dashboard --follow
+              casectl dashboard -o json
             """
     )
 
@@ -33,18 +33,18 @@ struct BoardCommand: SessionCommand {
         }
         try await Screen.follow(every: Self.interval) {
             let board = try await session.client.board()
-            return "casectl board   \(Times.now)   q quits\n\n" + board.text(at: Times.now)
+            return "casectl dashboard   \(Times.now)   q quits\n\n" + board.text(at: Times.now)
         }
     }
 }
 
 extension Board {
     fileprivate func text(at now: Timestamp) -> String {
-        var people = Table("AGENT", "PRESENCE", "IN HAND", "MAXIMUM")
+        var people = Table("AGENT", "PRESENCE", "CASES", "MAXIMUM")
         for agent in agents {
             people.add(agent.name, agent.presence.label, "\(agent.inHand)", "\(agent.maximum)")
         }
-        var queues = Table("QUEUE", "FOR", "WAITING", "LONGEST", "WHY")
+        var queues = Table("QUEUE", "FOR", "UNASSIGNED", "LONGEST", "WHY")
         for line in lines {
             queues.add(
                 line.queue,
@@ -54,7 +54,7 @@ extension Board {
                 line.obstacle.words
             )
         }
-        return people.text + "\n" + (lines.isEmpty ? "nothing waits\n" : queues.text)
+        return people.text + "\n" + (lines.isEmpty ? "no case is unassigned\n" : queues.text)
     }
 
     fileprivate var json: JSONValue {

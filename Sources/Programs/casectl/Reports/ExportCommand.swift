@@ -13,7 +13,7 @@ struct ExportCommand: SessionCommand {
 
             EXAMPLES
               casectl export > everything.jsonl
-              casectl export --since 1d | gzip > yesterday.jsonl.gz
+              casectl export --since 2026-03-01 | gzip > spring.jsonl.gz
             """
     )
 
@@ -21,7 +21,7 @@ struct ExportCommand: SessionCommand {
 
     @Option(
         help: """
-            Only cases changed since a time (2026-03-01T00:00:00Z) or within a duration (2d).
+            Only cases changed since a date or time (2026-03-01) or within a duration (2d).
             """
     )
     var since: String?

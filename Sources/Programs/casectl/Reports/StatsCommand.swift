@@ -7,7 +7,7 @@ struct StatsCommand: SessionCommand {
         abstract: "Show daily statistics: cases, response times and ratings.",
         discussion: """
             Days follow the cluster's time zone. Times are measured from a case's creation and \
-            reported on the day of the answer or solution. The backlog is the number of unsolved \
+            reported on the day of the response or resolution. The backlog is the number of unresolved \
             cases at the end of the day (for today: now). Needs a supervisor's, a reviewer's or an \
             admin's token.
 
@@ -37,14 +37,14 @@ struct StatsCommand: SessionCommand {
         guard !csv else { return try Terminal.write(Figures.csv(rows, by)) }
         var table = Table(
             ["DAY"] + by.map { $0.label.uppercased() } + [
-                "CREATED", "SOLVED", "CLOSED", "REOPENED", "BACKLOG", "AT ONCE", "FIRST ANSWER",
-                "SOLUTION", "RATING", "IN TIME",
+                "CREATED", "RESOLVED", "CLOSED", "REOPENED", "BACKLOG", "FIRST CONTACT",
+                "FIRST RESPONSE", "RESOLUTION", "CSAT", "SLA MET",
             ]
         )
         for row in rows { table.add([row.day] + by.map(row.part) + row.cells) }
         var lines = ""
         if by.isEmpty, let now = rows.last {
-            lines = "now: \(now.waiting) waiting, \(now.open) open, \(now.pending) pending\n\n"
+            lines = "now: \(now.waiting) unassigned, \(now.open) open, \(now.pending) pending\n\n"
             if rows.count > 1 {
                 lines = """
                     created \(Self.sparkline(rows.map(\.created)))

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CaseClient
-import Foundation
 import Primitives
 import Synchronization
 
@@ -17,7 +16,7 @@ struct TopCommand: SessionCommand {
             EXAMPLES
               casectl cluster top
               casectl cluster top --once
-              casectl cluster top --count 60 --interval 10s --output json >> figures.jsonl
+              casectl cluster top --count 60 --interval 10s -o json >> metrics.jsonl
             """
     )
 

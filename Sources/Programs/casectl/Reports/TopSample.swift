@@ -1,5 +1,4 @@
 import CaseClient
-import Foundation
 
 /// One sample of the whole cluster: the cluster status from any one node, and each node's own load
 /// counters.

@@ -1,5 +1,3 @@
-import Foundation
-
 /// The text and JSON output of `cluster top`.
 extension TopFigures {
     /// The whole screen as text. Each line ends with a newline.
@@ -46,21 +44,7 @@ extension TopFigures {
         for node in nodes {
             guard let load = node.load else {
                 table.add(
-                    "\(node.id)",
-                    node.address,
-                    "NO ANSWER",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    ""
+                    ["\(node.id)", node.address, "NO ANSWER"] + Array(repeating: "", count: 12)
                 )
                 continue
             }
@@ -182,8 +166,10 @@ extension TopFigures {
 
     static func milliseconds(_ number: Double?) -> String { number.map { fixed($0, 1) } ?? "" }
 
+    /// Formats a number that is not negative with 0 or 1 decimals.
     private static func fixed(_ number: Double, _ digits: Int) -> String {
-        String(format: "%.\(digits)f", number)
+        let tenths = Int64(min(number * 10, 1e18).rounded())
+        return digits == 0 ? "\((tenths + 5) / 10)" : "\(tenths / 10).\(tenths % 10)"
     }
 
     static func time(_ milliseconds: UInt64) -> String {

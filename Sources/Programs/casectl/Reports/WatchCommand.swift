@@ -11,9 +11,9 @@ struct WatchCommand: SessionCommand {
             --count is reached or it is interrupted.
 
             EXAMPLES
-              casectl watch --queue support --status new
-              casectl watch --from-start --count 100 --output json
-              casectl watch --resume-token "$token" --output json | jq -r .id
+              casectl watch --queue default --status new
+              casectl watch --from-start --count 100 -o json
+              casectl watch --resume-token "$token" -o json | jq -r .id
             """
     )
 
@@ -46,6 +46,10 @@ struct WatchCommand: SessionCommand {
             $0.resumeToken = resumeToken
             $0.caseID = caseID
             if filter.query != CaseFilter() { $0.list = filter.query }
+        }
+        // An admin's watch is accepted and stays empty, which would leave a person wondering.
+        if Terminal.isWatched, try await session.client.me().role == .admin {
+            Terminal.note("hint: \(Session.adminHint)")
         }
         let following = Task { try await follow(request, session) }
         Terminal.whenOutputCloses { following.cancel() }

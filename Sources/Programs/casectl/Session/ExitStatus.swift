@@ -1,4 +1,3 @@
-import ArgumentParser
 import CaseClient
 
 /// The exit codes of casectl. They follow sysexits(3) where it defines a suitable code.
@@ -26,7 +25,7 @@ enum ExitStatus: Int32 {
           64  wrong usage
           65  bad input: a text, a file, an id, a field
           66  no such case, name or file, or you may not see it
-          69  no answer in time; the message says if the command may have been carried out
+          69  no answer in time; the message says if the outcome is unknown
           75  conflict: the case has changed meanwhile; for "intake ... -":
               a temporary failure, submit the contact again
           76  refused by a business rule
@@ -50,40 +49,23 @@ extension CaseClientError {
         }
     }
 
-    /// Returns a one-line hint on how to fix the error, or nil if the error message is enough.
-    func advice(_ servers: String, lacksRoots: Bool) -> String? {
-        switch code {
-        case .unauthenticated:
-            "give a token with --token-file or CASECTL_TOKEN_FILE; the first start of a cluster "
-                + "writes one to casenode-data/admin.token"
-        case .aborted where currentVersion != nil:
-            "look at it again (casectl case show), decide, and repeat with "
-                + "--expect-version \(currentVersion ?? 0)"
-        case .unavailable where lacksRoots && !outcomeUnknown && kind.isEmpty:
-            """
-            no certificates to trust were found, so plain text was tried, which \(servers) may not \
-            accept: pass the certificates with --ca or CASECTL_CA; the first start of a node \
-            writes them to casenode-data/tls/ca.pem; for a node installed as a service, use sudo
-            """
-        case .unavailable, .deadlineExceeded:
-            outcomeUnknown && idempotencyKey != nil
-                ? "repeat the same command with --key \(idempotencyKey ?? "")"
-                : "is a node running at \(servers)? See --server, --ca, --plaintext and --timeout"
-        case .alreadyExists where kind == "exists": "use set to change an existing entry"
-        case .alreadyExists: "use another --key for another request"
-        case .outOfRange: "read the state again and watch without --resume-token"
-        default: nil
-        }
-    }
 }
 
-/// An error raised by casectl itself. Its message tells the user what to do.
+/// An error as casectl reports it: what went wrong, what to do, and the exit status.
 struct Failure: Error, CustomStringConvertible {
-    let status: ExitStatus
+    var status: ExitStatus
+    /// Empty if the command has printed its result, or nobody reads any more.
     let description: String
+    let hints: [String]
 
-    init(_ status: ExitStatus, _ description: String) {
+    init(_ status: ExitStatus, _ description: String = "", hints: [String] = []) {
         self.status = status
         self.description = description
+        self.hints = hints
+    }
+
+    /// The lines for standard error.
+    var lines: [String] {
+        (description.isEmpty ? [] : ["casectl: \(description)"]) + hints.map { "hint: \($0)" }
     }
 }

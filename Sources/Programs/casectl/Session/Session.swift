@@ -1,10 +1,14 @@
 import ArgumentParser
 import CaseClient
-import Foundation
 
 /// The client and the output settings for one run of a command.
 struct Session: Sendable {
+    /// How long a node may be unreachable before a command fails. It is short because a user is
+    /// waiting at the prompt.
+    private static let unreachableDeadline = Duration.milliseconds(800)
+
     let client: CaseClient
+    let connection: Connection
     let format: OutputFormat
     let language: Language
     let deadline: Duration
@@ -13,7 +17,7 @@ struct Session: Sendable {
     /// Call options with the user's idempotency key. Use them for commands that make a single call.
     var call: CaseCallOptions { CaseCallOptions(idempotencyKey: key) }
 
-    /// Runs `body` with a client, and converts any error into a message and an exit status.
+    /// Runs `body` with a client, and turns a failed call into a `Failure` with hints.
     ///
     /// If `isPatient` is true, the client waits the full `--timeout` for an unreachable node
     /// instead of failing quickly. Use it for commands that are run by programs, such as a mail
@@ -24,58 +28,35 @@ struct Session: Sendable {
         isPatient: Bool = false,
         _ body: (Session) async throws -> Void
     ) async throws {
+        let connection = try Connection(options)
         do {
-            var configuration = try options.clientConfiguration()
-            if !isPatient { configuration.unreachableDeadline = GlobalOptions.unreachableDeadline }
-            let client = try CaseClient(configuration)
+            var configuration = try connection.clientConfiguration(deadline: options.deadline())
+            if !isPatient { configuration.unreachableDeadline = unreachableDeadline }
             let session = Session(
-                client: client,
-                format: options.output,
+                client: try CaseClient(configuration),
+                connection: connection,
+                format: options.format.output,
                 language: options.language,
-                deadline: try options.deadline(),
+                deadline: configuration.deadline,
                 key: key
             )
             do {
                 try await body(session)
             } catch {
-                await client.shutdown()
-                throw error
+                let failure = await session.explaining(error)
+                await session.client.shutdown()
+                throw failure
             }
-            await client.shutdown()
-        } catch {
-            throw report(error, servers: options.servers(), lacksRoots: options.lacksRoots())
+            await session.client.shutdown()
+        } catch let error as CaseClientError {
+            throw Failure(error.exitStatus, "\(error)")
         }
     }
 
-    /// Runs a command that needs no cluster, and reports its errors.
-    static func local(_ body: () throws -> Void) throws {
-        do { try body() } catch { throw report(error, servers: "") }
-    }
-
-    /// Prints the error and a hint on how to fix it. Returns an error that sets the exit status.
-    static func report(
-        _ error: any Error,
-        servers: String,
-        lacksRoots: Bool = false
-    ) -> any Error {
-        switch error {
-        case let error as CaseClientError:
-            Terminal.note("casectl: \(error)")
-            if let advice = error.advice(servers, lacksRoots: lacksRoots) {
-                Terminal.note("casectl: \(advice)")
-            }
-            return ExitCode(error.exitStatus.rawValue)
-        case let failure as Failure where failure.status == .outputClosed:
-            return ExitCode(failure.status.rawValue)
-        case let failure as Failure:
-            Terminal.note("casectl: \(failure)")
-            return ExitCode(failure.status.rawValue)
-        case is ValidationError, is ExitCode, is CleanExit:
-            return error
-        default:
-            Terminal.note("casectl: \(error)")
-            return ExitCode(ExitStatus.internalError.rawValue)
-        }
+    private func explaining(_ error: any Error) async -> any Error {
+        guard let error = error as? CaseClientError else { return error }
+        let found = await hints(for: error, arguments: Array(CommandLine.arguments.dropFirst()))
+        return Failure(error.exitStatus, "\(error)", hints: connection.hints(for: error) + found)
     }
 
     /// Prints one result, either as a line of JSON or as human-readable text.

@@ -77,4 +77,63 @@ import Testing
         await admin.shutdown()
         #expect(await node.stop() == 0)
     }
+
+    /// Goal: a newcomer who types the examples of `casectl --help` in order meets no error, and one
+    /// who skips the sign-in is told what to type.
+    @Test func examplesOfTheHelpWorkWithTheFirstToken() async throws {
+        let node = try await NodeProcess.start(options)
+        let home = options.directory.path
+        try FileManager.default.createSymbolicLink(
+            atPath: home + "/casenode-data",
+            withDestinationPath: options.dataDirectory
+        )
+        var environment = [
+            "PATH": NodeProcess.programs, "XDG_CONFIG_HOME": home, "TZ": "JST-9",
+            "CASECTL_SERVER": "127.0.0.1:\(options.port)",
+        ]
+        func type(_ line: String, in directory: String? = nil) async throws -> Command.Outcome {
+            try await Command.run(
+                "/bin/sh",
+                ["-c", line],
+                environment: environment,
+                directory: directory ?? home
+            )
+        }
+        let early = try await type("casectl case list")
+        #expect(
+            early.status == 77 && early.errors.contains("\n  casectl login --as sam"),
+            "\(early)"
+        )
+        let help = try await type("casectl --help").output.split(separator: "\n")
+        var id = ""
+        for line in help where line.hasPrefix("  casectl ") {
+            let done = try await type(line.replacing(" ID", with: " " + id).description)
+            #expect(done.status == 0 && done.errors.isEmpty, "\(line): \(done)")
+            if line.contains("case create") { id = String(done.output.prefix(13)) }
+        }
+        let file = try FileManager.default.attributesOfItem(atPath: home + "/casectl/profiles.json")
+        #expect(file[.posixPermissions] as? Int == 0o600)
+
+        // From here on only the profile can name the server, the token and the certificate.
+        environment["CASECTL_SERVER"] = nil
+        let nextYear = Calendar.current.component(.year, from: .now + 7 * 86_400) + 1
+        for (line, status, expected) in [
+            ("whoami", 0, "token from  profile sam"), ("case list", 0, "Eva Lind"),
+            ("team add night", 77, "hint: to act as somebody else, add --profile admin"),
+            ("case list --queue defualt", 65, "hint: did you mean 'default'?"),
+            ("case reopen \(id) Stuck", 0, "open"),
+            ("case park \(id) Later --until \(nextYear)-01-02", 0, "parked"),
+            ("case show \(id)", 0, "-01-02 00:00:00"),
+            ("case show \(id) -o json", 0, "-01-01T15:00:00.000Z"),
+            ("profile use admin", 0, "admin"), ("whoami -o json", 0, #""role":"admin""#),
+            ("logout", 0, "admin is removed"), ("whoami --profile admin", 66, "no profile"),
+        ] {
+            let done = try await type("casectl " + line, in: "/")
+            #expect(
+                done.status == status && (done.output + done.errors).contains(expected),
+                "\(line): \(done)"
+            )
+        }
+        #expect(await node.stop() == 0)
+    }
 }

@@ -59,13 +59,20 @@ import Testing
 
     @Test func times() throws {
         #expect(Times.text(0) == "")
-        #expect(Times.text(1_738_324_800_000) == "2025-01-31T12:00:00.000Z")
+        #expect(Times.utc(1_738_324_800_000) == "2025-01-31T12:00:00.000Z")
         let now = Timestamp(millisecondsSince1970: 1_000)
         #expect(try Times.instant("2h", now: now) == 7_201_000)
         #expect(try Times.instant("2025-01-31T12:00:00Z", now: now) == 1_738_324_800_000)
         #expect(try Times.instant("2025-01-31T12:00:00.250Z", now: now) == 1_738_324_800_250)
         #expect(try Times.instant("2025-01-31T13:00:00+01:00", now: now) == 1_738_324_800_000)
-        for text in ["", "tomorrow", "2025-01-31", "-2h"] {
+        #expect(try Times.instant("2025-01-31T08:30-03:30", now: now) == 1_738_324_800_000)
+        #expect(try Times.text(Times.instant("2025-07-31", now: now)) == "2025-07-31 00:00:00")
+        #expect(
+            try Times.text(Times.instant("2025-01-31 14:05", now: now)) == "2025-01-31 14:05:00"
+        )
+        for text in [
+            "", "tomorrow", "2025-02-30", "2025-13-01", "2025-01-31T25:00", "2025-01-31x", "-2h",
+        ] {
             #expect(throws: Failure.self, "\(text)") { try Times.instant(text, now: now) }
         }
     }
@@ -103,12 +110,16 @@ import Testing
     static let id = CaseID(tick: 7, shard: ShardID(3), sequence: 1).description
 
     private func action(_ arguments: [String]) throws -> CaseOperation {
-        let command = try Casectl.parseAsRoot(["case"] + arguments)
+        let command = try Invocation(["case"] + arguments).parse()
         return try #require(command as? any CaseVerb, "\(arguments) is no verb").action()
     }
 
     @Test func everyVerbParsesToItsOperation() throws {
         let expected: [([String], CaseOperation)] = [
+            (["comment", "t"], .comment("t")), (["park", "--text", "r"], .park(reason: "r")),
+            (["resolve", "m", "--note", "n"], .proposeSolution(note: "n", message: "m")),
+            (["close", "--notes=n"], .close(notes: "n")), (["tag", "t"], .addTag("t")),
+            (["park", "--", "--reason"], .park(reason: "--reason")), (["dismiss-alert"], .helped),
             (["comment", "--text", "t"], .comment("t")), (["note", "--text", "t"], .note("t")),
             (["assign", "--to", "anna"], .assign(to: "anna")), (["accept"], .accept),
             (["decline", "--reason", "r"], .decline(reason: "r")),
@@ -182,6 +193,9 @@ import Testing
         ["case", "escalate", id, "--reason", "r", "--to-team", "t", "--to-supervisor"],
         ["case", "escalate", id, "--reason", "-", "--summary", "-", "--to-supervisor"],
         ["case", "propose-solution", id, "--note", "-", "--message", "-"],
+        // A former name of an internal text must never reach the customer.
+        ["case", "comment", id, "--notes", "n"], ["case", "resolve", id, "--reason", "r"],
+        ["case", "comment", id, "a", "--text", "b"], ["case", "comment", id, "two", "words"],
         ["case", "update", id], ["case", "survey", id, "--rating", "6"],
         ["case", "list", "--status", "cheerful"], ["case", "list", "--limit", "0"],
         ["case", "comment", id], ["case", "comment", "--text", "t"],
@@ -196,7 +210,7 @@ import Testing
     ])
     func wrongUsage(arguments: [String]) {
         #expect(throws: (any Error).self, "\(arguments)") {
-            _ = try Casectl.parseAsRoot(arguments)
+            _ = try Invocation(arguments).parse()
         }
     }
 
@@ -205,26 +219,11 @@ import Testing
             "case", "list", "--status", "new", "--status", "escalated", "--order", "queue",
             "--owner", "me", "--limit", "700",
         ]
-        let command = try #require(try Casectl.parseAsRoot(arguments) as? ListCommand)
+        let command = try #require(try Invocation(arguments).parse() as? ListCommand)
         #expect(command.query.statuses == [.new, .escalated])
         #expect(command.query.order == .queue)
         #expect(command.query.owner == "me")
         #expect(command.query.pageSize == 500)
-    }
-
-    @Test func optionsOverrideTheEnvironment() throws {
-        let environment = ["CASECTL_SERVER": "127.0.0.1:1", "CASECTL_TOKEN": "from-environment"]
-        let plain = try GlobalOptions.parse([])
-        let fromEnvironment = try plain.clientConfiguration(environment)
-        #expect(fromEnvironment.endpoints == [CaseEndpoint(host: "127.0.0.1", port: 1)])
-        #expect(fromEnvironment.token == "from-environment")
-        let given = try GlobalOptions.parse([
-            "--server", "127.0.0.1:2, localhost:3", "--token", "t", "--timeout", "250ms",
-        ])
-        let configuration = try given.clientConfiguration(environment)
-        #expect(configuration.endpoints.map(\.port) == [2, 3])
-        #expect(configuration.token == "t")
-        #expect(configuration.deadline == .milliseconds(250))
     }
 
     @Test func everyCommandHasHelp() {
