@@ -65,12 +65,15 @@ let cases = [
     library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
     library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
     library("Sources/Cases/CaseDirectory", uses: ["CaseAPI", "CaseModel", "Primitives"]),
-    library("Sources/Cases/CaseCoordinator", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
+    library(
+        "Sources/Cases/CaseCoordinator",
+        uses: ["CaseAPI", "CaseDirectory", "CaseModel", "Primitives"]
+    ),
     library(
         "Sources/Cases/CaseStore",
         uses: [
-            "CaseAPI", "CaseDirectory", "CaseModel", "Primitives", "RaftCore", "ReplicaStore",
-            "GRDB", "GRDBSQLite",
+            "CaseAPI", "CaseCoordinator", "CaseDirectory", "CaseModel", "Primitives", "RaftCore",
+            "ReplicaStore", "GRDB", "GRDBSQLite",
         ]
     ),
     library(
@@ -175,8 +178,8 @@ let moduleTests = [
     suite(
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
-            "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard", "Primitives", "RaftCore",
-            "ReplicaStore", "TestSupport", "GRDB", "GRDBSQLite",
+            "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard",
+            "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "GRDB", "GRDBSQLite",
         ]
     ),
     suite(
@@ -241,7 +244,10 @@ let moduleTests = [
 ]
 
 let simulation = [
-    library("Tests/Simulation/NaiveShard", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
+    library(
+        "Tests/Simulation/NaiveShard",
+        uses: ["CaseCoordinator", "CaseDirectory", "CaseModel", "Primitives"]
+    ),
     library("Tests/Simulation/HistoryChecker", uses: ["CaseModel", "Primitives"]),
     library("Tests/Simulation/DiskSimulator", uses: ["Primitives", "ReplicationLog"]),
     library(

@@ -17,7 +17,7 @@ from google.protobuf import descriptor_pb2
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # The modules whose messages are stored together with the clients' types that they hold. Those types are read as strictly.
-STORING_MODULES = ["CaseModel", "CaseDirectory"]
+STORING_MODULES = ["CaseModel", "CaseDirectory", "CaseCoordinator"]
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {
     PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),

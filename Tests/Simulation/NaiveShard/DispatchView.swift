@@ -1,3 +1,4 @@
+import CaseCoordinator
 import CaseDirectory
 import CaseModel
 import Primitives

@@ -1,6 +1,7 @@
 // Written by Protocol/generate from casecluster/node. Do not edit.
 
 import CaseAPI
+import CaseCoordinator
 import CaseDirectory
 import CaseModel
 

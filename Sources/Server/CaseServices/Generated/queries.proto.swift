@@ -1,7 +1,7 @@
 // Written by Protocol/generate from casecluster/node/queries.proto. Do not edit.
 
 import CaseAPI
-import CaseDirectory
+import CaseCoordinator
 import CaseModel
 import CaseStore
 import Primitives

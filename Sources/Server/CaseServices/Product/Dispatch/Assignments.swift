@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseCoordinator
 import CaseDirectory
 import CaseModel
 import CaseRuntime
