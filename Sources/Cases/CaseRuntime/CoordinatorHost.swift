@@ -268,7 +268,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
                     presence: presenceTimes
                 )
                 logger.info(
-                    "coordinates",
+                    "became coordinator",
                     metadata: [
                         "node": "\(node)", "incarnation": "\(epoch.incarnation)",
                         "term": "\(epoch.term)",
@@ -289,7 +289,10 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     private func perform(_ effect: CoordinatorEffect) {
         switch effect {
         case .stop:
-            logger.notice("a later coordinator was here", metadata: ["node": "\(node)"])
+            logger.notice(
+                "stepped down as coordinator: a newer epoch exists",
+                metadata: ["node": "\(node)"]
+            )
             state.value.coordinator = nil
         case .tell(let shard, var command, let attemptID):
             if case .sweep(let epoch, let asOf, let limit) = command {
@@ -374,7 +377,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             let rules = zones(name)
             if rules == nil {
                 logger.error(
-                    "the zone database has no such zone; UTC is used",
+                    "unknown time zone; using UTC",
                     metadata: ["zone": "\(name)"]
                 )
             }

@@ -22,7 +22,7 @@ struct PagePolicy<Context: RequestContext>: RouterMiddleware {
         } catch let error as any HTTPResponseError {
             throw error  // A client error, which carries its own HTTP response.
         } catch {
-            logger.error("a page failed", metadata: ["reason": "\(type(of: error))"])
+            logger.error("failed to render a page", metadata: ["reason": "\(type(of: error))"])
             throw error
         }
         response.headers[.contentSecurityPolicy] =

@@ -130,7 +130,10 @@ struct CaseNodeCommand: AsyncParsableCommand {
             node.watchCertificates(console.certificates)
             return console
         } catch {
-            logger.error("there is no desk on this node", metadata: ["reason": "\(error)"])
+            logger.error(
+                "failed to start the desk; running without it",
+                metadata: ["reason": "\(error)"]
+            )
             return nil
         }
     }

@@ -52,14 +52,14 @@ package enum AdminTokenRecovery {
                 throw DataDirectoryError.io(path: directory.adminTokenPath, reason: reason)
             }
             parts.logger.notice(
-                "there is a new admin token, in a file of mode 0600",
+                "wrote a new admin token to a file with mode 0600",
                 metadata: ["file": "\(directory.adminTokenPath)", "admin": "\(admin)"]
             )
         } catch is CancellationError {
             // The node is stopping. It will try to register the token again at its next start.
         } catch {
             parts.logger.error(
-                "the new admin token can't be taken",
+                "failed to register the new admin token",
                 metadata: ["file": "\(directory.newAdminTokenPath)", "reason": "\(error)"]
             )
         }

@@ -33,7 +33,7 @@ struct ClusterBootstrap {
         let others = parts.configuration.initialMembers.filter { $0.id != parts.directory.nodeID }
         if isFirst, !others.isEmpty {
             parts.logger.notice(
-                "waits for the other founders",
+                "waiting for the other initial members",
                 metadata: ["nodes": "\(others.map { "\($0.id)" }.joined(separator: " "))"]
             )
         }
@@ -57,7 +57,7 @@ struct ClusterBootstrap {
     private func beTakenIn() async throws {
         if !isFounded {
             parts.logger.notice(
-                "waits to be taken in: casectl node join, with an admin's token",
+                "waiting to join the cluster: run casectl node join with an admin token",
                 metadata: ["node": "\(parts.directory.nodeID)"]
             )
         }
@@ -108,7 +108,7 @@ struct ClusterBootstrap {
         switch outcome {
         case .success(.accepted):
             parts.logger.notice(
-                "a new cluster; its admin's token is in a file of mode 0600",
+                "created a new cluster; wrote its admin token to a file with mode 0600",
                 metadata: ["file": "\(parts.adminTokenPath)"]
             )
         case .success(.refused(.alreadyInitialized)): break

@@ -41,11 +41,14 @@ struct LeadershipDrain {
         let left = ledHere
         if left == 0 {
             logger.info(
-                "others lead what this node led",
+                "transferred leadership of all groups",
                 metadata: ["ms": "\(SystemClock.monotonicMilliseconds() - began)"]
             )
         } else {
-            logger.notice("not everything could be handed over", metadata: ["groups": "\(left)"])
+            logger.notice(
+                "failed to transfer leadership of some groups",
+                metadata: ["groups": "\(left)"]
+            )
         }
     }
 

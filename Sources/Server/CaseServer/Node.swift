@@ -329,11 +329,11 @@ package final class Node: Service, Sendable {
             guard let behind = clock.changedAlarm() else { return }
             if behind > TimeSpan(milliseconds: 0) {
                 logger.error(
-                    "the clock is behind what was stamped: time does not go back with it",
+                    "system clock is behind the latest stored timestamp; timestamps will not go backwards",
                     metadata: ["behind": "\(behind)"]
                 )
             } else {
-                logger.notice("the clock has caught up with what was stamped")
+                logger.notice("system clock has caught up with the latest stored timestamp")
             }
         }
         do {

@@ -70,7 +70,7 @@ final class NodeAssembly: Sendable {
         )
         if let tail = recovered.report.tornTail {
             logger.notice(
-                "cut an unfinished batch off the log's end; nothing of it was acknowledged",
+                "truncated a torn write at the end of the log; it was never acknowledged",
                 metadata: [
                     "file": "\(tail.file)", "offset": "\(tail.offset)", "bytes": "\(tail.bytes)",
                 ]
@@ -79,7 +79,7 @@ final class NodeAssembly: Sendable {
         let onFailure: @Sendable (any Error) -> Void = { error in
             // No response may be sent after a failed write, so exit immediately without cleanup.
             logger.critical(
-                "the disk failed: the node stops so that nothing unsafe is acknowledged",
+                "disk failure: stopping so that no unsafe write is acknowledged",
                 metadata: ["error": "\(error)"]
             )
             _exit(NodeExit.storage)
@@ -88,10 +88,10 @@ final class NodeAssembly: Sendable {
         self.log = LogWriter(log: log, onFailure: onFailure) { isFull in
             if isFull {
                 logger.error(
-                    "the disk is full or hangs: writes are refused until it takes them, reads go on"
+                    "disk full or stalled: rejecting writes until it recovers; reads continue"
                 )
             } else {
-                logger.notice("the disk takes writes again")
+                logger.notice("disk recovered: accepting writes again")
             }
         }
         recovery = ReplicaRecovery(node: directory.nodeID, log: self.log)
@@ -120,7 +120,7 @@ final class NodeAssembly: Sendable {
         )
         if shares.isTight {
             logger.error(
-                "too few open files are allowed for so many shards: raise the limit (LimitNOFILE, ulimit -n)"
+                "the open file limit is too low for this many shards: raise it (LimitNOFILE, ulimit -n)"
             )
         }
         places = ListenerPlaces(shares, meters: calls)
@@ -173,7 +173,7 @@ final class NodeAssembly: Sendable {
             try last()
             try await group.shutdownGracefully()
         } catch {
-            logger.error("not everything closed cleanly", metadata: ["error": "\(error)"])
+            logger.error("shutdown did not complete cleanly", metadata: ["error": "\(error)"])
         }
         directory.release()
     }

@@ -173,7 +173,7 @@ def email_that_kills_twice_is_refused():
     large.add_attachment(os.urandom(6_000_000), "application", "zip", filename="a.zip")
     put("help", large), put("help", letter("Behind", "Hello."))
     for has_begun in (lambda: any(file.execute("SELECT 1 FROM chunks").fetchone() for file in cluster.files(1)),
-                      lambda: "an email is begun again" in cluster.log(1)):
+                      lambda: "retrying an interrupted email import" in cluster.log(1)):
         until("the import has begun", has_begun)
         cluster.stop(1, signal.SIGKILL)
         cluster.launch(1, *OPTIONS)

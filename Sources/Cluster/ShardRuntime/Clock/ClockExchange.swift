@@ -228,11 +228,11 @@ package final class ClockExchange: Sendable {
     private func report(_ isOff: Bool, _ median: TimeSpan) {
         if isOff {
             logger.error(
-                "this node's clock is wrong: it leads nothing until it is right again",
+                "clock skew is too large: this node gives up leadership until its clock is corrected",
                 metadata: ["others-ahead-by": "\(median)"]
             )
         } else {
-            logger.notice("this node's clock agrees with the others' again")
+            logger.notice("clock skew is back within limits")
         }
     }
 }

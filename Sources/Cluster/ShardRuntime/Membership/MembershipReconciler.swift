@@ -164,14 +164,14 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
             switch result {
             case .success(let configuration):
                 logger.info(
-                    "membership changes",
+                    "membership changed",
                     metadata: ["group": "\(route.group)", "now": "\(configuration)"]
                 )
             case .failure(let failure):
                 // No error handling is needed, because the next pass starts from the actual
                 // membership.
                 logger.debug(
-                    "a change of membership did not come about",
+                    "membership change failed",
                     metadata: ["group": "\(route.group)", "reason": "\(failure)"]
                 )
             }

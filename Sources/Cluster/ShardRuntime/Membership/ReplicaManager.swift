@@ -162,7 +162,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
         state.withLock { _ = $0.busy.insert(shard) }
         withRoom { [self] in
             let replica = try make()
-            logger.info("holds a shard from now on", metadata: ["shard": "\(shard)"])
+            logger.info("replica added", metadata: ["shard": "\(shard)"])
             run(replica)
             route.open(replica)
             settled(shard)
@@ -247,7 +247,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
         let location = factory.location(of: shard)
         withRoom { [self] in
             try left.begin(location)
-            logger.info("holds a shard no more", metadata: ["shard": "\(shard)"])
+            logger.info("replica removed", metadata: ["shard": "\(shard)"])
             let job = LogWriter.Job(remove: replica.group) { [self] in
                 behind(replica.storeLanes) { [self] in
                     withRoom { try replica.machine.file?.close() }

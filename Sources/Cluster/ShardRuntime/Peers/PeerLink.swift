@@ -193,7 +193,7 @@ package final class PeerLink: Sendable {
             shared.isScheduled = true
             shared.opened += 1
         }
-        logger.info("a peer is there", metadata: ["peer": "\(peer)", "address": "\(address)"])
+        logger.info("peer connected", metadata: ["peer": "\(peer)", "address": "\(address)"])
         flush()
     }
 
@@ -234,7 +234,7 @@ package final class PeerLink: Sendable {
         // Log each failure reason once, not on every attempt.
         if wasOpen || reason != state.value.lastReason {
             logger.notice(
-                "a peer can't be reached",
+                "peer unreachable",
                 metadata: ["peer": "\(peer)", "address": "\(address)", "reason": "\(reason)"]
             )
         }

@@ -103,12 +103,12 @@ package final class PeerLinks: PeerTransport {
         let other = told[node].flatMap { $0 == address ? nil : $0 }
         return [address, other].compactMap { $0 }.compactMap { address in
             guard let target = RPCTarget(address) else {
-                logger.error("a member's address can't be read", metadata: ["node": "\(node)"])
+                logger.error("invalid peer address", metadata: ["node": "\(node)"])
                 return nil
             }
             guard tls != nil || target.isLoopback else {
                 logger.error(
-                    "plain text does not leave this machine",
+                    "refused to connect to a remote peer without TLS",
                     metadata: ["node": "\(node)"]
                 )
                 return nil
@@ -201,7 +201,7 @@ package final class PeerLinks: PeerTransport {
             [logger] failure in
             if let failure {
                 logger.notice(
-                    "a snapshot did not arrive",
+                    "snapshot transfer failed",
                     metadata: [
                         "group": "\(group)", "peer": "\(message.to)", "reason": "\(failure)",
                     ]

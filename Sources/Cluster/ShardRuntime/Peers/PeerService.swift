@@ -66,7 +66,7 @@ package final class PeerService: Sendable {
             return .granted(.staff)
         } catch {
             logger.notice(
-                "refused a call of what is no member",
+                "rejected a peer call from a non-member",
                 metadata: ["from": "\(call.peer.address)", "reason": "\(error.message)"]
             )
             return .refused(error)
@@ -111,7 +111,7 @@ package final class PeerService: Sendable {
                         speaker.withLock { $0 = from }
                     }
                 } catch {
-                    logger.notice("refused a peer's link", metadata: ["reason": "\(error)"])
+                    logger.notice("rejected a peer connection", metadata: ["reason": "\(error)"])
                     call.writer.finish(error)
                 }
             case .end: call.writer.finish()

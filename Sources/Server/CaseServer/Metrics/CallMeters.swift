@@ -31,7 +31,7 @@ final class CallMeters: RPCCallObserver, Meter {
 
     func connectionCut(_ reason: String, address: String) {
         connectionsCut.add()
-        log.notice("cut a client's connection: \(reason)", metadata: ["from": "\(address)"])
+        log.notice("closed a client connection: \(reason)", metadata: ["from": "\(address)"])
     }
 
     func callBegan(_ path: String) { methods.withLock { $0[path, default: Method()].open += 1 } }

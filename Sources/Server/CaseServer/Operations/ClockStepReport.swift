@@ -26,13 +26,13 @@ struct ClockStepReport: Sendable {
         if let step {
             logger.error(
                 """
-                this machine's clock has stepped ahead: time does not follow until an admin says that it is right \
-                (casectl clock accept, or the desk), or it is set right
+                system clock jumped ahead: ignoring it until it is corrected, or until an admin \
+                accepts the jump (casectl clock accept, or the desk)
                 """,
                 metadata: ["time": "\(step.time)", "clock": "\(step.time + step.ahead)"]
             )
         } else {
-            logger.notice("this machine's clock is followed again")
+            logger.notice("following the system clock again")
         }
         files.submit { [logger, markPath] state in
             guard case .active = state else { return }
@@ -40,7 +40,7 @@ struct ClockStepReport: Sendable {
                 try DataDirectory.mark(markPath, step != nil)
             } catch {
                 logger.error(
-                    "a restart may take this machine's clock for right",
+                    "failed to record the clock jump; a restart may accept it unconfirmed",
                     metadata: ["reason": "\(error)"]
                 )
             }

@@ -52,7 +52,7 @@ final class Operations: Sendable {
                 throw ConfigurationError(option: "operations-listen-port", reason: reason)
             }
             logger.error(
-                "no health and no metrics are served: name another --operations-listen-port",
+                "health and metrics endpoints are disabled: choose another --operations-listen-port",
                 metadata: ["reason": "\(reason)"]
             )
             server = nil
@@ -83,7 +83,7 @@ final class Operations: Sendable {
         do {
             try await over.futureResult.get()
         } catch {
-            logger.error("the liveness check did not end", metadata: ["error": "\(error)"])
+            logger.error("failed to stop the liveness check", metadata: ["error": "\(error)"])
         }
     }
 

@@ -269,7 +269,7 @@ final class PeerNetwork: Sendable {
             try DataDirectory.writeDurably(Array(text.utf8), to: join.path, mode: 0o644)
         } catch {
             logger.error(
-                "the next start will put this node's address in --join on record again",
+                "failed to record the join; the next start registers the address in --join again",
                 metadata: ["reason": "\(error)"]
             )
         }

@@ -132,7 +132,7 @@ final class CertificateWatch: Sendable {
         }
         if isNews, !complaint.isEmpty {
             logger.error(
-                "certificates on disk can't be used: the node goes on with those it has",
+                "failed to reload certificates: keeping the current ones",
                 metadata: ["reason": "\(complaint)"]
             )
         }

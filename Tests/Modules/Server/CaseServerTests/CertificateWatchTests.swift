@@ -105,7 +105,7 @@ import Testing
         watch.look()
         #expect(
             scene.log.lines == [
-                "error: certificates on disk can't be used: the node goes on with those it has"
+                "error: failed to reload certificates: keeping the current ones"
             ]
         )
         try scene.put(days: 20)

@@ -73,7 +73,10 @@ package final class BackupJobs: Sendable {
     /// Runs until its task is cancelled.
     func run() async {
         do { try Scratch.remove(scratchPath) } catch {
-            log.notice("an interrupted copy was not removed", metadata: ["reason": "\(error)"])
+            log.notice(
+                "failed to remove an interrupted backup copy",
+                metadata: ["reason": "\(error)"]
+            )
         }
         await withDiscardingTaskGroup { group in
             for job in Job.allCases {
@@ -138,7 +141,7 @@ package final class BackupJobs: Sendable {
             // This is not a failure: the node is stopping, or the backup configuration has changed.
         } catch {
             log.notice(
-                "the backup has a problem",
+                "backup job failed",
                 metadata: ["job": "\(job)", "reason": "\(error)"]
             )
             state.withLock { $0.problems[job] = "\(error)" }
@@ -157,7 +160,7 @@ package final class BackupJobs: Sendable {
                 .reportBackup(BackupProblem(node: context.node, reason: reason))
             )
         } catch {
-            log.notice("the backup's state was not recorded", metadata: ["reason": "\(error)"])
+            log.notice("failed to record the backup's status", metadata: ["reason": "\(error)"])
         }
     }
 
@@ -234,7 +237,7 @@ package final class BackupJobs: Sendable {
             } catch {
                 (drill.finishedAt, drill.problem) = (context.clock.now(), "\(error)")
                 drill.foundDamage = error is Damage
-                log.notice("the backup failed its drill", metadata: ["reason": "\(error)"])
+                log.notice("backup restore drill failed", metadata: ["reason": "\(error)"])
             }
             // Cancellation also ends the `shards` stream. Check for it, so that a cancelled test
             // restore is not reported as successful.

@@ -142,8 +142,8 @@ package struct ClusterService: Sendable {
             }
             logger.notice(
                 request.right
-                    ? "an admin says that this machine's clock is right: time goes on from there"
-                    : "an admin says that this machine's clock is wrong: time does not follow it",
+                    ? "an admin accepted the clock jump: following the system clock"
+                    : "an admin rejected the clock jump: ignoring the system clock",
                 metadata: [
                     "admin": "\(actor.id)", "time": "\(time)",
                     "clock": "\(request.right ? time : time + ahead)",

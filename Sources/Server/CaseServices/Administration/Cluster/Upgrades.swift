@@ -45,7 +45,7 @@ struct Upgrades: Sendable {
                 try await spread()
             } catch {
                 log.notice(
-                    "a version was not passed on; trying again",
+                    "failed to propagate the cluster version; retrying",
                     metadata: ["error": "\(error)"]
                 )
             }

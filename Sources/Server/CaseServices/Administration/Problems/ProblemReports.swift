@@ -71,7 +71,7 @@ struct ProblemReports: Sendable {
                 last = (own, .now)
             } catch {
                 log.notice(
-                    "this node's problems were not recorded",
+                    "failed to report this node's problems",
                     metadata: ["reason": "\(error)"]
                 )
             }

@@ -95,7 +95,7 @@ final class MailSender: ShardListener, MailTransport {
         do {
             try await senders.shutdownGracefully()
         } catch {
-            log.notice("the threads for mail did not end: \(error)")
+            log.notice("failed to stop the mail threads: \(error)")
         }
     }
 
@@ -272,7 +272,7 @@ final class MailSender: ShardListener, MailTransport {
         case .unavailable(let reason), .denied(let reason):
             mails.add(.postponed)
             relayFailures.add()
-            log.notice("the mail relay takes no mail just now: it is tried again")
+            log.notice("mail relay unavailable; retrying")
             // If the mailbox that failed is not the only way to send mail, postpone just this mail
             // instead of pausing all sending.
             if let mailbox {

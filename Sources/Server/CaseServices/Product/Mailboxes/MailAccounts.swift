@@ -246,7 +246,7 @@ final class MailAccounts: Sendable {
         do {
             try await update(address) { $0.set(part, to: words, state.clusterVersion) }
         } catch {
-            log.notice("a mailbox's state was not recorded", metadata: ["reason": "\(error)"])
+            log.notice("failed to record a mailbox's status", metadata: ["reason": "\(error)"])
         }
     }
 

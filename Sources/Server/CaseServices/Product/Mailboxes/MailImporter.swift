@@ -86,7 +86,10 @@ final class MailImporter: Sendable {
         try await checkParser()
         try await record(begun, adding: 1, mailbox.address)
         if isAgain {
-            log.notice("an email is begun again", metadata: ["mailbox": "\(mailbox.address)"])
+            log.notice(
+                "retrying an interrupted email import",
+                metadata: ["mailbox": "\(mailbox.address)"]
+            )
         }
         do {
             let folder = try await submit(mail.bytes, mail.arrivedAt, mailbox, isReread: isReread)
@@ -221,7 +224,7 @@ final class MailImporter: Sendable {
     private func refused(by mailbox: Mailbox) -> IMAPFolder {
         problems.add(.refused)
         log.notice(
-            "an email became no case: see the folder Refused",
+            "email rejected: see the folder Refused",
             metadata: ["mailbox": "\(mailbox.address)"]
         )
         return .refused

@@ -109,7 +109,10 @@ final class MailboxReaders: MailboxProgress {
     private func fetchKeys(for secrets: [[UInt8]]) async {
         for secret in secrets {
             do { _ = try await accounts.open(secret) } catch {
-                log.notice("a mailbox's secret can't be opened", metadata: ["reason": "\(error)"])
+                log.notice(
+                    "failed to decrypt a mailbox's credentials",
+                    metadata: ["reason": "\(error)"]
+                )
             }
         }
     }
@@ -188,7 +191,7 @@ final class MailboxReaders: MailboxProgress {
         if !problem.isEmpty {
             importer.problems.add(.unreadable)
             log.notice(
-                "a mailbox can't be read",
+                "failed to read a mailbox",
                 metadata: ["mailbox": "\(address)", "reason": "\(problem)"]
             )
         }
@@ -202,7 +205,7 @@ final class MailboxReaders: MailboxProgress {
                 }
             }
         } catch {
-            log.notice("a mailbox's state was not recorded", metadata: ["reason": "\(error)"])
+            log.notice("failed to record a mailbox's status", metadata: ["reason": "\(error)"])
         }
     }
 }

@@ -54,7 +54,9 @@ final class SentCopies: Sendable {
             }
             return dropped
         }
-        if dropped > 0 { log.notice("too many copies wait for Sent: the oldest was dropped") }
+        if dropped > 0 {
+            log.notice("the queue for the Sent folder is full: dropped the oldest copy")
+        }
     }
 
     /// Runs until its task is cancelled.
@@ -112,7 +114,10 @@ final class SentCopies: Sendable {
         }
         let words = problem.isEmpty ? "" : "a reply was sent, but has no copy in Sent: \(problem)"
         if !words.isEmpty {
-            log.notice("a copy was not stored in Sent", metadata: ["reason": "\(problem)"])
+            log.notice(
+                "failed to store a copy in the Sent folder",
+                metadata: ["reason": "\(problem)"]
+            )
         }
         await accounts.report(words, as: \.sentFolderProblem, of: mailbox.address, log)
         return problem.isEmpty

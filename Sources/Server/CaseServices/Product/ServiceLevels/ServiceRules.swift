@@ -29,7 +29,7 @@ struct ServiceRules: Sendable {
                 } catch {
                     // Only log the error. The next poll tries again.
                     log.notice(
-                        "a shard was not told what queues promise",
+                        "failed to send SLA targets to a shard",
                         metadata: ["error": "\(error)"]
                     )
                 }
