@@ -14,8 +14,10 @@ public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConver
     /// Wraps a number.
     public init(integerLiteral number: UInt32) { rawValue = number }
 
-    /// The oldest version. Every later program can open data of this version.
+    /// The version at which every log begins. Every program can open data of this version.
     public static var first: ClusterVersion { 1 }
+    /// The oldest version that a cluster can work in. An older one must be upgraded first.
+    public static var oldestSupported: ClusterVersion { 4 }
     /// The newest version that this program knows.
     public static var newest: ClusterVersion { 5 }
 

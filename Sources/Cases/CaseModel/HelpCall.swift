@@ -30,7 +30,8 @@ extension CaseRecord {
         guard !helpCalls.isEmpty, status != .deleted else { return }
         // When an urgent case is resolved, mark its supervisor alert as ended instead of removing
         // it. The ended alert prevents a second alert if the customer reopens the case just to say
-        // thanks. Rejecting the solution still causes a new alert.
+        // thanks. Rejecting the solution still causes a new alert. Version 1 did not, and its logs
+        // must replay unchanged.
         let remembers = rules >= 2 && status == .resolved && priority == .urgent
         if remembers { endHelpCalls(.urgent) }
         helpCalls.removeAll { [status, priority, answerClock, solutionClock] call in

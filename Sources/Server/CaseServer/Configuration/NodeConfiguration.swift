@@ -228,7 +228,7 @@ extension NodeOption {
                 "cluster-version-max",
                 "version",
                 \.clusterVersionMax,
-                1...Int(ClusterVersion.newest.rawValue),
+                Int(ClusterVersion.oldestSupported.rawValue)...Int(ClusterVersion.newest.rawValue),
                 """
                 behave like an older program that supports no higher cluster version, to rehearse \
                 an upgrade

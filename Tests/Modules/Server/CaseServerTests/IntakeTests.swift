@@ -32,22 +32,19 @@ import Testing
 
     /// Counts the log commands needed to create a case. This also tests `Replay`, which lists the
     /// commands in a log.
-    @Test(arguments: [(2, 3), (3, 1)])
-    func aNewCaseIsOneCommand(version: Int, commands: Int) async throws {
+    @Test func aNewCaseIsOneCommand() async throws {
         let temporary = try TemporaryDirectory()
         defer { withExtendedLifetime(temporary) {} }
         var configuration = NodeConfiguration()
         configuration.dataDirectory = temporary.path + "/data"
-        let node = try await RunningNode.start(in: temporary) {
-            ($0.shardCount, $0.clusterVersionMax) = (1, version)
-        }
+        let node = try await RunningNode.start(in: temporary) { $0.shardCount = 1 }
         _ = try await submit(node, mail("1@x", "it is dead"), node.add("mailbox", .intake))
         try await node.stop()
         var steps: [Replay.Step] = []
         _ = try Replay.run(configuration, shard: 0, olderStore: nil, showing: 1...100) {
             if $0.command.contains("channel:email") { steps.append($0) }
         }
-        #expect(steps.count == commands)
+        #expect(steps.count == 1)
         let create = try #require(steps.first { $0.decision.contains("accepted") })
         #expect(create.events.first?.contains("it is dead") == true)
         #expect(create.rows.contains { $0.hasPrefix("insert cases:") })

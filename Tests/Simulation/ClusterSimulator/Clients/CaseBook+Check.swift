@@ -81,7 +81,7 @@ extension CaseBook {
 
     private func explain(_ id: CaseID, _ history: [Step]) {
         let checker = LinearizabilityChecker(
-            CaseHistoryModel(id, service: Conversation.service, rules: .first),
+            CaseHistoryModel(id, service: Conversation.service, rules: .oldestSupported),
             stepsMax: Self.checkerStepsMax
         )
         switch checker.check(history) {

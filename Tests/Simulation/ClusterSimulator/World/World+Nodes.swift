@@ -7,7 +7,9 @@ import ReplicationLog
 /// Starts, crashes and restarts nodes.
 extension World {
     /// The newest cluster version that all nodes support. Commands are marked with this version.
-    var clusterVersion: ClusterVersion { nodes.compactMap(\.versionKnown).min() ?? .first }
+    var clusterVersion: ClusterVersion {
+        nodes.compactMap(\.versionKnown).min() ?? .oldestSupported
+    }
 
     /// Starts a node's process and handles any startup failure.
     func start(_ node: SimulatedNode) {
@@ -15,7 +17,8 @@ extension World {
         node.clock.glitch = 0
         // Every simulation includes a rolling upgrade: node 1 runs the oldest version until it
         // restarts.
-        node.versionKnown = node.id == NodeID(1) && node.versionKnown == nil ? .first : .newest
+        node.versionKnown =
+            node.id == NodeID(1) && node.versionKnown == nil ? .oldestSupported : .newest
         do {
             node.process = try NodeProcess(self, node)
             node.state = .up

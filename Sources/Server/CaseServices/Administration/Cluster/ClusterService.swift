@@ -202,11 +202,6 @@ package struct ClusterService: Sendable {
         {
             throw WireError(CaseRefusal.needsVersion(5))
         }
-        if request.name == ClusterSettings.eraseAfter,
-            context.system.machine.state.clusterVersion < 4
-        {
-            throw WireError(CaseRefusal.needsVersion(4))
-        }
         let command = SystemCommand.setSettings([NamedValue(request.name, request.value)])
         return SystemChange(command: command) { [context] _ in
             let settings = context.system.machine.state.settings

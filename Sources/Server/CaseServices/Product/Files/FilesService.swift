@@ -245,9 +245,6 @@ extension GetFile: CaseRead {
 
     static let method = CasesMethods.getFile
 
-    /// Older nodes do not know this query.
-    package var versionNeeded: ClusterVersion { 3 }
-
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBGetFileResponse {
         let isStaff = caller.role != .requester
         let missing = WireError(

@@ -116,9 +116,8 @@ struct IntakeJob: Sendable {
     /// - Returns: nil if the slower multi-step path is needed, because the message may be a reply
     ///   or a duplicate.
     private func createInOneCommand() async throws -> PBSubmitResponse? {
-        guard context.system.machine.version.state.clusterVersion >= 3, contact.references.isEmpty,
-            contact.caseIDHint == nil, contact.report == nil, sibling == nil,
-            contact.quotedCaseIDs.isEmpty
+        guard contact.references.isEmpty, contact.caseIDHint == nil, contact.report == nil,
+            sibling == nil, contact.quotedCaseIDs.isEmpty
         else { return nil }
         // Check for a duplicate first. A duplicate must not count against the acknowledgement limit
         // or store its files again.

@@ -83,7 +83,6 @@ struct IntakeService: Sendable {
         // This mail is being read again after a restore from a backup. It was acknowledged before
         // the restore, so do not acknowledge it twice.
         if isReread { contact.allowsAutomaticAnswer = false }
-        if state.clusterVersion < 3 { (contact.html, contact.files) = ("", [:]) }
         contact.storesFullText = state.clusterVersion >= 5
         // The attachments were stripped from the raw mail but are stored as separate files. Remove
         // the note that says they were left out.

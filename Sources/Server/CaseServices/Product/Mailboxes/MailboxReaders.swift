@@ -200,7 +200,7 @@ final class MailboxReaders: MailboxProgress {
             try await accounts.update(address) {
                 let hasGivenUp = problem.isEmpty && $0.gaveUpAt + Self.gaveUpShownTime > readAt
                 $0.set(\.readingProblem, to: hasGivenUp ? MailImporter.gaveUp : problem, version)
-                if problem.isEmpty, version >= 4, $0.emptiedAt + Self.emptiedInterval < readAt {
+                if problem.isEmpty, $0.emptiedAt + Self.emptiedInterval < readAt {
                     $0.emptiedAt = readAt
                 }
             }
