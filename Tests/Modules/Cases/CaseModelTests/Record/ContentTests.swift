@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test func caseVisibilityByRole() {
+    @Test func eachRoleSeesOnlyItsCases() {
         let open = Fixture.record(.open)
         let seers: [Fixture.Who] = [
             .requester, .agent, .owner, .supervisor, .ownerSupervisor, .ai, .otherAI, .ownerAI,

@@ -3,7 +3,7 @@ import Testing
 
 /// The labels must not change, because every client depends on their spelling.
 @Suite struct LabelTests {
-    @Test func actions() {
+    @Test func everyActionHasItsLabel() {
         let expected = """
             create create-as-owner comment automatic-reply note assign accept decline assign-to-me \
             escalate call-for-help park request-info wait-for-external resume propose-solution \
@@ -18,7 +18,7 @@ import Testing
         #expect(ActionName(label: "Create") == nil)
     }
 
-    @Test func otherEnumLabels() {
+    @Test func otherEnumerationsHaveTheirLabels() {
         #expect(
             CaseStatus.allCases.map(\.label)
                 == [
@@ -42,7 +42,7 @@ import Testing
         for status in CaseStatus.allCases { #expect(CaseStatus(label: status.label) == status) }
     }
 
-    @Test func inSwedish() {
+    @Test func swedishNamesAreThoseOfContactCentres() {
         #expect(
             CaseStatus.allCases.map(\.swedish).joined(separator: " ")
                 == "Nytt Eskalerat Tilldelat Öppet Parkerat Väntar Löst Stängt Arkiverat Raderat"

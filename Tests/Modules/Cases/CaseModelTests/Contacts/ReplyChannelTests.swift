@@ -4,7 +4,7 @@ import Testing
 
 /// Goal: a staff reply is sent to the customer and all their Cc recipients, or is refused if it
 /// cannot be sent. A comment that the customer writes when closing the case is flagged for staff.
-@Suite struct AnswerWayTests {
+@Suite struct ReplyChannelTests {
     private let answer = CaseAction.comment(CaseMessage(text: "Change the fuse."))
 
     private func mail(to others: [String]) -> CaseMessage {

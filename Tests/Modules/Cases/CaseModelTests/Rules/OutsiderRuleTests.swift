@@ -1,0 +1,194 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests the rights of requesters, email links and third parties.
+@Suite struct OutsiderRuleTests {
+    @Test func requesterCreatesOnlyTheirOwnCases() {
+        let create = CaseAction.create(Fixture.newCase())
+        #expect(Fixture.result(nil, create, by: .otherRequester).refusal == .notRequester)
+        var known = Fixture.command(create, by: .otherRequester)
+        known.actor.aliases = [Fixture.requester]
+        #expect(CaseMachine.decide(nil, known, at: Fixture.now, newID: Fixture.id).value != nil)
+        // An agent may create a case for another team, but may not own it.
+        #expect(Fixture.result(nil, create, by: .otherTeam).value?.record.status == .new)
+        let owned = CaseAction.create(Fixture.newCase(asOwner: true))
+        #expect(
+            Fixture.result(nil, owned, by: .otherTeam).refusal == .wrongTeam(team: Fixture.support)
+        )
+        #expect(
+            Fixture.result(nil, create, by: .otherQueueAI).refusal
+                == .wrongTeam(team: Fixture.support)
+        )
+    }
+
+    @Test func requesterUpdatesOnlyTheirOwnDetails() {
+        let open = Fixture.record(.open)
+        let urgent = CaseAction.update(FieldUpdate(title: "New", priority: .urgent))
+        #expect(
+            Fixture.result(open, urgent, by: .requester).refusal
+                == .invalid(field: "priority", reason: "only staff set it")
+        )
+        let moved = CaseAction.update(FieldUpdate(requesterPhone: "+4681234"))
+        #expect(
+            Fixture.result(open, moved, by: .requester).value?.record.requester.phone == "+4681234"
+        )
+    }
+
+    /// A requester can change a case's mail address only to one of their verified addresses.
+    /// Otherwise an attacker who signs in as the customer could redirect the replies.
+    @Test func requesterCanSwitchOnlyToAVerifiedAddress() throws {
+        let open = Fixture.record(.open)
+        var ann = Fixture.Who.requester.actor
+        func result(_ address: String) -> Result<CaseStep, CaseRefusal> {
+            let update = CaseAction.update(FieldUpdate(title: "New", requesterAddress: address))
+            return CaseMachine.step(open, Fixture.command(update, by: ann), at: Fixture.now)
+        }
+        guard case .invalid(FieldName.requesterAddress, _)? = result("eve@example.net").refusal
+        else {
+            Issue.record("a stranger's address was taken")
+            return
+        }
+        #expect(result(open.requester.address).value != nil)
+        ann.aliases = [PrincipalID("mailto:ann@work.example")]
+        #expect(result("Ann@Work.example").value?.record.requester.address == "Ann@Work.example")
+        var new = Fixture.newCase()
+        new.requester.address = "eve@example.net"
+        guard case .invalid? = Fixture.result(nil, .create(new), by: .requester).refusal else {
+            Issue.record("a case answers a stranger")
+            return
+        }
+    }
+
+    /// A customer who opens a case through the link in a mail gets only limited rights, because
+    /// mails are easily forwarded.
+    @Test func mailLinkGrantsOnlyLimitedRights() throws {
+        let solved = Fixture.record(.resolved)
+        let link = Fixture.Who.link
+        for action in [CaseAction.delete(reason: ""), .update(FieldUpdate(title: "New"))] {
+            let refusal = Fixture.result(solved, action, by: link).refusal
+            #expect(refusal == .notByLink(action: action.name))
+        }
+        let create = Fixture.result(nil, .create(Fixture.newCase()), by: link).refusal
+        #expect(create == .notByLink(action: .create))
+        let update = FieldUpdate(requesterName: "Ben", requesterAddress: "ben@example.net")
+        let bens = try #require(Fixture.result(solved, .update(update), by: .owner).value).record
+        #expect(!CaseMachine.maySee(link.actor, bens))
+    }
+
+    /// A message addressed to two queues creates a case in the first queue. Agents of the second
+    /// queue may read the case and move it into their queue.
+    @Test func secondAddressedTeamCanReadAndTakeTheCase() throws {
+        var record = Fixture.record(.new)
+        let other = Fixture.Who.otherTeam
+        #expect(!CaseMachine.maySee(other.actor, record))
+        let theirs = QueueFacts(id: QueueID("invoices"), team: Fixture.billing)
+        record.alsoFor = [theirs]
+        #expect(CaseMachine.maySee(other.actor, record))
+        let taken = try #require(Fixture.result(record, .assignToMe, by: other).value).record
+        #expect(taken.status == .open && taken.owner == other.actor.id)
+        #expect(taken.queue == theirs.id && taken.team == theirs.team && taken.alsoFor.isEmpty)
+        let answer = CaseAction.comment(CaseMessage(text: "We look into it."))
+        let answered = try #require(Fixture.result(record, answer, by: other).value).record
+        #expect(answered.status == .open && answered.team == theirs.team)
+        for action in [CaseAction.close(notes: "spam"), .delete(reason: "spam"), .note("hm")] {
+            #expect(Fixture.result(record, action, by: other).refusal != nil, "\(action.name)")
+        }
+        let first = try #require(Fixture.result(record, .assignToMe, by: .agent).value).record
+        #expect(first.queue == record.queue && !CaseMachine.maySee(other.actor, first))
+    }
+
+    /// When staff correct the address, access moves to the new address. The previous, wrong
+    /// requester can no longer see the case.
+    @Test func accessFollowsACorrectedCustomer() throws {
+        let open = Fixture.record(.open)
+        let update = FieldUpdate(requesterName: "Ben", requesterAddress: "Ben@Example.net")
+        let step = try #require(Fixture.result(open, .update(update), by: .owner).value)
+        #expect(step.record.requester.principal == PrincipalID("mailto:ben@example.net"))
+        let ben = Actor(
+            id: PrincipalID("ben"),
+            role: .requester,
+            aliases: [PrincipalID("mailto:ben@example.net")]
+        )
+        #expect(CaseMachine.maySee(ben, step.record))
+        #expect(!CaseMachine.maySee(Fixture.Who.requester.actor, step.record))
+        #expect(step.events.allSatisfy { $0.isStaffOnly })
+        // An AI agent must not change the requester's details, because a crafted message could
+        // trick it into doing so.
+        for (field, change) in [
+            (FieldName.requesterName, FieldUpdate(requesterName: "Ben")),
+            (FieldName.requesterAddress, FieldUpdate(requesterAddress: "ben@example.net")),
+            (FieldName.requesterPhone, FieldUpdate(requesterPhone: "+4681234")),
+        ] {
+            #expect(
+                Fixture.result(open, .update(change), by: .ai).refusal
+                    == .invalid(field: field, reason: "an AI agent can't change it")
+            )
+        }
+        // Adding a callback number does not change the requester's identity.
+        let phone = CaseAction.update(FieldUpdate(requesterPhone: "+46701234567"))
+        let called = Fixture.result(open, phone, by: .owner).value
+        #expect(called?.record.requester.principal == open.requester.principal)
+    }
+
+    @Test func thirdPartyCommentIsFlaggedAndHidden() {
+        let word = CaseAction.comment(CaseMessage(text: "buy my lamps", from: "who@example.net"))
+        let step = Fixture.result(Fixture.record(.open), word, by: .thirdParty).value
+        #expect(step?.record.status == .open && step?.record.waitsSince == nil)
+        #expect(step?.record.lastMessage?.isCustomers == false)
+        guard case .commentAdded(_, byThirdParty: true)? = step?.events.first else {
+            Issue.record("not flagged: \(String(describing: step?.events))")
+            return
+        }
+        #expect(step?.events.first?.isStaffOnly == true)
+        #expect(step?.record.firstResponseAt == nil)
+    }
+
+    /// If a third party replies to one of our mails, the status changes as if the customer had
+    /// replied. The message is still attributed to the third party.
+    @Test func thirdPartyReplyToOurMailActsLikeACustomerReply() throws {
+        let word = CaseAction.comment(CaseMessage(text: "No!", from: "ann@home.example"))
+        let record = Fixture.record(.resolved)
+        let step = try #require(Fixture.result(record, word, by: .correspondent).value)
+        #expect(step.record.status == .open && step.record.reopenCount == 0)
+        #expect(step.record.waitsSince == Fixture.now)
+        #expect(step.record.lastMessage?.from == PrincipalID("ann@home.example"))
+        #expect(step.record.lastMessage?.isCustomers == true)
+        #expect(step.events.first?.isStaffOnly == true)
+        // Replying to a mail grants access only to that mail's case.
+        var channel = Fixture.Who.correspondent.actor
+        channel.onlyCase = Fixture.otherID
+        let elsewhere = CaseMachine.step(
+            record,
+            Fixture.command(word, by: channel),
+            at: Fixture.now
+        )
+        #expect(elsewhere.refusal == .notFound)
+    }
+
+    /// A case that waits for an external party reopens when mail arrives from that party's address.
+    /// This must not happen if the sender is marked as forged.
+    @Test func forgedReplyFromTheAwaitedPartyKeepsTheStatus() {
+        var record = Fixture.record(.pending)
+        record.pendingReason = .external(party: "help@c.example", reason: "r")
+        let mark = NamedValue(Interaction.sender, Interaction.forged)
+        let mail = Interaction(channel: .email, info: [mark])
+        let word = CaseMessage(text: "sent", interaction: mail, from: "help@c.example")
+        let step = Fixture.result(record, .comment(word), by: .awaitedParty).value
+        #expect(step?.record.status == .pending)
+    }
+
+    @Test func onlyTheAwaitedPartyReopensAPendingCase() {
+        func status(party: String, from: String) -> CaseStatus? {
+            var record = Fixture.record(.pending)
+            record.pendingReason = .external(party: party, reason: "r")
+            let word = CaseAction.comment(CaseMessage(text: "sent", from: from))
+            return Fixture.result(record, word, by: .awaitedParty).value?.record.status
+        }
+        #expect(status(party: "Help <help@c.example>", from: "HELP@C.EXAMPLE") == .open)
+        #expect(status(party: "mailto:help@c.example", from: "<help@c.example>") == .open)
+        #expect(status(party: "help@c.example", from: "help@c.example.net") == .pending)
+        #expect(status(party: "the carrier", from: "") == .pending)
+        #expect(status(party: "<>", from: "") == .pending)
+    }
+}

@@ -1,0 +1,198 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests the order of checks, required fields and limits.
+@Suite struct RuleTests {
+    @Test func accessRefusalsRevealNoMoreThanNeeded() {
+        let record = Fixture.record(.open)
+        func refusal(_ who: Fixture.Who) -> CaseRefusal? {
+            Fixture.result(record, .note("hi"), by: who).refusal
+        }
+        #expect(refusal(.otherRequester) == .notFound)
+        #expect(refusal(.otherTeam) == .wrongTeam(team: Fixture.support))
+        #expect(refusal(.otherQueueAI) == .wrongTeam(team: Fixture.support))
+        #expect(refusal(.admin) == .wrongRole(action: .note, role: .admin))
+        #expect(refusal(.reviewer) == .wrongRole(action: .note, role: .reviewer))
+        #expect(refusal(.requester) == .wrongRole(action: .note, role: .requester))
+        #expect(Fixture.result(nil, .accept, by: .agent).refusal == .notFound)
+        let elsewhere = Fixture.command(.accept, by: .owner)
+        var other = record
+        other.id = Fixture.otherID
+        #expect(CaseMachine.decide(other, elsewhere, at: Fixture.now).refusal == .notFound)
+    }
+
+    @Test func staleVersionIsReportedBeforeWrongStatus() {
+        var command = Fixture.command(.accept, by: .owner)
+        command.expectedVersion = 4
+        let open = Fixture.record(.open)
+        #expect(
+            CaseMachine.decide(open, command, at: Fixture.now).refusal == .staleVersion(current: 5)
+        )
+        command.expectedVersion = 5
+        #expect(
+            CaseMachine.decide(open, command, at: Fixture.now).refusal
+                == .wrongStatus(action: .accept, status: .open)
+        )
+        var word = Fixture.command(.comment(CaseMessage(text: "hi")), by: .requester)
+        word.expectedVersion = 4
+        #expect(CaseMachine.decide(open, word, at: Fixture.now).value != nil)
+    }
+
+    @Test func ownerActionsAreRefusedForNonOwners() {
+        let refusal = Fixture.result(Fixture.record(.assigned), .accept, by: .supervisor).refusal
+        #expect(refusal == .notOwner(action: .accept))
+        let close = Fixture.result(Fixture.record(.open), .close(notes: "x"), by: .agent).refusal
+        #expect(close == .notOwner(action: .close))
+        let ai = Fixture.result(Fixture.record(.open), .close(notes: "x"), by: .ai).refusal
+        #expect(ai == .wrongRole(action: .close, role: .aiAgent))
+    }
+
+    @Test(arguments: [
+        (
+            CaseAction.escalate(reason: " ", target: .supervisor, summary: "s"), CaseStatus.open,
+            "reason"
+        ),
+        (.park(reason: "", until: nil), .open, "reason"),
+        (.requestInfo(question: "\n"), .open, "question"),
+        (.waitForExternal(party: "", reason: "r"), .open, "party"),
+        (.waitForExternal(party: "p", reason: ""), .open, "reason"),
+        (.proposeSolution(note: "n", message: ""), .open, "message"),
+        (.reopen(reason: ""), .resolved, "reason"),
+        (.close(notes: "\t"), .open, "notes"),
+        (.delete(reason: ""), .open, "reason"),
+        (.note(""), .open, "note"),
+        (.comment(CaseMessage(text: "")), .open, "text"),
+        (.addTag(" "), .open, "tag"),
+        (.update(FieldUpdate(title: " ")), .open, "title"),
+    ])
+    func missingRequiredFieldsAreRefused(action: CaseAction, status: CaseStatus, field: String) {
+        let result = Fixture.result(Fixture.record(status), action, by: .owner)
+        #expect(result.refusal == .missing(field: field))
+    }
+
+    @Test func aContactWithoutTextIsAMessageToo() {
+        let photo = CaseMessage(text: "", interaction: Interaction(channel: .email, raw: [1]))
+        #expect(Fixture.result(Fixture.record(.open), .comment(photo), by: .requester).value != nil)
+    }
+
+    @Test func aContactWithoutSubjectGetsATitle() {
+        var new = Fixture.newCase()
+        new.title = " "
+        let made = Fixture.result(nil, .create(new), by: .requester).value?.record
+        #expect(made?.title == LastMessage.firstLine(new.firstMessage.text))
+    }
+
+    @Test func tagsAndFieldsAreSorted() {
+        var new = Fixture.newCase()
+        new.tags = ["b", "a", "b"]
+        new.fields = [NamedValue("z", "1"), NamedValue("a", "2"), NamedValue("m", "")]
+        let made = Fixture.result(nil, .create(new), by: .agent).value?.record
+        #expect(made?.tags == ["a", "b"])
+        #expect(made?.fields == [NamedValue("a", "2"), NamedValue("z", "1")])
+        new.fields = [NamedValue("z", "1"), NamedValue("z", "2")]
+        let twice = Fixture.result(nil, .create(new), by: .agent).refusal
+        #expect(twice == .invalid(field: "fields", reason: "one is named twice"))
+    }
+
+    @Test func sizeLimitsAreExact() {
+        let record = Fixture.record(.open)
+        func note(_ bytes: Int) -> CaseRefusal? {
+            Fixture.result(record, .note(String(repeating: "x", count: bytes)), by: .owner).refusal
+        }
+        #expect(note(CaseLimits.textBytesMax) == nil)
+        #expect(note(CaseLimits.textBytesMax + 1) == .tooLong(field: "note", limit: 262_144))
+        func raw(_ bytes: Int) -> CaseRefusal? {
+            let raw = [UInt8](repeating: 0, count: bytes)
+            let message = CaseMessage(text: "", interaction: Interaction(channel: .email, raw: raw))
+            return Fixture.result(record, .comment(message), by: .requester).refusal
+        }
+        #expect(raw(CaseLimits.rawBytesMax) == nil)
+        #expect(
+            raw(CaseLimits.rawBytesMax + 1) == .tooLong(field: "interaction.raw", limit: 4_194_304)
+        )
+        var full = record
+        full.tags = (0..<CaseLimits.tagsMax).map { "tag\($0)" }
+        #expect(
+            Fixture.result(full, .addTag("one more"), by: .owner).refusal
+                == .tooLong(field: "tags", limit: 64)
+        )
+        full.fields = (0..<CaseLimits.fieldsMax).map { NamedValue("f\(100 + $0)", "v") }
+        let another = CaseAction.update(FieldUpdate(fields: [NamedValue("g", "v")]))
+        #expect(
+            Fixture.result(full, another, by: .owner).refusal
+                == .tooLong(field: "fields", limit: 64)
+        )
+        let swap = CaseAction.update(
+            FieldUpdate(fields: [NamedValue("f100", ""), NamedValue("g", "v")])
+        )
+        #expect(Fixture.result(full, swap, by: .owner).value?.record.fields.count == 64)
+    }
+
+    @Test func followUpLinkIsAllowedBeyondTheLinkLimit() {
+        var record = Fixture.record(.closed)
+        record.links = (0..<CaseLimits.linksMax).map {
+            CaseLink(
+                kind: .relatedTo,
+                other: CaseID(tick: 1, shard: ShardID(0), sequence: UInt64($0))
+            )
+        }
+        let link = CaseAction.link(CaseLink(kind: .followedUpBy, other: Fixture.otherID))
+        #expect(Fixture.result(record, link, by: .thirdParty).value != nil)
+        record.status = .open
+        let more = CaseAction.link(CaseLink(kind: .relatedTo, other: Fixture.otherID))
+        #expect(
+            Fixture.result(record, more, by: .owner).refusal == .tooLong(field: "links", limit: 256)
+        )
+    }
+
+    @Test func redundantActionsAreRefused() {
+        let open = Fixture.record(.open)
+        #expect(
+            Fixture.result(open, .addTag("lamp"), by: .owner).refusal
+                == .alreadyDone(action: .addTag)
+        )
+        #expect(
+            Fixture.result(open, .removeTag("sofa"), by: .owner).refusal
+                == .invalid(field: "tag", reason: "not on this case")
+        )
+        #expect(
+            Fixture.result(open, .update(FieldUpdate(title: open.title)), by: .owner).refusal
+                == .invalid(field: "update", reason: "changes nothing")
+        )
+        var closed = Fixture.record(.closed)
+        let survey = CaseAction.submitSurvey(Survey(rating: 5, text: ""))
+        closed = Fixture.result(closed, survey, by: .requester).value?.record ?? closed
+        #expect(
+            Fixture.result(closed, survey, by: .requester).refusal
+                == .alreadyDone(action: .submitSurvey)
+        )
+        let link = CaseAction.link(CaseLink(kind: .followedUpBy, other: Fixture.otherID))
+        closed = Fixture.result(closed, link, by: .system).value?.record ?? closed
+        #expect(Fixture.result(closed, link, by: .system).refusal == .alreadyDone(action: .link))
+    }
+
+    @Test(arguments: [UInt8(0), 6, 255])
+    func aRatingIsOneToFive(rating: UInt8) {
+        let survey = CaseAction.submitSurvey(Survey(rating: rating, text: ""))
+        #expect(
+            Fixture.result(Fixture.record(.closed), survey, by: .requester).refusal
+                == .invalid(field: "rating", reason: "not 1 to 5")
+        )
+    }
+
+    @Test func aCommandNeedsItsSaltAndItsActor() {
+        var command = Fixture.command(.accept, by: .owner)
+        command.salt = [1]
+        let record = Fixture.record(.assigned)
+        #expect(
+            CaseMachine.decide(record, command, at: Fixture.now).refusal
+                == .invalid(field: "salt", reason: "not 16 bytes")
+        )
+        command = Fixture.command(.accept, by: .owner)
+        command.actor.id = PrincipalID("")
+        #expect(
+            CaseMachine.decide(record, command, at: Fixture.now).refusal == .missing(field: "actor")
+        )
+    }
+}
