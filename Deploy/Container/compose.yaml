@@ -39,7 +39,7 @@ x-hosts: &hosts
 x-node: &node
   <<: *hardened
   build:
-    context: ..
+    context: ../..
     dockerfile: Deploy/Container/Containerfile
   extra_hosts: *hosts
   # The script waits for `init`, and gives casectl the new admin token after a restore.

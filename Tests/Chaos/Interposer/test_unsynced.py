@@ -1,27 +1,35 @@
-"""Checks libunsynced.so: what was not synced is gone after kill -9, what was is there, and nothing else
-changes for the process.
-
-    gcc -shared -fPIC -O2 -o libunsynced.so unsynced.c -ldl -lpthread
-    python3 test_unsynced.py ./libunsynced.so
-"""
+"""Checks unsynced.c: what was not synced is gone after kill -9, what was is there, and nothing else changes for the process."""
 
 import os
+import pathlib
 import random
 import signal
 import sqlite3
 import subprocess
 import sys
-import tempfile
 
-if len(sys.argv) < 2:
-    sys.exit("usage: test_unsynced.py LIBRARY")
-library = os.path.abspath(sys.argv[1])
+import pytest
+
+pytestmark = pytest.mark.short
 
 
-def run(root, mode, *arguments, kills=True):
+@pytest.fixture(scope="module")
+def library(tmp_path_factory):
+    path, source = tmp_path_factory.mktemp("library") / "libunsynced.so", pathlib.Path(__file__).with_name("unsynced.c")
+    subprocess.run(["gcc", "-shared", "-fPIC", "-O2", "-Wall", "-Werror", "-o", path, source, "-ldl", "-lpthread"], check=True)
+    return path
+
+
+@pytest.fixture
+def root(tmp_path):
+    (tmp_path / "root").mkdir()
+    return tmp_path / "root"
+
+
+def run(library, root, mode, *arguments, kills=True):
     """Runs one of the children below; it says `ready` when it wants to be killed."""
     environment = dict(os.environ, LD_PRELOAD=library, UNSYNCED_ROOT=root)
-    command = [sys.executable, os.path.abspath(__file__), "child", mode, root, *arguments]
+    command = [sys.executable, os.path.abspath(__file__), mode, root, *arguments]
     child = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True)
     said = child.stdout.readline().strip()
     if kills:
@@ -153,51 +161,30 @@ def rows(root):
         database.close()
 
 
-def read(path):
-    with open(path, "rb") as file:
-        return file.read()
+@pytest.mark.parametrize("mode, name, kept", [("renamed", "renamed", b""), ("exits", "left", b"one,two"), ("synchronous", "direct", b"kept")])
+def test_a_kill_keeps_synced_writes_and_an_exit_keeps_all(library, root, mode, name, kept):
+    run(library, root, mode, kills=mode != "exits")
+    assert (root / name).read_bytes() == kept
 
 
-def main():
-    with tempfile.TemporaryDirectory() as top:
-        def fresh(name):
-            root = f"{top}/{name}"
-            os.mkdir(root)
-            return root
-
-        root = fresh("plain")
-        run(root, "plain")
-        assert read(f"{root}/file") == b"a" * 10_000
-        run(root, "truncated")
-        assert read(f"{root}/file") == b"a" * 10_000
-        run(root, "renamed")
-        assert read(f"{root}/renamed") == b""
-        run(root, "exits", kills=False)
-        assert read(f"{root}/left") == b"one,two"
-        run(root, "synchronous")
-        assert read(f"{root}/direct") == b"kept"
-        print("plain files: ok")
-
-        for seed in range(6):
-            root = fresh(f"shadow{seed}")
-            run(root, "shadow", str(seed))
-            assert read(f"{root}/shadow") == read(f"{top}/expected"), f"seed {seed}"
-            os.unlink(f"{top}/expected")
-        print("random calls against a shadow: ok")
-
-        root = fresh("full")
-        run(root, "sqlite", "FULL")
-        assert rows(root) == 200
-        root = fresh("normal")
-        run(root, "sqlite", "NORMAL")
-        assert rows(root) == 101, "NORMAL keeps what a checkpoint made durable"
-        root = fresh("off")
-        run(root, "sqlite", "OFF")
-        assert rows(root) == 0, "OFF keeps nothing"
-        print("SQLite: FULL keeps, NORMAL keeps to its checkpoint, OFF loses: ok")
+def test_a_kill_undoes_unsynced_overwrites_and_truncations(library, root):
+    for mode in ("plain", "truncated"):
+        run(library, root, mode)
+        assert (root / "file").read_bytes() == b"a" * 10_000
 
 
-if len(sys.argv) > 2 and sys.argv[1] == "child":
-    globals()[f"child_{sys.argv[2]}"](*sys.argv[3:])
-else:
-    main()
+@pytest.mark.parametrize("seed", range(6))
+def test_random_calls_match_a_copy_in_memory(library, root, seed):
+    run(library, root, "shadow", str(seed))
+    assert (root / "shadow").read_bytes() == (root.parent / "expected").read_bytes()
+
+
+@pytest.mark.parametrize("synchronous, kept", [("FULL", 200), ("NORMAL", 101), ("OFF", 0)])
+def test_sqlite_keeps_what_its_setting_promises(library, root, synchronous, kept):
+    """NORMAL keeps what a checkpoint made durable."""
+    run(library, root, "sqlite", synchronous)
+    assert rows(root) == kept
+
+
+if __name__ == "__main__":
+    globals()[f"child_{sys.argv[1]}"](*sys.argv[2:])

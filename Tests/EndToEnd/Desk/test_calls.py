@@ -1,11 +1,13 @@
 """A late case calls a supervisor and stays with its owner; what went to a wrong queue is taken back."""
 
+import pytest
 from playwright.sync_api import expect
 
 from stage import Screen
 
 
-def help_comes(floor):
+@pytest.mark.long
+def test_an_overdue_case_alerts_a_supervisor(floor):
     """The supervisor hears of it wherever they look, and says when help is there."""
     eva, node = floor.eva, floor.node
     node.ctl("agent", "add", "bea", "--role", "supervisor")
@@ -25,10 +27,10 @@ def help_comes(floor):
     shown = node.ctl("case", "show", late, token=floor.tokens["eva"])[0]
     assert (shown["status"], shown["owner"], shown["help_calls"]) == ("open", "eva", []), shown
     node.ctl("queue", "set", queue, "--no-call-for-help", "--service-level", "", "--helper", "")
-    bea.context.close()
 
 
-def wrong_queue(floor):
+@pytest.mark.long
+def test_a_transfer_can_be_taken_back(floor):
     """For ten minutes it is a click to have it back."""
     eva, node = floor.eva, floor.node
     node.ctl("team", "add", "elsewhere")
@@ -54,9 +56,3 @@ def wrong_queue(floor):
     eva.page.wait_for_url("**/desk/mine")
     liv = node.ctl("token", "issue", "liv")[0]["secret"]
     assert [waits["title"] for waits in node.ctl("case", "list", "--queue", "elsewhere", token=liv)] == ["Wrong team"]
-
-
-def steps(floor, step):
-    help_comes(floor)
-    wrong_queue(floor)
-    step("calls for help, and wrong queues")

@@ -1,13 +1,65 @@
 """A text goes to the people whom the agent saw above it, and the agent reads a mail as coming from its real sender."""
 
 import itertools
+import json
 
+import pytest
 from playwright.sync_api import expect
+
+from stage import Screen
+
+pytestmark = pytest.mark.long
 
 numbers = itertools.count()
 
 
-def steps(node, sam, intake_token):
+@pytest.fixture
+def intake_token(node, outbox):
+    node.ctl("agent", "add", "mailroom", "--role", "intake")
+    return node.ctl("token", "issue", "mailroom")[0]["secret"]
+
+
+def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
+    """The line above "Send" names everybody, and a click takes one out. A caller without an address can't be written to."""
+    mail = (
+        "From: Ann <ann@kund.example>\nTo: support@example.com\nCc: ben@kund.example, cia@kund.example\n"
+        "Message-ID: <copies@kund.example>\n\nThe line is dead.\n"
+    )
+    case = node.ctl("intake", "mail", "-", token=intake_token, given=mail)[0]["id"]
+    sam = Screen(browser, node.link("sam"), locale="en")
+    sam.page.goto(f"{node.address}/desk/waiting/{case}")
+    sam.see("ben@kund.example", "#people")
+    sam.page.get_by_label("Leave out cia@kund.example").check(force=True)
+    sam.write("Press the button.")
+    # The customer's next mail adds a Cc address, which is offered but not added. The address that the agent removed
+    # earlier must not come back.
+    mail = mail.replace("cia@", "dan@kund.example, cia@").replace("<copies@", "<more@").replace("is dead", "is still dead")
+    node.ctl("intake", "mail", "-", token=intake_token, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
+    expect(sam.page.locator("#composer").get_by_label("Leave out dan@kund.example")).to_be_checked()
+    sam.page.locator("#composer").get_by_label("Leave out dan@kund.example").uncheck(force=True)
+    sam.press("Send")
+    sam.see("Press the button.")
+    expect(sam.page.locator("#people")).not_to_contain_text("cia@kund.example")
+    assert node.ctl("case", "show", case, token=node.ctl("token", "issue", "sam")[0]["secret"])[0]["copies"] == [
+        "ben@kund.example", "dan@kund.example",
+    ]
+    call = {
+        "callID": "p1", "direction": "inbound", "callerNumber": "+46701239876", "dialledNumber": "+46846500400",
+        "startedAt": "2026-12-17T09:00:12Z",
+    }
+    case = node.ctl("intake", "call", "-", token=intake_token, given=json.dumps(call))[0]["id"]
+    sam.page.goto(f"{node.address}/desk/waiting/{case}")
+    sam.see("Call back +46701239876", "#people")
+    expect(sam.page.locator("#as-reply")).to_have_count(0)
+    sam.page.locator("#people input[name=address]").fill("lou@kund.example")
+    sam.page.get_by_role("button", name="Add an address").click()
+    sam.write("We will call you.")
+    sam.press("Send")
+    sam.see("We will call you.")
+
+
+def test_drafts_recipients_and_senders_are_what_the_agent_sees(node, browser, intake_token):
+    sam = Screen(browser, node.link("sam"), locale="en")
     page, token = sam.page, node.ctl("token", "issue", "sam")[0]["secret"]
     field = page.locator("#composer textarea")
 

@@ -5,9 +5,10 @@ What arrives comes by the API, as a mailbox, a chat widget and a telephone excha
 import json
 import time
 
+import pytest
 from playwright.sync_api import expect
 
-from stage import Screen, lone_node
+from stage import Screen
 
 CASES = 30
 # The timeout for a stuck run. The simulated day takes about a minute on two idle cores.
@@ -83,13 +84,8 @@ def staff(admin, name, role="agent"):
     return admin.page.locator("#links a").get_attribute("href")
 
 
-def work(browser):
-    """No terminal is needed; at the end of the day each case has had its answer, and nothing waits."""
-    with lone_node() as node:
-        hours(node, browser)
-
-
-def hours(node, browser):
+@pytest.mark.long
+def test_a_working_day_ends_with_every_case_answered(node, browser):
     begun = time.monotonic()
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
     admin.page.goto(f"{node.address}/people")

@@ -1,65 +1,33 @@
-#!/usr/bin/env python3
 """The desk in a real browser: two agents and a customer through a whole case, live on three screens.
 
 Then what people leave a help desk for: a node is killed while somebody sends, and the text arrives once; lists that others
 change are those of a fresh page; whoever uses the browser next finds no drafts; the keyboard alone does it; a phone's width
 does; pages are small, and assistive programs can read them.
-
-usage: desk.py [--pictures DIR] [--seed N]
-  CASECLUSTER_BIN   where the programs are (.build/debug)
-Needs Debian's chromium, and playwright and axe-playwright-python from PyPI.
 """
 
-import argparse
 import contextlib
-import email
-import email.policy
-import json
-import pathlib
 import random
-import re
-import shutil
-import socketserver
 import subprocess
-import sys
-import threading
 import time
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import expect
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
-import composing
-import day
-import calls
-import looks
-import readme
-import roles
-import search
-import silence
-import texts
-from cluster import BIN, DESK, Refused, until
-from stage import Screen, lone_node
+from cluster import BIN, DESK, SEED, Refused
+from stage import Screen
 
 PAGE_BYTES_MAX = 100_000
 ANSWER_BYTES_MAX = 20_000
 
 
-def first_minute(node, browser):
-    """The admin opens the printed address, and has people and cases to work with."""
-    admin = Screen(browser, f"{node.address}/signin#{node.token}")
-    admin.page.locator("form[action='/people/samples'] button").click()
-    links = admin.page.locator("#links a")
-    expect(links).to_have_count(2)
-    return [links.nth(place).get_attribute("href") for place in range(2)]
-
-
-def whole_case(node, browser, links, pictures):
+@pytest.mark.short
+def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, samples, pictures):
     """A customer asks, two agents help, and it ends."""
     node.ctl("requester", "add", "ann", "--address", "ann@kund.example", "--display-name", "Ann Berg")
     node.ctl("reply", "set", "Socket", "--text", "Hello {customer}! Which socket is it?")
     ann = Screen(browser, node.link("ann"))
-    eva, sam = (Screen(browser, link) for link in links)
+    eva, sam = (Screen(browser, link) for link in samples)
     for staff in (eva, sam):
         staff.page.get_by_role("link", name="Waiting").click()
     ann.page.locator("input[name=title]").fill("The lamp <b>blinks</b>")
@@ -102,11 +70,12 @@ def whole_case(node, browser, links, pictures):
     ann.page.locator("[name=rating]").nth(4).check()
     ann.page.locator("#answer button").click()
     ann.see("Thank you", "#answer")
-    return eva, sam, ann
 
 
-def nothing_is_lost(node, eva, sam):
+@pytest.mark.short
+def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples):
     """The node dies under a text: what was typed stays, and arrives once."""
+    eva = Screen(browser, samples[0])
     eva.page.get_by_role("link", name="Waiting").click()
     eva.page.locator("#cases li a").first.click()
     eva.page.locator("#composer textarea").fill("Half a sent")
@@ -137,10 +106,12 @@ def nothing_is_lost(node, eva, sam):
     eva.see("Too late")
 
 
-def who_can_get_in(node, browser, used):
+@pytest.mark.long
+def test_used_links_and_ended_sessions_let_nobody_in(node, browser, samples):
     """A link signs in once; signing out ends the session everywhere; a second admin ends the first one's token."""
+    Screen(browser, samples[0])
     late = browser.new_context().new_page()
-    late.goto(used)
+    late.goto(samples[0])
     late.locator("button.primary").click()
     expect(late.get_by_role("alert")).to_contain_text("not known, or has ended")
     eva = Screen(browser, node.link("eva"))
@@ -172,9 +143,10 @@ SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")]
     .concat(document.title)"""
 
 
-def lists_stay_true(node, browser, seed):
+@pytest.mark.long
+def test_a_live_list_equals_a_fresh_one(node, browser, samples):
     """Random changes by others: what the stream has made of a page is what a fresh page shows."""
-    chance = random.Random(seed)
+    chance = random.Random(SEED)
     node.ctl("team", "add", "billing")
     node.ctl("queue", "add", "billing", "--team", "billing")
     node.ctl("queue", "add", "phones", "--team", "support")
@@ -221,7 +193,7 @@ def lists_stay_true(node, browser, seed):
         with contextlib.suppress(Refused):  # Some randomly chosen actions are not allowed.
             node.ctl("case", words[0], case, *words[1:], token=tokens[who])
             done += 1
-    assert done > 10, f"only {done} changes were allowed, seed {seed}"
+    assert done > 10, f"only {done} changes were allowed, seed {SEED}"
     for screen, view in zip(screens, views):
         if screen.page.locator("#arrived").is_visible():
             screen.page.locator("#arrived").click()
@@ -235,23 +207,22 @@ def lists_stay_true(node, browser, seed):
         while (found := screen.page.evaluate(SCREEN)) != wanted and time.monotonic() < ends:
             screen.page.wait_for_timeout(50)
         differences = [pair for pair in zip(found, wanted) if pair[0] != pair[1]]
-        assert found == wanted, f"{view}, seed {seed}: {len(found)}, {len(wanted)}, {differences[:2]}"
+        assert found == wanted, f"{view}, seed {SEED}: {len(found)}, {len(wanted)}, {differences[:2]}"
         assert screen.asked <= 2, f"{view} was asked for {screen.asked} times"
 
 
-def many_screens(node):
-    """A change reaches every browser that it concerns, and no other one."""
+@pytest.mark.long
+def test_a_change_reaches_only_the_browsers_that_it_concerns(node):
     command = [
         f"{BIN}/casebench", "browsers", "--plaintext", "--server", node.cluster.address(1),
         "--admin-token-file", node.cluster.token_file("admin"), "--desk", node.cluster.address(1, DESK),
         "--browsers", "300", "--teams", "3", "--in-flight", "10", "--warm-up", "0s", "--duration", "5s",
     ]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
-    print(done.stdout.strip())
+    subprocess.run(command, check=True)
 
 
-def nobody_finds_anothers_draft(node, browser):
+@pytest.mark.long
+def test_nobody_finds_anothers_draft(node, browser, samples):
     """Two people at one computer, one after the other."""
     eva = Screen(browser, node.link("eva"))
     eva.page.goto(f"{node.address}/desk/waiting")
@@ -278,133 +249,10 @@ def nobody_finds_anothers_draft(node, browser):
     expect(eva.page.locator("#as-note")).to_be_checked()
 
 
-class Relay(socketserver.StreamRequestHandler):
-    """Takes mails as a mail relay does, and keeps them."""
-
-    mails = []
-
-    def handle(self):
-        def say(line):
-            self.wfile.write(f"{line}\r\n".encode())
-
-        say("220 relay")
-        for line in self.rfile:
-            verb = line[:4].upper()
-            if verb == b"DATA":
-                say("354 go on")
-                text = b"".join(iter(self.rfile.readline, b".\r\n"))
-                mail = email.message_from_bytes(text, policy=email.policy.default)
-                Relay.mails.append(mail.get_body(("plain",)).get_content())
-            say("221 bye" if verb == b"QUIT" else "250 ok")
-
-
-def answers_from_a_mail(node, browser):
-    """A customer follows the links below a solution: the page has a button, since mail scanners open links."""
-    relay = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Relay)
-    relay.daemon_threads = True
-    threading.Thread(target=relay.serve_forever, daemon=True).start()
-    node.ctl("queue", "set", "support", "--address", "support@example.com")
-    node.ctl("settings", "set", "mail-relay", f"smtp://127.0.0.1:{relay.server_address[1]}")
-    node.ctl("settings", "set", "desk-address", node.address)
-    sam = node.ctl("token", "issue", "sam")[0]["secret"]
-    case = node.ctl(
-        "case", "create", "--title", "Dark hall", "--message", "No light.", "--queue", "support", "--as-owner",
-        "--requester-address", "kim@kund.example", token=sam,
-    )[0]["id"]
-
-    def status():
-        return node.ctl("case", "show", case, token=sam)[0]["status"]
-
-    for answer, after in (("fails", "open"), ("works", "closed")):
-        Relay.mails.clear()
-        node.ctl("case", "propose-solution", case, "--note", "bulb", "--message", "Change the bulb.", token=sam)
-        until("the solution is mailed", lambda: Relay.mails, 10)
-        link = re.search(rf"http\S+/case/{answer}#\S+", Relay.mails[0])
-        page = browser.new_context(locale="en").new_page()
-        page.goto(link.group())
-        assert status() == "resolved", "a link alone says nothing"
-        page.locator("textarea").fill(f"Thank you: it {answer}")
-        # Simulate a brief outage, as when the cluster has no leader.
-        page.route("**/signin", lambda route: route.fulfill(status=503), times=1)
-        page.locator("button.primary").click()
-        page.wait_for_url("**/my/*")
-        assert status() == after, status()
-        expect(page.locator("#log")).to_contain_text(f"Thank you: it {answer}")
-    expect(page.locator("#answer")).to_contain_text("How did we do?")
-    # Words that come too late stay in their field, and the page says so.
-    page.goto(link.group().replace("/works#", "/fails#"))
-    page.locator("textarea").fill("Dark again")
-    page.locator("button.primary").click()
-    expect(page.get_by_role("alert")).to_contain_text("Your text was not sent. This case is closed.")
-    expect(page.locator("textarea")).to_have_value("Dark again")
-    # The link closes a live case. A text that was not sent can still be copied.
-    live = node.ctl("case", "create", "--message", "We called.", "--send", "--requester-address", "kim@kund.example", token=sam)[0]["id"]
-    mail = until("the message is mailed", lambda: [mail for mail in Relay.mails if "We called." in mail], 10)[0]
-    page.goto(re.search(r"http\S+/case#\S+", mail).group())
-    page.locator("button.primary").click()
-    page.locator("#answer textarea").fill("Half a reply")
-    page.get_by_text("Close this case").click()
-    page.get_by_role("button", name="Yes, close it").click()
-    expect(page.locator("#kept textarea")).to_have_value("Half a reply")
-    assert node.ctl("case", "show", live, token=sam)[0]["status"] == "closed"
-    # If the customer adds a comment when clicking "It works", the case stays in the owner's list until the owner has
-    # read the comment.
-    owner = Screen(browser, node.link("sam"), locale="en").page
-    owner.goto(f"{node.address}/desk/mine/{case}")
-    expect(owner.locator("#cases")).to_contain_text("To read")
-    owner.get_by_role("button", name="I have read it").click()
-    expect(owner.locator(f"#case-{case}")).to_have_count(0)
-    relay.shutdown()
-
-
-def whom_an_answer_reaches(node, browser):
-    """The line above "Send" names everybody, and a click takes one out. A caller without an address can't be written to."""
-    node.ctl("agent", "add", "mailroom", "--role", "intake")
-    room = node.ctl("token", "issue", "mailroom")[0]["secret"]
-    mail = (
-        "From: Ann <ann@kund.example>\nTo: support@example.com\nCc: ben@kund.example, cia@kund.example\n"
-        "Message-ID: <copies@kund.example>\n\nThe line is dead.\n"
-    )
-    case = node.ctl("intake", "mail", "-", token=room, given=mail)[0]["id"]
-    sam = Screen(browser, node.link("sam"), locale="en")
-    sam.page.goto(f"{node.address}/desk/waiting/{case}")
-    sam.see("ben@kund.example", "#people")
-    sam.page.get_by_label("Leave out cia@kund.example").check(force=True)
-    sam.write("Press the button.")
-    # The customer's next mail adds a Cc address, which is offered but not added. The address that the agent removed
-    # earlier must not come back.
-    mail = mail.replace("cia@", "dan@kund.example, cia@").replace("<copies@", "<more@").replace("is dead", "is still dead")
-    node.ctl("intake", "mail", "-", token=room, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
-    expect(sam.page.locator("#composer").get_by_label("Leave out dan@kund.example")).to_be_checked()
-    sam.page.locator("#composer").get_by_label("Leave out dan@kund.example").uncheck(force=True)
-    sam.press("Send")
-    sam.see("Press the button.")
-    expect(sam.page.locator("#people")).not_to_contain_text("cia@kund.example")
-    assert node.ctl("case", "show", case, token=node.ctl("token", "issue", "sam")[0]["secret"])[0]["copies"] == [
-        "ben@kund.example", "dan@kund.example",
-    ]
-    call = {
-        "callID": "p1", "direction": "inbound", "callerNumber": "+46701239876", "dialledNumber": "+46846500400",
-        "startedAt": "2026-12-17T09:00:12Z",
-    }
-    case = node.ctl("intake", "call", "-", token=room, given=json.dumps(call))[0]["id"]
-    sam.page.goto(f"{node.address}/desk/waiting/{case}")
-    sam.see("Call back +46701239876", "#people")
-    expect(sam.page.locator("#as-reply")).to_have_count(0)
-    sam.page.locator("#people input[name=address]").fill("lou@kund.example")
-    sam.page.get_by_role("button", name="Add an address").click()
-    sam.write("We will call you.")
-    sam.press("Send")
-    sam.see("We will call you.")
-    composing.steps(node, sam, room)
-    # The mail relay has stopped, so clear its setting. Later replies then count as delivered without any mail being
-    # sent.
-    node.ctl("settings", "set", "mail-relay", "")
-
-
-def keyboard_alone(node, browser, link):
+@pytest.mark.long
+def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
     """Next case, take it, answer it, solve it: without a mouse."""
-    nils = Screen(browser, link)
+    nils = Screen(browser, samples[0])
     keys = nils.page.keyboard
     # The test takes the first case in the list, so use a new queue. In an existing queue, that case might be one that
     # waits for a supervisor.
@@ -440,7 +288,8 @@ def keyboard_alone(node, browser, link):
     nils.see("Resolved", "#moves")
 
 
-def cases_come_by_themselves(node, browser, pictures):
+@pytest.mark.long
+def test_an_available_agent_gets_cases_up_to_the_maximum(node, browser, samples, pictures):
     """An agent who asks for cases gets the next one, up to the maximum; the board shows it."""
     agents = {agent["name"]: agent for agent in node.ctl("board")[0]["agents"]}
     node.ctl("agent", "set", "eva", "--maximum", str(agents["eva"]["in_hand"] + 2))
@@ -461,7 +310,8 @@ def cases_come_by_themselves(node, browser, pictures):
     eva.see("Paused", "#me")
 
 
-def fits_everybody(node, browser, pictures):
+@pytest.mark.long
+def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pictures):
     """A phone's width, both colours, both languages; small pages; nothing serious for assistive programs."""
     for scheme, locale, width in (("light", "en", 1440), ("dark", "sv", 1440), ("light", "sv", 360)):
         eva = Screen(
@@ -485,75 +335,3 @@ def fits_everybody(node, browser, pictures):
             if fault["impact"] in ("serious", "critical")
         ]
         assert not serious, serious
-
-
-def main():
-    parser = argparse.ArgumentParser(usage=__doc__)
-    parser.add_argument("--pictures", type=pathlib.Path)
-    parser.add_argument("--seed", type=int, default=time.time_ns() % 100_000)
-    wish = parser.parse_args()
-
-    def pictures(screen, name):
-        if wish.pictures:
-            wish.pictures.mkdir(parents=True, exist_ok=True)
-            screen.page.screenshot(path=wish.pictures / f"{name}.png")
-
-    with lone_node() as node:
-        with sync_playwright() as playwright:
-            browser = playwright.chromium.launch(
-                executable_path=shutil.which("chromium"), args=["--no-sandbox"]
-            )
-            steps = time.monotonic()
-
-            def step(name):
-                nonlocal steps
-                print(f"{name}: {time.monotonic() - steps:.1f} s", flush=True)
-                steps = time.monotonic()
-
-            def end(name):
-                """The last step with these screens: open ones would take up every change of the steps that follow."""
-                step(name)
-                for context in browser.contexts:
-                    context.close()
-
-            links = first_minute(node, browser)
-            step("the first minute")
-            eva, sam, _ = whole_case(node, browser, links, pictures)
-            step("a whole case on three screens")
-            nothing_is_lost(node, eva, sam)
-            end("a node that dies under a text")
-            nobody_finds_anothers_draft(node, browser)
-            end("two people at one computer")
-            lists_stay_true(node, browser, wish.seed)
-            end("lists that others change")
-            many_screens(node)
-            step("many screens")
-            keyboard_alone(node, browser, node.link("eva"))
-            end("the keyboard alone")
-            cases_come_by_themselves(node, browser, pictures)
-            end("cases that come by themselves")
-            fits_everybody(node, browser, pictures)
-            end("every width, colour and language")
-            search.old_cases_are_found(node, browser, pictures)
-            end("old cases")
-            looks.steps(node, browser, end)
-            answers_from_a_mail(node, browser)
-            end("answers from a mail")
-            whom_an_answer_reaches(node, browser)
-            end("whom an answer reaches")
-            floor = texts.steps(node, browser, step)
-            silence.steps(floor, step)
-            calls.steps(floor, step)
-            who_can_get_in(node, browser, links[0])
-            end("signing in, and out")
-            readme.first_case(browser, pictures)
-            end("the README's first case")
-            roles.steps(browser, end, pictures)
-            day.work(browser)
-            step("a working day")
-            browser.close()
-        assert not Screen.faults, Screen.faults
-
-
-if __name__ == "__main__":
-    main()

@@ -4,6 +4,7 @@ of machines, in English and Swedish.
 
 import re
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -14,6 +15,7 @@ CONTACTS = ROOT / "Deploy/Samples"
 # Matches internal notation that users must not see: address schemes, field names, state changes like `a → b`, and raw
 # role and action labels.
 MACHINE = re.compile(r"channel:|mailto:|tel:|visitor:|unverified:|\(visitor\)|\(agent\)|\(bot\)|→|ai-agent|principal|[a-z]+_[a-z]+")
+pytestmark = pytest.mark.long
 
 
 class Cases:
@@ -43,6 +45,11 @@ class Cases:
     def come(self, kind, *words, given=None):
         token = self.tokens["postroom"]
         return self.node.ctl("intake", kind, *words, "--queue", "office", token=token, given=given)[0]["id"]
+
+
+@pytest.fixture
+def cases(node, samples):
+    return Cases(node)
 
 
 def is_inside(part, page):
@@ -77,7 +84,7 @@ def is_inside_window(button, page):
     return box["x"] >= 0 and box["y"] >= 0 and box["x"] + box["width"] <= window["width"] and box["y"] + box["height"] <= window["height"]
 
 
-def every_button(node, browser, cases):
+def test_every_form_opens_inside_the_window(node, browser, cases):
     for width, height in ((1440, 900), (1024, 768), (390, 800)):
         size = {"viewport": {"width": width, "height": height}, "has_touch": width < 500}
         mia, siv = (Screen(browser, node.link(name), **size) for name in ("mia", "siv"))
@@ -96,7 +103,7 @@ def every_button(node, browser, cases):
         assert pressed == ["Hand over all"], pressed
 
 
-def facts_change_in_place(node, browser, cases):
+def test_facts_change_in_place(node, browser, cases):
     mia = Screen(browser, node.link("mia"))
     page = mia.page
     page.goto(f"{node.address}/desk/mine/{cases.mail}")
@@ -124,7 +131,7 @@ def facts_change_in_place(node, browser, cases):
     assert (record["title"], record["priority"]) == ("No light in the hall", "high"), record
 
 
-def lines_by_their_speakers(node, browser, cases):
+def test_lines_are_shown_by_their_speakers(node, browser, cases):
     mia = Screen(browser, node.link("mia"), timezone_id="Asia/Tokyo", locale="en-GB")
     page = mia.page
     page.goto(f"{node.address}/desk/mine/{cases.chat}")
@@ -144,7 +151,7 @@ def lines_by_their_speakers(node, browser, cases):
     expect(page.locator(f"#case-{cases.call} p")).not_to_contain_text("Brf Eken")
 
 
-def words_of_people(node, browser, cases):
+def test_pages_show_no_internal_notation(node, browser, cases):
     """No page shows a program's words, and what was refused is said in the reader's language."""
     for locale, name in (("en", "Staff"), ("sv", "Personal")):
         mia, siv = (Screen(browser, node.link(who), locale=locale) for who in ("mia", "siv"))
@@ -175,7 +182,7 @@ def words_of_people(node, browser, cases):
     expect(queues.first.locator("[name=remind-after]")).not_to_have_value("5d")
 
 
-def only_what_they_may(node, browser, cases):
+def test_people_are_offered_only_what_they_may_do(node, browser, cases):
     """A reviewer reads and reviews, and finds no button that ends in a refusal."""
     rita = Screen(browser, node.link("rita"))
     for path in (f"desk/waiting/{cases.mail}", "board"):
@@ -183,16 +190,3 @@ def only_what_they_may(node, browser, cases):
         forms = rita.page.locator("form[method=post]:not([action='/signout'], #do-review)")
         expect(forms).to_have_count(0)
         expect(rita.page.locator("a[href='/new']")).to_have_count(0)
-
-
-def steps(node, browser, step):
-    cases = Cases(node)
-    every_button(node, browser, cases)
-    step("every button at three widths")
-    lines_by_their_speakers(node, browser, cases)
-    step("lines by their speakers")
-    words_of_people(node, browser, cases)
-    step("words of people")
-    only_what_they_may(node, browser, cases)
-    facts_change_in_place(node, browser, cases)
-    step("facts that change in place")

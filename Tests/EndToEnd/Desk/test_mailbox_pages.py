@@ -1,21 +1,14 @@
-"""From a new node to answered mail with files, by the desk alone; then forwards, rights, and hostile HTML.
-
-usage: mailboxes.py [--megabytes N] [--pictures FOLDER]      N is the size of the large picture: 5, at most 26
-"""
-import argparse
+"""From a new node to answered mail with files, by the desk alone; then forwards, rights, and hostile HTML."""
 import itertools
-import pathlib
-import shutil
-import sys
 import time
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import expect
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
 from cluster import until
-from mailsystem import CLIENT_SECRET, IMAP, PASSWORD, PORT, PROVIDER, SMTP, MailSystem, Provider, letter, picture
-from stage import Screen, lone_node
+from mailsystem import CLIENT_SECRET, IMAP, PASSWORD, PORT, PROVIDER, SMTP, Provider, letter, picture
+from stage import Screen
 
 TRAP = f"http://127.0.0.1:{PORT + 3}/trap"
 RUN = f"fetch('{TRAP}')"
@@ -34,9 +27,8 @@ PAYLOADS = [
 WRAPPERS = ["{}", "<table><tr>{}", '<noscript><p title="</noscript>{}">', "<math><mtext><mglyph><style><!--</style>{}", "<!--><textarea></textarea>{}"]
 
 
-def look(screen, name):
-    if wish.pictures:
-        screen.page.screenshot(path=wish.pictures / f"{name}.png")
+def look(pictures, screen, name):
+    pictures(screen, name)
     found = Axe().run(screen.page)
     assert not found.violations_count, found.generate_report()
 
@@ -50,7 +42,7 @@ def fill(admin, title, **values):
     form.locator("button").click()
 
 
-def test_mail(admin, address, outcome):
+def send_test_mail(admin, address, outcome):
     section = admin.page.locator("section", has=admin.page.get_by_role("heading", name=address))
     section.locator("[name=me]").fill("mia@kund.example")
     section.get_by_role("button", name="Send me a test mail").click()
@@ -58,7 +50,7 @@ def test_mail(admin, address, outcome):
     admin.see(outcome, "main")
 
 
-def open_case(screen, title):
+def open_case(node, screen, title):
     until(title, lambda: title in screen.page.goto(f"{node.address}/desk/waiting").text())
     screen.page.locator("#cases li a", has_text=title).click()
     screen.see(title, "#title")
@@ -79,35 +71,35 @@ def files(mail):
     return {part.get_filename(): part.get_payload(decode=True) for part in mail.walk() if part.get_filename()}
 
 
-def screen(link, **options):
+def sign_in(browser, link, **options):
     made = Screen(browser, link, ignore_https_errors=True, **options)
     made.context.set_default_timeout(30_000)
     return made
 
 
-def first_answer():
+def first_answer(post, node, browser, pictures):
     began = time.monotonic()
-    admin = screen(f"{node.address}/signin#{node.token}")
+    admin = sign_in(browser, f"{node.address}/signin#{node.token}")
     admin.page.locator("[action='/people/samples'] button").click()
-    eva = screen(admin.page.locator("#links a").first.get_attribute("href"))
+    eva = sign_in(browser, admin.page.locator("#links a").first.get_attribute("href"))
     admin.page.get_by_role("link", name="Mailboxes").click()
     fill(admin, "Other provider (OAuth)", address="help@example.com", imap=IMAP, smtp=SMTP, provider="local", scopes="mail",
          authorize=f"{PROVIDER}/authorize", token=f"{PROVIDER}/token", client="desk", secret=CLIENT_SECRET)
-    test_mail(admin, "help@example.com", "Takes name+tag")
-    look(admin, "mailboxes")
+    send_test_mail(admin, "help@example.com", "Takes name+tag")
+    look(pictures, admin, "mailboxes")
     mail = letter("Leaking roof", '<p>It is <b>urgent</b>:</p><ul><li>the hall</li></ul><table><tr><td>Order</td><td>77</td></tr></table>'
                   f'<img src="cid:a@b" alt="Stain"><img src="{TRAP}" alt="Logo">', subtype="html")
     mail.add_related(picture(60), "image", "png", cid="<a@b>", filename="stain.png")
     mail.add_attachment(b"%PDF-1.4\n", "application", "pdf", filename="bill.pdf")
     mail.add_attachment(f"<svg onload={RUN}>".encode(), "image", "png", filename="fake.png")
     post.send(mail)
-    case = open_case(eva, "Leaking roof")
+    case = open_case(node, eva, "Leaking roof")
     eva.see("urgent", "#log .rich b")
     shown(eva, ".rich img[src]")
     plan = picture(80)
     eva.write("We come **today**:\n- see https://example.com/plan")
     attach(eva, "#composer", "plån.png", plan)
-    look(eva, "composer")
+    look(pictures, eva, "composer")
     eva.press("Send")
     answer = post.take("ann")
     assert files(answer) == {"plån.png": plan} and answer["In-Reply-To"] == mail["Message-ID"]
@@ -120,16 +112,15 @@ def first_answer():
     until("the remote picture", lambda: "/trap" in Provider.requests)
     eva.page.get_by_role("link", name="stain.png", exact=True).click()
     expect(eva.page.locator("#viewer img")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/files/0")
-    if wish.pictures:
-        eva.page.screenshot(path=wish.pictures / "viewer.png")
+    pictures(eva, "viewer")
     eva.page.locator("#viewer button").click()
     fake = eva.page.request.get(f"{node.address}/cases/{case}/entries/1/files/2").headers
     assert fake["content-type"] == "application/octet-stream" and fake["content-disposition"].startswith("attachment")
     return admin, eva, case, answer
 
 
-def large_mail(eva, answer):
-    large = picture(int((wish.megabytes * 1e6 / 3) ** 0.5))
+def large_mail(post, eva, answer, megabytes):
+    large = picture(int((megabytes * 1e6 / 3) ** 0.5))
     mail = letter("Re: Leaking roof", "Here it is.\n\nOn 1 May 2026, Eva wrote:\n> We come soon\n", answers=answer)
     mail.add_attachment(large, "image", "png", filename="roof.png")
     post.send(mail)
@@ -144,7 +135,7 @@ def large_mail(eva, answer):
     assert files(post.take("ann")) == {"back.png": large}
 
 
-def third_party_and_customer(eva, case):
+def third_party_and_customer(post, node, browser, pictures, eva, case):
     node.ctl("settings", "set", "desk-address", node.address)
     eva.page.locator(".move.more > summary").click()
     eva.page.locator("summary[title=Forward]").click()
@@ -161,16 +152,16 @@ def third_party_and_customer(eva, case):
     post.send(reply)
     eva.see("900 crowns", seconds=30)
     node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
-    ann = screen(node.link("ann"), viewport={"width": 390, "height": 800})
+    ann = sign_in(browser, node.link("ann"), viewport={"width": 390, "height": 800})
     ann.page.goto(f"{node.address}/my/{case}")
     assert not any(word in ann.page.content() for word in ("crowns", "roofer", "Your price")) and not post.files("ann")
     offer = eva.page.get_by_role("link", name="offer.pdf", exact=True).get_attribute("href")
     assert ann.page.request.get(node.address + offer).status == 404
     attach(ann, "#answer", "photo.png", picture(50))
-    look(ann, "customer")
+    look(pictures, ann, "customer")
     ann.page.get_by_role("button", name="Send").click()
     shown(eva, ".files li:has-text('photo.png') img")
-    look(eva, "conversation")
+    look(pictures, eva, "conversation")
     ann.page.goto(f"{node.address}/my")
     ann.page.locator("[name=title]").fill("Another stain")
     ann.page.locator("textarea").evaluate("""field => {
@@ -182,17 +173,17 @@ def third_party_and_customer(eva, case):
     expect(ann.page.locator(".files li")).to_have_count(2, timeout=30_000)
 
 
-def by_password(admin):
+def by_password(node, pictures, admin):
     fill(admin, "Other mailbox (IMAP)", address="plain@example.com", imap=IMAP, smtp=SMTP, password="wrong")
     admin.see("refused the user name or the password", "[role=alert]")
-    look(admin, "refused")
+    look(pictures, admin, "refused")
     fill(admin, "Other mailbox (IMAP)", password=PASSWORD)
-    test_mail(admin, "plain@example.com", "Takes no name+tag")
+    send_test_mail(admin, "plain@example.com", "Takes no name+tag")
     assert Provider.requests.count("refresh_token") > 1, "no token was renewed"
     assert not [path for path in node.work.rglob("*") if path.is_file() and b"-sesame" in path.read_bytes()], "a secret is stored in clear"
 
 
-def hostile_html():
+def hostile_html(post, node, browser):
     """The browser ignores the desk's content security policy here, so the cleaning alone is tested."""
     first = letter("Hostile", "Here they come.", "eve")
     mails = [letter("Re: Hostile", f"<b>Mail {number}</b>" + wrapper.format(payload), "eve", answers=first, subtype="html")
@@ -201,8 +192,8 @@ def hostile_html():
     for number, mail in enumerate([first, *mails]):
         post.put("help", number, bytes(mail))
     until("an empty inbox", lambda: not post.files("help"))
-    sam = screen(node.link("sam"), bypass_csp=True)
-    open_case(sam, "Hostile")
+    sam = sign_in(browser, node.link("sam"), bypass_csp=True)
+    open_case(node, sam, "Hostile")
     expect(sam.page.locator("#log > li > .rich")).to_have_count(100)
     used = sam.page.locator(".rich *").evaluate_all("all => all.flatMap(one => [one.localName, ...one.getAttributeNames(), one.protocol])")
     allowed = "a b div img ul ol li table tbody tr td href title target rel alt data-src data-p http: https:".split()
@@ -212,8 +203,8 @@ def hostile_html():
     sam.context.close()
 
 
-def few_calls(case):
-    eva = screen(node.link("eva"))
+def few_calls(node, browser, case):
+    eva = sign_in(browser, node.link("eva"))
     eva.page.goto(f"{node.address}/desk/mine/{case}")
     eva.page.locator("#composer textarea").fill("It is dry.")
     eva.page.locator("summary[title=Resolve]").click()
@@ -235,7 +226,9 @@ def few_calls(case):
     assert page <= 3 and solve <= 6
 
 
-def backup(admin):
+@pytest.mark.long
+def test_an_admin_runs_a_backup_drill(node, browser, pictures):
+    admin = sign_in(browser, f"{node.address}/signin#{node.token}")
     admin.page.get_by_role("link", name="Backup").click()
     admin.see("There is no backup", "main")
     node.ctl("backup", "create", str(node.work / "backup"))
@@ -243,22 +236,16 @@ def backup(admin):
     admin.see("No drill has passed yet", "main")
     admin.page.get_by_role("button", name="Run a drill now").click()
     admin.see("Last passed:", "main", 60)
-    look(admin, "backup")
+    look(pictures, admin, "backup")
 
 
-parser = argparse.ArgumentParser(usage=__doc__)
-parser.add_argument("--megabytes", type=int, default=5)
-parser.add_argument("--pictures", type=pathlib.Path)
-wish = parser.parse_args()
-with MailSystem() as post, lone_node() as node, sync_playwright() as playwright:
-    browser = playwright.chromium.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])
-    admin, eva, case, answer = first_answer()
-    large_mail(eva, answer)
-    third_party_and_customer(eva, case)
-    by_password(admin)
-    backup(admin)
+@pytest.mark.parametrize("megabytes", [pytest.param(5, marks=pytest.mark.long), pytest.param(25, marks=pytest.mark.release)])
+def test_a_new_team_connects_mailboxes_and_exchanges_attachments(post, node, browser, pictures, megabytes):
+    admin, eva, case, answer = first_answer(post, node, browser, pictures)
+    large_mail(post, eva, answer, megabytes)
+    third_party_and_customer(post, node, browser, pictures, eva, case)
+    by_password(node, pictures, admin)
     for context in browser.contexts:
         context.close()
-    hostile_html()
-    few_calls(case)
-    assert not Screen.faults, Screen.faults
+    hostile_html(post, node, browser)
+    few_calls(node, browser, case)

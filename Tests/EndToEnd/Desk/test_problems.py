@@ -1,41 +1,36 @@
-"""On a new node the first people see the first queue, and staff see problems on every page. Customers don't.
+"""On a new node the first people see the first queue, and staff see problems on every page. Customers don't."""
 
-usage: problems.py [FOLDER]      saves screenshots there
-"""
-import sys
-
+import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import expect
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
 from cluster import until
-from mailsystem import IMAP, PASSWORD, SMTP, MailSystem
-from stage import Screen, lone_node
+from mailsystem import PASSWORD, SERVERS
+from stage import Screen
 
 
-def problems():
+def problems(node):
     return [(problem["kind"], problem["subject"]) for problem in node.ctl("cluster", "status")[0]["problems"]]
 
 
-def look(screen, name):
-    if sys.argv[1:]:
-        screen.page.screenshot(path=f"{sys.argv[1]}/{name}.png")
+def look(pictures, screen, name):
+    pictures(screen, name)
     found = Axe().run(screen.page, "#problems")
     assert not found.violations_count, found.generate_report()
 
 
-def mailbox_before_people():
-    assert problems() == []
+def mailbox_before_people(node, browser, pictures, admin):
+    assert problems(node) == []
     (node.work / "password").write_text(PASSWORD)
-    node.ctl("mailbox", "add", "help@example.com", "--imap", IMAP, "--smtp", SMTP, "--password-file", "password")
-    assert problems() == [("queue-without-agents", "default")]
+    node.ctl("mailbox", "add", "help@example.com", *SERVERS, "--password-file", "password")
+    assert problems(node) == [("queue-without-agents", "default")]
     admin.page.goto(f"{node.address}/mailboxes")
     admin.see("The queue default has no agents", "#problems")
     admin.page.locator("[name=me]").fill("mia@kund.example")
     admin.page.get_by_role("button", name="Send me a test").click()
     admin.see("its queue default has no agents", "main", 30)
     expect(admin.page.locator("main")).not_to_contain_text("Became a case")
-    look(admin, "admin")
+    look(pictures, admin, "admin")
     admin.page.get_by_role("link", name="Fix this").click()
     form = admin.page.locator("form[action='/people/agent']")
     form.locator("[name=name]").fill("Eva")
@@ -48,15 +43,15 @@ def mailbox_before_people():
     return eva
 
 
-def casectl_joins_the_same_team():
+def casectl_joins_the_same_team(node):
     node.ctl("queue", "add", "orders")
     node.ctl("agent", "add", "bo")
     token = node.ctl("token", "issue", "bo")[0]["secret"]
-    assert len(node.ctl("case", "list", token=token)) == 1 and problems() == []
+    assert len(node.ctl("case", "list", token=token)) == 1 and problems(node) == []
     return token
 
 
-def open_pages_learn_of_a_problem(eva, bo):
+def open_pages_learn_of_a_problem(post, node, browser, pictures, admin, eva, bo):
     node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
     ann = Screen(browser, node.link("ann"))
     admin.page.clock.install()
@@ -65,30 +60,28 @@ def open_pages_learn_of_a_problem(eva, bo):
     case = node.ctl("case", "list", token=bo)[0]["id"]
     node.ctl("case", "take", case, token=bo)
     node.ctl("case", "comment", case, "--text", "We come.", token=bo)
-    until("the relay is listed", lambda: problems() == [("relay", "help@example.com")])
+    until("the relay is listed", lambda: problems(node) == [("relay", "help@example.com")])
     # Any change brings the stream's next heartbeat, which would otherwise take 15 s.
     node.ctl("case", "note", case, "--text", "Waits.", token=bo)
     eva.see("help@example.com sends no email", "#problems", 20)
     eva.see("onnect", "#problems span[lang]")
     admin.page.clock.fast_forward(15_000)
     admin.see("sends no email", "#problems")
-    look(eva, "agent")
+    look(pictures, eva, "agent")
     eva.page.set_viewport_size({"width": 390, "height": 800})
-    look(eva, "phone")
+    look(pictures, eva, "phone")
     for path in ("/my", f"/my/{case}", "/problems"):
         assert "sends no email" not in ann.page.request.get(node.address + path).text()
     post.start_relay()
     node.ctl("mail", "retry")
-    until("the relay works again", lambda: problems() == [])
+    until("the relay works again", lambda: problems(node) == [])
     node.ctl("case", "note", case, "--text", "Has left.", token=bo)
     expect(eva.page.locator("#problems")).to_be_hidden(timeout=20_000)
 
 
-with MailSystem() as post, lone_node() as node, sync_playwright() as playwright:
-    browser = playwright.chromium.launch(executable_path="/usr/bin/chromium")
+@pytest.mark.long
+def test_staff_see_a_problem_on_open_pages_until_it_is_fixed(post, node, browser, pictures):
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
-    eva = mailbox_before_people()
-    bo = casectl_joins_the_same_team()
-    open_pages_learn_of_a_problem(eva, bo)
-    assert not Screen.faults, Screen.faults
-print("problems: the first people see the first queue; open pages of staff show a problem, and drop it")
+    eva = mailbox_before_people(node, browser, pictures, admin)
+    bo = casectl_joins_the_same_team(node)
+    open_pages_learn_of_a_problem(post, node, browser, pictures, admin, eva, bo)

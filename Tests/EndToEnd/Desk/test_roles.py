@@ -2,14 +2,15 @@
 
 import itertools
 
+import pytest
 from playwright.sync_api import expect
 
-from stage import Screen, lone_node
+from stage import Screen
+
+pytestmark = pytest.mark.long
 
 
 class Office:
-    """A node of its own, since the last step presses every button."""
-
     def __init__(self, node, browser):
         self.node, self.browser, self.numbers = node, browser, itertools.count()
         node.ctl("agent", "add", "eva", "--team", "default", "--maximum", "100")
@@ -32,7 +33,12 @@ class Office:
         return self.node.ctl("intake", "mail", "-", token=self.tokens["sam"], given=mail)[0]["id"]
 
 
-def senders(office, pictures):
+@pytest.fixture
+def office(node, browser):
+    return Office(node, browser)
+
+
+def test_marking_a_sender_decides_what_their_next_email_does(office, pictures):
     """Each of the four buttons beside a sender changes what their next mail does."""
     office.node.ctl("queue", "set", "default", "--address", "support@example.com")
     office.node.ctl("settings", "set", "mail-relay", "smtp://127.0.0.1:9")
@@ -86,7 +92,7 @@ def senders(office, pictures):
     assert office.case("show", office.mail(case=case))["copies"] == []
 
 
-def review_and_withdrawal(office, pictures):
+def test_a_reviewer_reviews_and_a_customer_withdraws(office, pictures):
     """A reviewer's remarks stay inside. The customer's "Delete" takes the case off their page, and keeps the evidence."""
     case = office.mail()
     office.case("take", case)
@@ -116,7 +122,7 @@ BUTTONS = """() => [...document.querySelectorAll('form[method=post] button:not([
 }).filter(([address]) => address != '/signout')"""
 
 
-def no_forbidden_buttons(office):
+def test_no_role_is_shown_a_forbidden_button(office):
     """No link and no button that a reviewer, an AI agent or an admin is shown ends in "not for your role"."""
     address = office.node.address
     for name in ("rita", "bot", "admin"):
@@ -130,14 +136,3 @@ def no_forbidden_buttons(office):
                 assert status != 403 and status < 500, f"{name}: {link}: {target}: {status}"
                 pressed += status < 400
         assert pressed, name
-
-
-def steps(browser, step, pictures):
-    with lone_node() as node:
-        office = Office(node, browser)
-        senders(office, pictures)
-        step("other senders")
-        review_and_withdrawal(office, pictures)
-        step("a review, and a customer who deletes")
-        no_forbidden_buttons(office)
-        step("the buttons of other roles")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from cluster import until
@@ -19,7 +20,8 @@ def archived(node, token, *words):
     return case
 
 
-def old_cases_are_found(node, browser, pictures):
+@pytest.mark.long
+def test_old_cases_are_found(node, browser, samples, pictures):
     """By a number as people write it, beside a conversation, and on the customer's own page; not in lists of work."""
     node.ctl("agent", "add", "sofia", "--role", "supervisor")
     boss = node.ctl("token", "issue", "sofia")[0]["secret"]

@@ -1,8 +1,7 @@
 """Nothing that somebody types is lost, or contradicts a colleague unwarned."""
 
-import pathlib
-import tempfile
 
+import pytest
 from playwright.sync_api import expect
 
 from stage import Screen
@@ -14,45 +13,10 @@ HIDE = """isHidden => {
 }"""
 
 
-class Floor:
-    """Two agents, and a customer whose words come as a channel brings them."""
-
-    def __init__(self, node, browser):
-        self.node = node
-        node.ctl("agent", "add", "door", "--role", "intake")
-        node.ctl("agent", "set", "eva", "--maximum", "1000")
-        self.tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("eva", "sam", "door")}
-        self.eva = Screen(browser, node.link("eva"))
-        self.count = 0
-
-    def mails(self, subjects, answers=None, text="Please help."):
-        """Mails come in. Returns their cases."""
-        folder = pathlib.Path(tempfile.mkdtemp(dir=self.node.work))
-        thread = f"In-Reply-To: <{answers}@kund.example>\n" if answers else ""
-        for subject in subjects:
-            self.count += 1
-            (folder / f"{self.count:04}.eml").write_text(
-                f"From: Kim Ek <kim@kund.example>\nTo: support@example.com\nSubject: {subject}\n"
-                f"Message-ID: <{self.count}@kund.example>\n{thread}\n{text}\n"
-            )
-        return [made["id"] for made in self.node.ctl("intake", "mail", str(folder), token=self.tokens["door"])]
-
-    def mail(self, subject, answers=None, text="Please help."):
-        """A mail comes in. Returns its case, and its own number."""
-        return self.mails([subject], answers, text)[0], self.count
-
-    def open(self, subject, view="mine"):
-        case, number = self.mail(subject)
-        self.node.ctl("case", "take", case, token=self.tokens["eva"])
-        self.eva.page.goto(f"{self.node.address}/desk/{view}/{case}")
-        return case, number
-
-    def said(self, case):
-        entries = self.node.ctl("case", "history", case, token=self.tokens["eva"])
-        return [entry["text"] for entry in entries if entry["kind"] == "comment"]
+pytestmark = pytest.mark.long
 
 
-def contradictions(floor):
+def test_a_writer_is_warned_of_others_news(floor):
     """Others do something while Eva writes: she is told before her text leaves, and it leaves once she says so."""
     eva, node = floor.eva, floor.node
     field, notice = eva.page.locator("#composer textarea"), eva.page.locator("#notice")
@@ -104,7 +68,7 @@ def contradictions(floor):
     expect(notice).to_contain_text("Kim Ek has written while you wrote.")
 
 
-def at_once(floor, browser):
+def test_one_of_two_simultaneous_replies_is_held_back(floor, browser):
     """Two answer a waiting case in the same moment: one of them is told."""
     case, _ = floor.mail("Two at once")
     screens = [floor.eva, Screen(browser, floor.node.link("sam"))]
@@ -121,7 +85,7 @@ def at_once(floor, browser):
     assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
 
 
-def keeper(floor):
+def test_typed_text_is_kept(floor):
     """Escape, another case, a reload, a page that is left: every text is there again."""
     eva, node = floor.eva, floor.node
     field = eva.page.locator("#composer textarea")
@@ -172,7 +136,7 @@ def keeper(floor):
     expect(eva.page.locator("main [name=text]")).to_have_value("")
 
 
-def place(floor):
+def test_a_list_keeps_its_scroll_position(floor):
     """The list stays where it is, whatever is opened or comes in."""
     eva, node = floor.eva, floor.node
     floor.mails([f"Waits {number}" for number in range(60)])
@@ -208,7 +172,7 @@ def place(floor):
     eva.see("Choose a case.", "main")
 
 
-def alerts(floor):
+def test_a_hidden_desk_notifies_its_agent(floor):
     """A desk in a hidden tab says that a case came: by its title, by a notification, by a sound."""
     eva, node = floor.eva, floor.node
     eva.context.grant_permissions(["notifications"])
@@ -238,19 +202,3 @@ def alerts(floor):
     assert "Nothing works" in told and "tone" in told, told
     eva.page.evaluate(HIDE, False)
     assert not eva.page.title().startswith("●"), eva.page.title()
-
-
-def steps(node, browser, step):
-    """Each on a desk of its own, since all of them leave texts behind."""
-    floor = Floor(node, browser)
-    contradictions(floor)
-    step("others' news for whoever writes")
-    at_once(floor, browser)
-    step("two answers at once")
-    keeper(floor)
-    step("texts that are kept")
-    place(floor)
-    step("the list's place")
-    alerts(floor)
-    step("a desk out of sight")
-    return floor

@@ -1,26 +1,20 @@
 """Staff type a unique marker into every field, in random actions through the desk's forms and casectl. Then everything that
 customers, Cc recipients and third parties can get is searched for markers that were not meant for them.
-
-usage: markers.py [--seed N] [--actions N]
 """
-import argparse
 import collections
 import contextlib
-import email
-import email.policy
 import html.parser
 import http.client
 import itertools
 import random
 import re
-import socketserver
 import subprocess
-import sys
 import threading
 import urllib.parse
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
-from cluster import DESK, Cluster, Refused, until
+import pytest
+
+from cluster import DESK, SEED, Refused, until
 
 CUSTOMERS, COPIES, SUPPLIER = ["ann", "ben", "cy"], ["dan", "eli"], "lab"
 # Staff are told that these fields are the customer's own details.
@@ -34,26 +28,10 @@ VERBS = [
     "decline --reason internal", "reopen --reason internal", "comment --text reply file", "request-info --text reply",
     "resolve --note internal --message reply file", "review --mark 2 --remarks internal", "draft --text internal",
 ]
-received = collections.defaultdict(list)  # All that each outsider has got, by name.
 
 
 def address(name):
     return f"{name}@kund.example"
-
-
-class Relay(socketserver.StreamRequestHandler):
-    """Keeps the headers and the decoded parts of each email for its recipient."""
-
-    def handle(self):
-        self.wfile.write(b"220 relay\r\n")
-        for line in self.rfile:
-            if line.upper().startswith(b"RCPT"):
-                name = re.search(rb"<(\w+)@", line)[1].decode()
-            elif line.upper().startswith(b"DATA"):
-                self.wfile.write(b"354 go on\r\n")
-                mail = email.message_from_bytes(b"".join(iter(self.rfile.readline, b".\r\n")), policy=email.policy.default)
-                received[name] += [f"{part.items()} {(part.get_payload(decode=True) or b'').decode()}" for part in mail.walk()]
-            self.wfile.write(b"221 bye\r\n" if line.upper().startswith(b"QUIT") else b"250 ok\r\n")
 
 
 class Forms(html.parser.HTMLParser):
@@ -81,6 +59,7 @@ class Trial:
         self.cluster, self.chance, self.numbers, self.cookies = cluster, random.Random(seed), itertools.count(), {}
         self.readers = collections.defaultdict(set)  # The outsiders who may read each marker.
         self.customer, self.said = {}, {}  # For each case: its customer, and the markers of their conversation.
+        self.received = collections.defaultdict(list)  # All that each outsider has got, by name.
         self.done = collections.Counter()
 
     def marker(self):
@@ -199,43 +178,40 @@ class Trial:
 
     def read(self, name, case):
         """Collects a case's page, and tries the text and the file of every entry."""
-        received[name].append(self.request(name, f"/my/{case['id']}").read().decode())
+        self.received[name].append(self.request(name, f"/my/{case['id']}").read().decode())
         for number, part in itertools.product(range(1, case["entry_count"] + 1), ("text", "files/0")):
             answer = self.request(name, f"/cases/{case['id']}/entries/{number}/{part}")
             assert answer.status != 429, "the customer may not read so fast"
-            received[name].append(f"{answer.getheaders()} {answer.read().decode()}")
+            self.received[name].append(f"{answer.getheaders()} {answer.read().decode()}")
 
     def read_all(self):
         for name in CUSTOMERS:
-            received[name].append(self.request(name, "/my").read().decode())
+            self.received[name].append(self.request(name, "/my").read().decode())
             for case in self.ctl(name, "case", "list"):
                 self.read(name, case)
-                received[name] += [str(self.ctl(name, "case", verb, case["id"])) for verb in ("show", "history")] + [str(case)]
-            for link in {*re.findall(r"ccl_[\w-]+", "".join(received[name]))}:
+                self.received[name] += [str(self.ctl(name, "case", verb, case["id"])) for verb in ("show", "history")] + [str(case)]
+            for link in {*re.findall(r"ccl_[\w-]+", "".join(self.received[name]))}:
                 home = self.request(link, "/").getheader("Location")
-                received[name].append(self.request(link, home).read().decode())
+                self.received[name].append(self.request(link, home).read().decode())
 
     def listen(self, name):
         """Collects a customer's live updates from the desk and from the API, until the node stops."""
         def collect(stream):
             with contextlib.suppress(OSError, http.client.HTTPException):
                 for line in stream:
-                    received[name].append(line.decode())
+                    self.received[name].append(line.decode())
         watch = subprocess.Popen(self.cluster.command(name, "watch", nodes=[1]), stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
         for stream in (self.request(name, "/events"), watch.stdout):
             threading.Thread(target=collect, args=[stream], daemon=True).start()
         return watch
 
 
-def set_up(trial):
-    relay = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Relay)
-    relay.daemon_threads = True
-    threading.Thread(target=relay.serve_forever, daemon=True).start()
+def set_up(trial, relay):
     cluster = trial.cluster
     cluster.start([1], "--shards", "2")
     for line in ["team add help", "queue add help --team help --address help@example.com", "queue add other --team help",
                  "settings set default-queue help", "settings set requester-rate 10000",
-                 f"settings set mail-relay smtp://127.0.0.1:{relay.server_address[1]}",
+                 f"settings set mail-relay {relay.url}",
                  f"settings set desk-address http://{cluster.address(1, DESK)}",
                  *(f"requester add {name} --address {address(name)}" for name in CUSTOMERS)]:
         trial.ctl("admin", *line.split())
@@ -246,28 +222,28 @@ def set_up(trial):
         cluster.add(*line.split())
 
 
-def main():
-    parser = argparse.ArgumentParser(usage=__doc__)
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--actions", type=int, default=150)
-    wish = parser.parse_args()
-    with Cluster() as cluster, contextlib.ExitStack() as watches:
-        trial = Trial(cluster, wish.seed)
-        set_up(trial)
+@pytest.mark.parametrize("actions", [pytest.param(150, marks=pytest.mark.long), pytest.param(1_500, marks=pytest.mark.release)])
+def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
+    trial = Trial(cluster, SEED)
+    set_up(trial, relay)
+    with contextlib.ExitStack() as watches:
         for name in CUSTOMERS:
             watches.callback(trial.listen(name).kill)
         trial.control()
-        for number in range(wish.actions):
+        for number in range(actions):
             if number % 50 < 2:
                 trial.create() if number % 2 else trial.mail()
                 continue
             case = trial.chance.choice(list(trial.customer)[-3:])
             trial.chance.choices([trial.at_the_desk, trial.at_the_terminal, trial.mail], [12, 5, 1])[0](case)
         until("all email has left", lambda: not any(trial.ctl("sue", "case", "show", case)[0]["deliveries"] for case in trial.customer))
+        received = trial.received
+        for name, mail in relay.mails:
+            received[name] += [f"{part.items()} {(part.get_payload(decode=True) or b'').decode()}" for part in mail.walk()]
         trial.read_all()
     found = {(marker, name) for name, texts in received.items() for marker in re.findall(r"MARK\d+X", "".join(texts))}
     leaks = sorted(pair for pair in found if pair[1] not in trial.readers[pair[0]])
-    assert not leaks, f"seed {wish.seed}: " + "\n".join(
+    assert not leaks, f"seed {SEED}: " + "\n".join(
         f"{name} has {marker}: {next(text for text in received[name] if marker in text)[:1500]}" for marker, name in leaks[:3])
     # The search proves nothing unless it finds the markers that were sent.
     for group in (CUSTOMERS, COPIES, [SUPPLIER]):
@@ -275,6 +251,3 @@ def main():
     assert trial.done["change of customer"], trial.done
     print(f"{trial.done.total()} actions of {len(trial.done)} kinds, {next(trial.numbers)} markers; "
           f"{len(found)} were read, each by somebody it was meant for")
-
-
-main()

@@ -3,29 +3,29 @@ import datetime
 import os
 import shutil
 import signal
-import sys
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
-from cluster import CASENODE, Cluster, Refused, until
+import pytest
+
+from cluster import CASENODE, Refused, until
 
 KEY = ["--key-file", "backup.key"]
 
 
-def start():
+def start(cluster):
     # Checkpoint frequently, so that the test fails if log compaction drops entries that are not backed up yet.
     cluster.start([1], "--shards", "2", "--checkpoint-milliseconds", "200")
 
 
-def backup(*words):
+def backup(cluster, *words):
     return cluster.ctl("admin", "backup", *words)[0]
 
 
-def create(*options):
+def create(cluster, *options):
     cluster.ctl("sara", "case", "create", "--message", "A secret lamp.", "--requester-name", "Ann", *options)
     return (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
 
 
-def restored(*options):
+def restored(cluster, *options):
     """Returns the number of cases that a restore brings back, or its error."""
     try:
         return sum(shard["cases"] for shard in cluster.offline(9, "restore", "backup", "--replace", *options)["shards"])
@@ -33,80 +33,81 @@ def restored(*options):
         return str(error)
 
 
-def cases_in(group):
+def cases_in(cluster, group):
     return sum(cluster.ctl("admin", "cluster", "status")[0]["groups"][group]["cases_by_status"])
 
 
-def objects(pattern="**/[!.]*"):
-    return {path for path in place.glob(pattern) if path.is_file()}
+def objects(cluster, pattern="**/[!.]*"):
+    return {path for path in cluster.work.glob(f"backup/{pattern}") if path.is_file()}
 
 
-with Cluster() as cluster:
+@pytest.mark.long
+def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(cluster):
     place = cluster.work / "backup"
-    start()
+    start(cluster)
     cluster.add("sara", "--role", "supervisor")
     (cluster.work / "file").write_bytes(os.urandom(3_000_000))
-    too_early = create("--file", "file")
+    too_early = create(cluster, "--file", "file")
     cluster.refuses("needs an admin", "sara", "backup", "create", "backup")
     cluster.refuses("holds other files", "admin", "backup", "create", ".")
     cluster.refuses("run casectl backup create", "admin", "backup", "verify")
-    backup("create", "backup", *KEY)
-    first = objects()
-    two = create()
-    backup("create", "backup", *KEY)
-    assert sum(path.stat().st_size for path in objects() - first) < 50_000, "the file was copied again"
-    assert not any(b"secret lamp" in path.read_bytes() for path in objects())
-    assert "is encrypted" in restored() and "no copy" in restored(*KEY, "--at", too_early)
-    assert "ends before" in restored(*KEY, "--at", "2100-01-01T00:00:00+01:00")
-    assert "is not a time" in restored(*KEY, "--at", "2100-02-30T00:00:00Z")
+    backup(cluster, "create", "backup", *KEY)
+    first = objects(cluster)
+    two = create(cluster)
+    backup(cluster, "create", "backup", *KEY)
+    assert sum(path.stat().st_size for path in objects(cluster) - first) < 50_000, "the file was copied again"
+    assert not any(b"secret lamp" in path.read_bytes() for path in objects(cluster))
+    assert "is encrypted" in restored(cluster) and "no copy" in restored(cluster, *KEY, "--at", too_early)
+    assert "ends before" in restored(cluster, *KEY, "--at", "2100-01-01T00:00:00+01:00")
+    assert "is not a time" in restored(cluster, *KEY, "--at", "2100-02-30T00:00:00Z")
 
     # The node crashes while the backup directory is unavailable. Afterwards, every point in time must still be
     # restorable.
     place.rename(cluster.work / "away")
-    three, four = create(), create()
-    until("the problem is shown", lambda: backup("status")["problems"])
+    three, four = create(cluster), create(cluster)
+    until("the problem is shown", lambda: backup(cluster, "status")["problems"])
     cluster.stop(1, signal.SIGKILL)
     (cluster.work / "away").rename(place)
-    start()
-    until("the backup catches up", lambda: (now := backup("status"))["restorable_until"] and now["restorable_until"] > four and not now["problems"])
-    assert (counts := [restored(*KEY, "--at", time) for time in (two, three, four)]) == [2, 3, 4], counts
-    newest = max(objects("copies/1/*"))
+    start(cluster)
+    until("the backup catches up", lambda: (now := backup(cluster, "status"))["restorable_until"] and now["restorable_until"] > four and not now["problems"])
+    assert (counts := [restored(cluster, *KEY, "--at", time) for time in (two, three, four)]) == [2, 3, 4], counts
+    newest = max(objects(cluster, "copies/1/*"))
     content = newest.read_bytes()
     newest.write_bytes(content[:-1])
-    assert restored(*KEY) == 4, "the copy before a damaged one was not used"
+    assert restored(cluster, *KEY) == 4, "the copy before a damaged one was not used"
     newest.write_bytes(content)
-    copies = {path: path.read_bytes() for path in objects("copies/1/*")}
+    copies = {path: path.read_bytes() for path in objects(cluster, "copies/1/*")}
     for path, content in copies.items():
         path.write_bytes(content[:-1])
-    assert restored(*KEY, "--accept-missing-shards") == cases_in(group=2)
+    assert restored(cluster, *KEY, "--accept-missing-shards") == cases_in(cluster, group=2)
     for path, content in copies.items():
         path.write_bytes(content)
 
     # Log entries that are compacted while the backup is stopped leave a gap in the backup. Restoring to a time in the
     # gap fails, but `backup verify` passes.
-    backup("stop")
+    backup(cluster, "stop")
     cluster.stop(1)
     shutil.copytree(cluster.work / "data-1", cluster.work / "snapshot")
-    start()
-    in_gap = create()
+    start(cluster)
+    in_gap = create(cluster)
     until("the log is compacted", lambda: all(
         group["checkpoint_index"] == group["commit_index"] for group in cluster.ctl("admin", "cluster", "status")[0]["groups"]))
-    backup("create", "backup", *KEY)
-    assert (now := backup("status"))["gap_from"] < in_gap < now["gap_until"]
-    error = restored(*KEY, "--at", in_gap)
-    assert [restored(*KEY, "--at", word) for word in error.split("can use")[1].split() if word.endswith("Z")] == [4, 5], error
-    assert backup("verify")["drill_cases"] == 5
+    backup(cluster, "create", "backup", *KEY)
+    assert (now := backup(cluster, "status"))["gap_from"] < in_gap < now["gap_until"]
+    error = restored(cluster, *KEY, "--at", in_gap)
+    assert [restored(cluster, *KEY, "--at", word) for word in error.split("can use")[1].split() if word.endswith("Z")] == [4, 5], error
+    assert backup(cluster, "verify")["drill_cases"] == 5
 
-    segment = max(objects("entries/*/*"), key=lambda path: path.stat().st_size)
-    block = max(objects("blocks/*/*"), key=lambda path: path.stat().st_size)
+    segment = max(objects(cluster, "entries/*/*"), key=lambda path: path.stat().st_size)
+    block = max(objects(cluster, "blocks/*/*"), key=lambda path: path.stat().st_size)
     for path in (segment, block):
         content = path.read_bytes()
         path.write_bytes(content[:-1] + bytes([content[-1] ^ 1]))
         cluster.refuses(f"{path.name} is damaged", "admin", "backup", "verify")
-    assert f"{block.name} is damaged" in restored(*KEY) and "--accept-missing-shards" in restored(*KEY)
-    assert restored(*KEY, "--accept-missing-shards") == 5 - cases_in(group=int(block.parent.name)) < 5
-    backup("create", "backup", *KEY, "--keep", "10s")
-    assert backup("verify")["drill_cases"] == 5
+    assert f"{block.name} is damaged" in restored(cluster, *KEY) and "--accept-missing-shards" in restored(cluster, *KEY)
+    assert restored(cluster, *KEY, "--accept-missing-shards") == 5 - cases_in(cluster, group=int(block.parent.name)) < 5
+    backup(cluster, "create", "backup", *KEY, "--keep", "10s")
+    assert backup(cluster, "verify")["drill_cases"] == 5
 
     cluster.start([2], program=[*CASENODE, "restore", "backup", "--read-only", *KEY])
     assert len(cluster.ctl("data-2/reader", "case", "list", nodes=[2])) == 5
@@ -116,34 +117,30 @@ with Cluster() as cluster:
     cluster.stop(2)
     (cluster.work / "data-2/admin.token").unlink()
 
-    until("old copies and blocks expire", lambda: not first & (objects("copies/*/*") | objects("blocks/*/*")))
+    until("old copies and blocks expire", lambda: not first & (objects(cluster, "copies/*/*") | objects(cluster, "blocks/*/*")))
     # The folder is older than 10 s. A cluster that has forgotten its --keep must not apply another one to it.
-    backup("create", "other", "--keep", "10s")
+    backup(cluster, "create", "other", "--keep", "10s")
     cluster.refuses("keep: is required", "admin", "backup", "create", "backup", *KEY)
     with open(cluster.work / "other/manifest", "wb") as manifest:
         manifest.truncate(1 << 40)
-    until("a huge object is refused", lambda: "is too large" in str(backup("status")["problems"]))
-    backup("create", "backup", *KEY, "--keep", "10s")
-    create()
+    until("a huge object is refused", lambda: "is too large" in str(backup(cluster, "status")["problems"]))
+    backup(cluster, "create", "backup", *KEY, "--keep", "10s")
+    create(cluster)
     cluster.stop(1)
-    try:
+    with pytest.raises(Refused, match="--replace"):
         cluster.offline(1, "restore", "backup", *KEY)
-        raise AssertionError("a restore overwrote a node's data")
-    except Refused as error:
-        assert "--replace" in str(error)
     report = cluster.offline(1, "restore", "backup", "--replace", *KEY)
     assert sum(shard["cases"] for shard in report["shards"]) == 6, "a stopping node did not ship its last entries"
     assert (cluster.work / "data-1/replaced-1/store/system.sqlite").exists()
-    start()
+    start(cluster)
     until("a new admin token", (cluster.work / "data-1/admin.token").exists)
-    assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open" and not backup("status")["target"]
+    assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open" and not backup(cluster, "status")["target"]
 
     # Revert the node's data to an old disk snapshot. It must refuse to write to the backup, which has changes that the
     # node has lost.
     cluster.stop(1)
     shutil.rmtree(cluster.work / "data-1")
     (cluster.work / "snapshot").rename(cluster.work / "data-1")
-    start()
+    start(cluster)
     cluster.refuses("has changes that this cluster has lost", "admin", "backup", "create", "backup", *KEY)
-    assert restored(*KEY) == 6
-    print("the backup survived an outage and a crash, refused a gap and a fork, found damage and expired")
+    assert restored(cluster, *KEY) == 6

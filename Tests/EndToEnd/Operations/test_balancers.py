@@ -1,4 +1,4 @@
-"""Runs the configurations of Deploy/Guide/operations/load-balancers.md in front of three nodes. Needs root and "Deploy/Scripts/prepare operations"."""
+"""Runs the configurations of Deploy/Guide/operations/load-balancers.md in front of three nodes."""
 import http.client
 import json
 import os
@@ -6,20 +6,16 @@ import re
 import signal
 import ssl
 import subprocess
-import sys
 import time
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
+import pytest
+
 from cluster import BIN, NODES, OPERATIONS, ROOT, until
 from mailsystem import letter
-from rig import ISOLATED, Rig
-
-if not sys.argv[1:]:
-    sys.exit(max(subprocess.call([*ISOLATED, sys.executable, __file__, name]) for name in ("haproxy", "nginx")))
-name = sys.argv[1]
+from rig import isolated
 
 
-def start_balancer():
+def start_balancer(rig, name):
     text = re.search(f"```{name}\n(.*?)```", (ROOT / "Deploy/Guide/operations/load-balancers.md").read_text(), re.S)[1]
     text = rig.localised(re.sub(r"(case(\d):\d+ port) 7490", lambda found: f"{found[1]} {rig.port + OPERATIONS + int(found[2])}", text))
     if name == "nginx":
@@ -29,38 +25,41 @@ def start_balancer():
     subprocess.check_call([name, *(["-c"] if name == "nginx" else ["-D", "-f"]), rig.work / name])
 
 
-def desk(method, path, body=None, **headers):
+def desk(rig, method, path, body=None, **headers):
     tls = ssl.create_default_context(cafile=rig.work / "tls/ca.pem")
     connection = http.client.HTTPSConnection("127.0.0.1", timeout=10, context=tls)
     connection.request(method, path, body, {"Origin": "https://127.0.0.1", **headers})
     return connection.getresponse()
 
 
-def call(*words):
+def call(rig, *words):
     return rig.run(f"{BIN}/casectl", *words, *rig.trust, "--server", "127.0.0.1:7400", "--token-file", "sara.token", "--output", "json")
 
 
-def answering():
-    """Uses the desk and gRPC often enough to meet every node, and returns the nodes that answered."""
-    assert [desk("GET", home, Cookie=cookie).status for _ in range(6)] == [200] * 6
-    return {json.loads(call("cluster", "status"))["node_id"] for _ in range(6)}
+@pytest.mark.release
+@pytest.mark.root
+@pytest.mark.parametrize("name", ["haproxy", "nginx"])
+@isolated
+def test_no_request_fails_after_a_drain_a_stop_or_a_kill(rig, name):
+    def answering():
+        """Uses the desk and gRPC often enough to meet every node, and returns the nodes that answered."""
+        assert [desk(rig, "GET", home, Cookie=cookie).status for _ in range(6)] == [200] * 6
+        return {json.loads(call(rig, "cluster", "status"))["node_id"] for _ in range(6)}
 
-
-with Rig() as rig:
     rig.options = ["--console-listen-host", "0.0.0.0", "--log-segment-bytes", str(32 << 20)]
     rig.found("localhost,127.0.0.1,help.example.com")
-    start_balancer()
-    signed_in = desk("POST", "/signin", f"token={(rig.work / 'sara.token').read_text().strip()}")
+    start_balancer(rig, name)
+    signed_in = desk(rig, "POST", "/signin", f"token={(rig.work / 'sara.token').read_text().strip()}")
     cookie, home = signed_in.headers["Set-Cookie"].split(";")[0], signed_in.headers["Location"]
     assert answering() == set(NODES)
-    events = desk("GET", "/events", Cookie=cookie)
+    events = desk(rig, "GET", "/events", Cookie=cookie)
     events.readline()
     id = rig.create()
     assert any(id.encode() in line for line in events), "no live update"
     mail = letter("Photo", "See the file.")
     mail.add_attachment(os.urandom(10_000_000), "application", "zip", filename="a.zip")
     (rig.work / "large.eml").write_bytes(bytes(mail))
-    call("intake", "mail", "large.eml", "--timeout", "60s")
+    call(rig, "intake", "mail", "large.eml", "--timeout", "60s")
     rig.ctl("admin", "node", "drain", "1")
     if name == "haproxy":
         time.sleep(3)  # The time that the page promises.
@@ -72,4 +71,3 @@ with Rig() as rig:
     until("node 1 is used again", lambda: answering() == set(NODES))
     rig.stop(2, signal.SIGKILL)
     assert answering() == {1, 3}
-    print(f"{name}: sign-in, live updates and a large mail pass; no request failed after a drain, a stop or a kill")

@@ -1,10 +1,5 @@
-"""Backs up three nodes under load, destroys all their disks, and restores a named second on new ones.
-
-The target is SeaweedFS's S3 server if `weed` is on the PATH, else a directory. Needs grpcio-tools and "Deploy/Scripts/prepare mail".
-"""
-import argparse
+"""Backs up three nodes under load, destroys all their disks, and restores a named second on new ones."""
 import concurrent.futures
-import contextlib
 import datetime
 import json
 import math
@@ -12,28 +7,20 @@ import os
 import shutil
 import signal
 import subprocess
-import sys
 import threading
 import time
 
 import grpc
+import pytest
 
-sys.path += [f"{sys.path[0]}/../../Support/Python", f"{sys.path[0]}/../Process/Python"]
-from client import compile_protocol, module
-from cluster import NODES, ROOT, Cluster, until
-from mailsystem import IMAP, PASSWORD, SMTP, MailSystem, letter
+from cluster import NODES, ROOT, until
+from mailsystem import PASSWORD, SERVERS, letter
 
-parser = argparse.ArgumentParser(description=__doc__)
-parser.add_argument("--cases", type=int, default=100_000)
-parser.add_argument("--rate", type=int, default=500, help="writes a second")
-parser.add_argument("--shards", default="16")
-wish = parser.parse_args()
 WRITERS = 64
 LAG_SECONDS_MAX = 10
 # The tolerance for comparing times. The cluster's timestamps are whole milliseconds and follow the median of the nodes'
 # clocks.
 CLOCK_SECONDS = 0.02
-written = []  # Each case's id, and the times at which it was sent and acknowledged.
 
 
 def s3_put(path):
@@ -41,20 +28,26 @@ def s3_put(path):
                                 f"{os.environ['AWS_ENDPOINT_URL']}/{path}"])
 
 
-@contextlib.contextmanager
-def target():
-    if not shutil.which("weed"):
-        print("skipped: S3, since weed is not on the PATH; the target is a directory")
+@pytest.fixture
+def place(request, cluster, monkeypatch):
+    """The backup's target: a directory, or a bucket of SeaweedFS's S3 server, which Debian lacks and conda-forge has."""
+    if request.param == "directory":
         yield str(cluster.work / "backup")
         return
+    weed = shutil.which("weed") or ROOT / ".build/s3/bin/weed"
+    if not os.path.exists(weed) and shutil.which("micromamba"):
+        subprocess.run(["micromamba", "create", "-qy", "-p", ROOT / ".build/s3", "-c", "conda-forge", "seaweedfs"], timeout=300)
+    if not os.path.exists(weed):
+        pytest.skip("needs SeaweedFS's weed on the PATH, or micromamba and conda-forge to install it")
     folder, port = cluster.work / "s3", cluster.port + 20
     folder.mkdir()
     (folder / "users").write_text(json.dumps({"identities": [
         {"name": "test", "credentials": [{"accessKey": "test", "secretKey": "s3-sesame"}], "actions": ["Admin"]}]}))
-    os.environ.update(AWS_ACCESS_KEY_ID="test", AWS_SECRET_ACCESS_KEY="s3-sesame", AWS_ENDPOINT_URL=f"http://127.0.0.1:{port}")
+    for variable in dict(AWS_ACCESS_KEY_ID="test", AWS_SECRET_ACCESS_KEY="s3-sesame", AWS_ENDPOINT_URL=f"http://127.0.0.1:{port}").items():
+        monkeypatch.setenv(*variable)
     ports = [f"-{part}.port={port + number}" for number, part in enumerate(("s3", "master", "volume", "filer"))]
     with open(cluster.work / "s3.log", "w") as log, subprocess.Popen(
-            ["weed", "server", "-dir=.", "-s3", "-s3.config=users", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-volume.max=50",
+            [weed, "server", "-dir=.", "-s3", "-s3.config=users", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-volume.max=50",
              "-master.volumeSizeLimitMB=256", *ports], cwd=folder, stdout=log, stderr=log) as server:
         try:
             until("the bucket is made", lambda: s3_put("backups"))
@@ -63,25 +56,25 @@ def target():
             server.kill()
 
 
-def case(*words):
+def case(cluster, *words):
     return cluster.ctl("sara", "case", *words)[0]
 
 
-def create(*options):
-    return case("create", "--message", "It is dark.", "--requester-name", "Bo", "--as-owner", *options)["id"]
+def create(cluster, *options):
+    return case(cluster, "create", "--message", "It is dark.", "--requester-name", "Bo", "--as-owner", *options)["id"]
 
 
-def titled(title):
+def titled(cluster, title):
     return [found for found in cluster.ctl("sara", "case", "list", "--queue", "mail") if found["title"] == title]
 
 
-def connect():
+def connect(cluster, protocol):
     """Returns a function that calls the nodes in turn until one answers."""
-    stubs = [module("casecluster.v1.cases_pb2_grpc").CasesStub(grpc.insecure_channel(cluster.address(node))) for node in NODES]
+    stubs = [protocol("v1.cases_pb2_grpc").CasesStub(grpc.insecure_channel(cluster.address(node))) for node in NODES]
     metadata = [("authorization", "Bearer " + cluster.token_file("sara").read_text().strip())]
 
     def call(method, **fields):
-        request = getattr(module("casecluster.v1.cases_pb2"), f"{method}Request")(**fields)
+        request = getattr(protocol("v1.cases_pb2"), f"{method}Request")(**fields)
 
         def attempt():
             for stub in stubs:
@@ -94,68 +87,78 @@ def connect():
     return call
 
 
-def write(number):
-    while not done.wait(began + number / wish.rate - time.time()):
-        sent = time.time()
-        made = call("Create", idempotency_key=str(number), message=f"Lamp {number} is dark. " * 20, requester={"name": "Ann"})
-        written.append((made.case_id, sent, time.time()))
-        number += WRITERS
-
-
-def await_cases(count):
-    until(f"{count} cases", lambda: len(written) >= count or any(writer.done() and writer.result() for writer in writers), 60 + count / 10)
-
-
 def stamp(seconds):
     return datetime.datetime.fromtimestamp(seconds, datetime.UTC).strftime("%FT%TZ")
 
 
-with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.futures.ThreadPoolExecutor(WRITERS) as pool:
-    compile_protocol(f"{ROOT}/Protocol", str(cluster.work))
-    options = ["--shards", wish.shards, "--initial-members", cluster.members()]
+@pytest.fixture
+def pool():
+    with concurrent.futures.ThreadPoolExecutor(WRITERS) as pool:
+        yield pool
+
+
+@pytest.mark.parametrize("place, cases, rate, shards", [
+    pytest.param("directory", 200, 30, "3", marks=pytest.mark.short),
+    pytest.param("s3", 200, 30, "3", marks=[pytest.mark.long, pytest.mark.timeout(900)]),
+    pytest.param("s3", 100_000, 500, "16", marks=[pytest.mark.release, pytest.mark.timeout(3_600)]),
+], indirect=["place"])
+def test_a_named_second_is_restored_after_all_disks_are_lost(post, cluster, protocol, pool, place, cases, rate, shards):
+    written = []  # Each case's id, and the times at which it was sent and acknowledged.
+
+    def write(number):
+        while not done.wait(began + number / rate - time.time()):
+            sent = time.time()
+            made = call("Create", idempotency_key=str(number), message=f"Lamp {number} is dark. " * 20, requester={"name": "Ann"})
+            written.append((made.case_id, sent, time.time()))
+            number += WRITERS
+
+    def await_cases(count):
+        until(f"{count} cases", lambda: len(written) >= count or any(writer.done() and writer.result() for writer in writers), 60 + count / 10)
+
+    options = ["--shards", shards, "--initial-members", cluster.members()]
     cluster.start(NODES, *options)
     cluster.add("sara", "--role", "supervisor")
     cluster.ctl("admin", "queue", "add", "mail", "--team", "default", "--acknowledge")
-    cluster.ctl("admin", "mailbox", "add", "help@example.com", "--queue", "mail", "--imap", IMAP, "--smtp", SMTP,
+    cluster.ctl("admin", "mailbox", "add", "help@example.com", "--queue", "mail", *SERVERS,
                 "--password-file", "-", text=PASSWORD)
     (cluster.work / "file").write_bytes(os.urandom(2_500_000))
-    with_file, private = create("--file", "file"), letter("Private", "Forget this.", "ben")
+    with_file, private = create(cluster, "--file", "file"), letter("Private", "Forget this.", "ben")
     post.send(private)
     post.take("ben")
-    erased = titled("Private")[0]["id"]
+    erased = titled(cluster, "Private")[0]["id"]
     post.send(letter("Early", "Before the backup."))
     post.take("ann")
-    early = titled("Early")[0]["id"]
+    early = titled(cluster, "Early")[0]["id"]
 
-    call, began, done = connect(), time.time(), threading.Event()
+    call, began, done = connect(cluster, protocol), time.time(), threading.Event()
     writers = [pool.submit(write, number) for number in range(WRITERS)]
     try:
-        await_cases(wish.cases // 3)
+        await_cases(cases // 3)
         cluster.ctl("admin", "backup", "create", place, "--key-file", "backup.key")
         if place.startswith("s3:"):
             # Test pagination: S3 lists 1,000 names per page, so add 1,000 dummy objects that sort before the real log
             # segments.
             assert s3_put(f"{place[5:]}/entries/{stamp(time.time())[:10]}/0x[1-1000]")
-        await_cases(wish.cases * 2 // 3)
+        await_cases(cases * 2 // 3)
         leader = cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
         cluster.stop(leader, signal.SIGKILL)
         cluster.start([leader], *options)
-        await_cases(wish.cases)
+        await_cases(cases)
 
         # Limit sending to one mail per minute. Each node then sends at most one of the following replies, and the rest
         # stay queued.
         cluster.ctl("admin", "settings", "set", "mail-rate", "1")
         for number in range(4):
-            case("comment", early, "--text", f"Answer {number}")
-        parked, solved = create(), create()
+            case(cluster, "comment", early, "--text", f"Answer {number}")
+        parked, solved = create(cluster), create(cluster)
         cluster.ctl("admin", "settings", "set", "reopen-window", "10s")
-        case("propose-solution", solved, "--note", "fuse", "--message", "Change the fuse.")
-        case("park", parked, "--reason", "part", "--until", "10s")
+        case(cluster, "propose-solution", solved, "--note", "fuse", "--message", "Change the fuse.")
+        case(cluster, "park", parked, "--reason", "part", "--until", "10s")
         second = math.ceil(time.time()) + 1
         until("the named second has passed", lambda: written[-1][1] > second + 1)
         post.send(letter("Re: Private", "And this.", "ben", answers=private))
         until("the reply has left the inbox", lambda: len(post.files("help", "Cases")) == 3)
-        case("erase", erased, "--reason", "asked for")
+        case(cluster, "erase", erased, "--reason", "asked for")
         post.send(letter("Late", "After the named second.", "ben"))
         until("the late mail has left the inbox", lambda: len(post.files("help", "Cases")) == 4)
         last = time.time()
@@ -186,30 +189,30 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
     print(f"{len(found)} cases are back on three nodes after {time.time() - began:.0f} s, as at {stamp(second)}", flush=True)
     before = {id for id, _, acknowledged in written if acknowledged < second - CLOCK_SECONDS}
     after = {id for id, sent, _ in written if sent > second + CLOCK_SECONDS}
-    assert len(before) >= wish.cases and before <= found and after and not after & found
-    call = connect()
+    assert len(before) >= cases and before <= found and after and not after & found
+    call = connect(cluster, protocol)
     assert all(pool.map(lambda id: call("Verify", case_id=id).valid, found | {erased}))
-    assert not case("show", erased)["title"]
+    assert not case(cluster, "show", erased)["title"]
     assert b"".join(call("GetFile", case_id=with_file, number=1, chunk=chunk).content for chunk in range(3)) == (cluster.work / "file").read_bytes()
     print(f"all {len(before)} acknowledged before it have their chain; none of the {len(after)} sent after it is there", flush=True)
 
     cluster.ctl("admin", "settings", "set", "mail-rate", "0")
-    case("comment", early, "--text", "Written after the restore")
+    case(cluster, "comment", early, "--text", "Written after the restore")
     cluster.await_equal_replicas(cluster.versions()[0])
     time.sleep(3)  # Mail and timer jobs poll every second. They must do nothing until the restored cluster is opened.
     held = cluster.ctl("admin", "cluster", "open", "--dry-run")[0]
     assert (held["stage"], held["new_mails"], held["held_timers"]) == ("closed", 1, 1) and held["waiting_mails"] > 0, held
-    assert not post.files("ann") and post.files("help") and case("show", parked)["status"] == "parked"
+    assert not post.files("ann") and post.files("help") and case(cluster, "show", parked)["status"] == "parked"
 
     assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open"
-    assert len(titled("Late")) == len(titled("Early")) == len(post.files("help", "Refused")) == 1
-    until("new mail is read", lambda: titled("Meanwhile"))
-    until("timers run", lambda: case("show", parked)["status"] == "open")
+    assert len(titled(cluster, "Late")) == len(titled(cluster, "Early")) == len(post.files("help", "Refused")) == 1
+    until("new mail is read", lambda: titled(cluster, "Meanwhile"))
+    until("timers run", lambda: case(cluster, "show", parked)["status"] == "open")
     until("no mail waits", lambda: not cluster.ctl("admin", "mail", "list"))
     arrived = str(post.take("ann")) + str(post.take("ann"))
     assert "Written after the restore" in arrived and not post.files("ann") + post.files("ben")
     assert str(cluster.ctl("sara", "case", "history", early)).count("not sent again") >= held["waiting_mails"]
-    assert case("show", solved)["status"] == "resolved"
+    assert case(cluster, "show", solved)["status"] == "resolved"
     cluster.refuses("another cluster", "admin", "backup", "create", place, "--key-file", "backup.key")
     cluster.ctl("admin", "backup", "create", place + "-new")
     drill = cluster.ctl("admin", "backup", "verify")[0]

@@ -2,14 +2,17 @@
 import json
 import re
 import signal
-import sys
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
+import pytest
+
 from cluster import NODES, ROOT, until
-from rig import MONITORING, Rig
+from rig import MONITORING
+
+pytestmark = pytest.mark.long
 
 
-def check_monitoring():
+def test_alerts_and_dashboard_name_metrics_and_runbooks_that_exist(rig):
+    rig.found()
     rig.run("promtool", "check", "config", MONITORING / "prometheus.yml")
     rig.run("promtool", "test", "rules", ROOT / "Tests/EndToEnd/Operations/slow-alerts.yml")
     rules, dashboard = (MONITORING / "alerts.yml").read_text(), json.loads((MONITORING / "dashboard.json").read_text())
@@ -20,10 +23,10 @@ def check_monitoring():
     assert len(runbooks) == rules.count("- alert:"), "an alert has no runbook"
     for page, heading in runbooks:
         assert f"# {heading.replace('-', ' ')}" in (ROOT / page).read_text().lower(), (page, heading)
-    print(f"{len(runbooks)} alerts and the dashboard name {len(named)} metrics, which all exist")
 
 
-def check_drain():
+def test_a_drained_node_leads_nothing_and_unsafe_drains_are_refused(rig):
+    rig.found()
     node = rig.ctl("admin", "cluster", "status")[0]["coordinator"]
     other = node % 3 + 1
     rig.ctl("admin", "node", "drain", str(node))
@@ -38,10 +41,10 @@ def check_drain():
     rig.await_ready()
     rig.stop(node, signal.SIGKILL)
     rig.refuses("no quorum without it", "admin", "node", "drain", str(other))
-    print("the coordinator was drained; a second drain and a drain without a quorum were refused")
 
 
-def check_retention():
+def test_only_closed_cases_are_erased_after_the_retention_period(rig):
+    rig.found()
     old, live = rig.create(), rig.create()
     rig.case("close", old, "--notes", "done")
     rig.refuses("whole years", "admin", "settings", "set", "erase-after", "7d")
@@ -58,11 +61,3 @@ def check_retention():
     assert "retention period" in history and "It is dark" not in history, history
     assert rig.case("verify", old)["valid"]
     assert [rig.case("show", id)["status"] for id in (young, live)] == ["archived", "new"]
-    print("a year later the closed case is erased, with a valid chain; a younger and a live one are kept")
-
-
-with Rig() as rig:
-    rig.found()
-    check_monitoring()
-    check_drain()
-    check_retention()

@@ -1,26 +1,37 @@
-"""Three nodes: every node lists another's disk, certificate, backup and death, and /readyz notices hung readers. Needs root."""
-import contextlib
+"""Three nodes: every node lists another's disk, certificate, backup and death, and /readyz notices hung readers."""
 import ctypes
 import os
 import pathlib
 import signal
-import sys
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
+import pytest
+
 from cluster import until
-from rig import Rig
 
 PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_ALL = 17, 0x4206, 0x4207, 0x4000_0000
+pytestmark = pytest.mark.long
 
 
-def expect(*wanted):
+def expect(rig, *wanted):
     """Waits until node 1 lists exactly these kinds and nodes."""
     def listed():
         return [(problem["kind"], problem["node"]) for problem in rig.ctl("sara", "cluster", "status", nodes=[1])[0]["problems"]]
     until(f"the problems are {wanted}", lambda: listed() == list(wanted))
 
 
-def a_nearly_full_disk_refuses_customers_files_first():
+@pytest.fixture
+def rig(rig, request):
+    """Three nodes without problems. In a test that needs root, node 3 has a small disk."""
+    if request.node.get_closest_marker("root"):
+        rig.run("mount", "--mkdir", "-t", "tmpfs", "-o", "size=400m,mode=0700", "small", "data-3")
+        request.addfinalizer(lambda: rig.run("umount", "--lazy", "data-3"))
+    rig.found()
+    expect(rig)
+    return rig
+
+
+@pytest.mark.root
+def test_a_nearly_full_disk_refuses_customers_files_first(rig):
     rig.ctl("admin", "requester", "add", "ann", "--address", "ann@kund.example")
     rig.issue("ann")
     (rig.work / "photo").write_bytes(b"photo")
@@ -28,35 +39,36 @@ def a_nearly_full_disk_refuses_customers_files_first():
     with open(filler := rig.work / "data-3/filler", "wb") as file:
         disk = os.statvfs(filler)
         os.posix_fallocate(file.fileno(), 0, disk.f_bavail * disk.f_frsize - (80 << 20))
-    expect(("disk", 3))
+    expect(rig, ("disk", 3))
     comment = ("case", "comment", case, "--text", "See.")
     rig.refuses("no files can be accepted", "ann", *comment, "--file", "photo", nodes=[1])
     rig.ctl("ann", *comment)
     rig.case("note", case, "--text", "See.", "--file", "photo")
     filler.unlink()
-    expect()
+    expect(rig)
     rig.ctl("ann", *comment, "--file", "photo", nodes=[1])
 
 
-def an_unusable_certificate_is_listed():
+def test_an_unusable_certificate_is_listed(rig):
     file = rig.work / "tls/node-2.pem"
     good = file.read_bytes()
     file.write_text("damaged")
-    expect(("certificate", 2))
+    expect(rig, ("certificate", 2))
     file.write_bytes(good)
-    expect()
+    expect(rig)
 
 
-def a_lost_backup_target_is_listed_once():
+def test_a_lost_backup_target_is_listed_once(rig):
     rig.ctl("admin", "backup", "create", str(rig.work / "backup"))
     (rig.work / "backup").rename(rig.work / "away")
     rig.create()
-    expect(("backup", None))
+    expect(rig, ("backup", None))
     rig.ctl("admin", "backup", "stop")
-    expect()
+    expect(rig)
 
 
-def hung_readers_make_a_node_unready():
+@pytest.mark.root
+def test_hung_readers_make_a_node_unready(rig):
     ptrace = ctypes.CDLL(None).ptrace
     tasks = pathlib.Path(f"/proc/{rig.processes[2].pid}/task")
     threads = [int(task.name) for task in tasks.iterdir() if (task / "comm").read_text().startswith("TP-")]
@@ -73,18 +85,8 @@ def hung_readers_make_a_node_unready():
     rig.await_ready()
 
 
-with Rig() as rig, contextlib.ExitStack() as mounts:
-    (rig.work / "data-3").mkdir()
-    rig.run("mount", "-t", "tmpfs", "-o", "size=400m,mode=0700", "small", "data-3")
-    mounts.callback(rig.run, "umount", "--lazy", "data-3")
-    rig.found()
-    expect()
-    a_nearly_full_disk_refuses_customers_files_first()
-    an_unusable_certificate_is_listed()
-    a_lost_backup_target_is_listed_once()
-    hung_readers_make_a_node_unready()
+def test_a_dead_node_is_listed_until_it_is_back(rig):
     rig.stop(2, signal.SIGKILL)
-    expect(("node-down", 2))
+    expect(rig, ("node-down", 2))
     rig.restart(2)
-    expect()
-print("troubles: a disk, a certificate, a backup and a node were listed and cleared; hung readers made a node unready")
+    expect(rig)

@@ -4,20 +4,19 @@ import http.client
 import os
 import socket
 import struct
-import sys
 import urllib.parse
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
-from cluster import DESK, Cluster, until
+import pytest
+
+from cluster import DESK, until
 
 MIB = 1 << 20
 SHARDS = 6  # So many shards have the smallest budget each: 50 MiB.
 
 
 class Customer:
-    cases = 0
-
-    def __init__(self, name):
+    def __init__(self, cluster, name):
+        self.cluster = cluster
         cluster.ctl("admin", "requester", "add", name, "--address", f"{name}@kund.example")
         cluster.issue(name)
         self.token = cluster.token_file(name).read_text().strip()
@@ -26,11 +25,11 @@ class Customer:
         self.case = self.create()
 
     def create(self):
-        Customer.cases += 1
+        self.cluster.case_count += 1
         return self.post("/my", f"title=Roof&text=It+leaks.&key={os.urandom(8).hex()}").getheader("Location").split("/")[-1]
 
     def post(self, path, body):
-        connection = http.client.HTTPConnection(cluster.address(1, DESK), timeout=60)
+        connection = http.client.HTTPConnection(self.cluster.address(1, DESK), timeout=60)
         connection.request("POST", path, body, {"Cookie": self.cookie, "Sec-Fetch-Site": "same-origin"})
         return connection.getresponse()
 
@@ -44,7 +43,7 @@ class Customer:
 
     def stall(self, sent, is_chunked=False):
         """Announces 25 MiB at the desk, and sends only some."""
-        held = socket.create_connection(("127.0.0.1", cluster.port + DESK + 1), timeout=30)
+        held = socket.create_connection(("127.0.0.1", self.cluster.port + DESK + 1), timeout=30)
         length = "Transfer-Encoding: chunked\r\n\r\n1900000" if is_chunked else f"Content-Length: {25 * MIB}\r\n"
         with contextlib.suppress(ConnectionError):  # The node may refuse it.
             held.sendall(f"POST /files?case={self.case}&name=a HTTP/1.1\r\nHost: x\r\nSec-Fetch-Site: same-origin\r\n"
@@ -57,7 +56,7 @@ class Customer:
                   "content-type": "application/grpc", "te": "trailers", "authorization": f"Bearer {self.token}"}
         head = b"".join(bytes([0, len(name)]) + name.encode() + bytes([len(value)]) + value.encode() for name, value in fields.items())
         frames = [(4, 0, 0, b""), (1, 4, 1, head), (0, 0, 1, struct.pack(">BI", 0, 25 * MIB).ljust(16 << 10, b"x"))]
-        held = socket.create_connection(("127.0.0.1", cluster.port + 1), timeout=30)
+        held = socket.create_connection(("127.0.0.1", self.cluster.port + 1), timeout=30)
         held.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + b"".join(
             len(data).to_bytes(3, "big") + struct.pack(">BBI", kind, flags, stream) + data for kind, flags, stream, data in frames))
         return held
@@ -71,25 +70,38 @@ def await_reset(held):
         frames.read(int.from_bytes(head[:3], "big"))
 
 
-def stored_mebibytes(shard):
+def stored_mebibytes(cluster, shard):
     return [file.execute("SELECT count(*) FROM chunks").fetchone()[0] for file in cluster.files(1)][shard]
 
 
-def stalled_uploads_block_nobody():
+@pytest.fixture
+def ann(cluster):
+    cluster.protection, cluster.servers, cluster.case_count = lambda _: ["--plaintext"], lambda _: cluster.address(1), 0
+    cluster.start([1], "--shards", str(SHARDS))
+    cluster.add("sue", "--role", "supervisor")
+    return Customer(cluster, "ann")
+
+
+@pytest.mark.long
+def test_stalled_uploads_block_nobody_and_are_cut_off(cluster, ann):
+    thieves = [Customer(cluster, f"thief{number}") for number in range(3)]
+    by_grpc = thieves[0].stall_by_grpc()
     held = [thief.stall(0) for thief in thieves for _ in range(3)]
     held += [thief.stall(21 * MIB + MIB // 4, is_chunked=thief is thieves[0]) for thief in thieves]
     assert ann.upload(2 * MIB)[0] == 200
-    cluster.ctl("sue", "case", "erase", ann.case, "--reason", "makes room for the next part", "--yes")
-    ann.case = ann.create()
     assert ann.post(f"/cases/{ann.case}/comment", "text=" + "word+" * 8_000).status == 303
-    return held
+    await_reset(by_grpc)
+    for connection in held:
+        with connection, contextlib.suppress(ConnectionError):
+            while connection.recv(4_096):
+                pass
 
 
-def case_in(customer, shard=None):
+def case_in(cluster, customer, shard=None):
     """Creates cases until one is in the shard. Returns it, and its shard."""
     def counts():
         return [file.execute("SELECT count(*) FROM cases").fetchone()[0] for file in cluster.files(1)]
-    until("all cases are stored", lambda: sum(counts()) == Customer.cases)
+    until("all cases are stored", lambda: sum(counts()) == cluster.case_count)
     while True:
         before, case = counts(), customer.create()
         until("the case is stored", lambda: counts() != before)
@@ -98,33 +110,18 @@ def case_in(customer, shard=None):
             return case, found
 
 
-def budgets_hold():
-    thief = Customer("hoarder")
-    own, shard = case_in(ann)
-    case, _ = case_in(thief, shard)
+@pytest.mark.long
+def test_stored_uploads_keep_to_their_budgets_and_go_with_an_erasure(cluster, ann):
+    thief = Customer(cluster, "hoarder")
+    own, shard = case_in(cluster, ann)
+    case, _ = case_in(cluster, thief, shard)
     photo = ann.upload(MIB, own)[1]
     (first, oldest), (second, _) = thief.upload(24 * MIB, case), thief.upload(24 * MIB, case)
     assert (first, second) == (200, 200)
     assert thief.upload(3 * MIB, case)[0] == 409, "the case's budget is used up"
     status, second = ann.upload(2 * MIB, own)
     assert status == 200
-    until("the largest holder's oldest upload has gone", lambda: stored_mebibytes(shard) == 1 + 24 + 2)
+    until("the largest holder's oldest upload has gone", lambda: stored_mebibytes(cluster, shard) == 1 + 24 + 2)
     assert thief.attach(oldest, case) == 400 and ann.attach(f"{photo} {second}", own) == 303
     cluster.ctl("sue", "case", "erase", case, "--reason", "spam", "--yes")
-    until("the erasure has taken the other", lambda: stored_mebibytes(shard) == 3)
-
-
-with Cluster() as cluster:
-    cluster.call_seconds, cluster.protection, cluster.servers = 30, lambda _: ["--plaintext"], lambda _: cluster.address(1)
-    cluster.start([1], "--shards", str(SHARDS))
-    cluster.add("sue", "--role", "supervisor")
-    ann, thieves = Customer("ann"), [Customer(f"thief{number}") for number in range(3)]
-    by_grpc = thieves[0].stall_by_grpc()
-    held = stalled_uploads_block_nobody()
-    budgets_hold()
-    await_reset(by_grpc)
-    for connection in held:
-        with contextlib.suppress(ConnectionError):
-            while connection.recv(4_096):
-                pass
-print("uploads: stalled ones block nobody and are cut off; budgets hold; an erasure takes them")
+    until("the erasure has taken the other", lambda: stored_mebibytes(cluster, shard) == 3)

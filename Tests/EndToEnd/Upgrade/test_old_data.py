@@ -1,20 +1,17 @@
 """Opens the data directories that earlier versions made, on the day on which they were made, and carries them on.
 
-usage: old_data.py                     tries each version-N.tar.gz beside this file
-       old_data.py --make VERSION      makes one; never make a released version's again
+With CASECLUSTER_MAKE_VERSION=N, the test first makes version-N.tar.gz. Never make a released version's again.
 """
-import importlib
 import json
+import os
 import pathlib
 import subprocess
-import sys
 import tarfile
 import time
 
-import grpc_tools.protoc
+import pytest
 from google.protobuf import symbol_database
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
 from cluster import CASENODE, PEER, ROOT, Cluster, until
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -30,6 +27,9 @@ LIVES = [
     ["close --notes twice"],
     ["delete --reason spam"],
 ]
+MAKE = os.environ.get("CASECLUSTER_MAKE_VERSION")
+VERSIONS = [int(MAKE)] if MAKE else sorted(int(path.name.split(".")[0].removeprefix("version-")) for path in HERE.glob("version-*.tar.gz"))
+assert VERSIONS, "there is no old data"
 MESSAGES = {
     "shard-????.sqlite": [("cases", "record", "CaseRecord"), ("changes", "head", "AuditEntry"), ("changes", "salt", "SaltedActor"),
                           ("changes", "public", "ChangeContents"), ("changes", "staff", "ChangeContents"),
@@ -65,11 +65,8 @@ def assert_kept(old, new, place=""):
         assert old == new, f"{place}: {old!r} has become {new!r}"
 
 
-def schema(cluster):
+def schema(protocol):
     """Loads the .proto files into Google's library, and returns the numbers and types that must never change."""
-    common, files = pathlib.Path(grpc_tools.__file__).parent / "_proto", sorted(ROOT.glob("Protocol/casecluster/*/*.proto"))
-    assert not grpc_tools.protoc.main(["protoc", f"-I{ROOT}/Protocol", f"-I{common}", f"--python_out={cluster.work}", *map(str, files)])
-    sys.path.append(str(cluster.work))
     found = {}
 
     def collect(enumerations, messages):
@@ -78,8 +75,8 @@ def schema(cluster):
         for message in messages.values():
             found[message.full_name] = {field.name: [field.number, field.type, field.has_presence] for field in message.fields}
             collect(message.enum_types_by_name, message.nested_types_by_name)
-    for file in files:
-        described = importlib.import_module(f"casecluster.{file.parent.name}.{file.stem}_pb2").DESCRIPTOR
+    for file in sorted(ROOT.glob("Protocol/casecluster/*/*.proto")):
+        described = protocol(f"{file.parent.name}.{file.stem}_pb2").DESCRIPTOR
         collect(described.enum_types_by_name, described.message_types_by_name)
     return found
 
@@ -97,7 +94,7 @@ def assert_googles_bytes(cluster):
                     assert message.SerializeToString(deterministic=True) == stored, f"{table}.{column}"
 
 
-def make(cluster, version):
+def make(cluster, protocol, version):
     cluster.start([1], *OPTIONS, program=program(version))
     cluster.add("sara", "--role", "supervisor")
     cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com", "--hours", "mon-fri 08:00-17:00")
@@ -107,7 +104,7 @@ def make(cluster, version):
         ids.append(cluster.ctl("sara", *CREATE, "--key", f"life-{number}")[0]["id"])
         for step in life:
             cluster.ctl("sara", "case", *step.split(), ids[-1])
-    made = {"ids": ids, "answers": answers(cluster, ids), "schema": schema(cluster), "at": int(time.time()) + 10}
+    made = {"ids": ids, "answers": answers(cluster, ids), "schema": schema(protocol), "at": int(time.time()) + 10}
     (cluster.work / "made.json").write_text(json.dumps(made))
     cluster.stop(1)
     with tarfile.open(HERE / f"version-{version}.tar.gz", "x:gz") as archive:
@@ -115,10 +112,21 @@ def make(cluster, version):
             archive.add(cluster.work / name, name)
 
 
-def carry_on(cluster, archive, version):
-    subprocess.run(["tar", "-xf", archive, "--no-same-owner"], cwd=cluster.work, check=True)
+@pytest.fixture
+def cluster(protocol, version):
+    if MAKE:
+        with Cluster(PORT) as cluster:
+            make(cluster, protocol, version)
+    with Cluster(PORT) as cluster:
+        yield cluster
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("version", VERSIONS)
+def test_old_data_is_read_as_it_was_and_carried_on(cluster, protocol, version):
+    subprocess.run(["tar", "-xf", HERE / f"version-{version}.tar.gz", "--no-same-owner"], cwd=cluster.work, check=True)
     made = json.loads((cluster.work / "made.json").read_text())
-    assert_kept(made["schema"], schema(cluster))
+    assert_kept(made["schema"], schema(protocol))
     then = cluster.shifted(seconds=made["at"] - int(time.time()))
     new = [*then, *CASENODE]
 
@@ -144,13 +152,3 @@ def carry_on(cluster, archive, version):
     newest = cluster.ctl("admin", "cluster", "upgrade")[0]["version"]
     write(newest)
     assert_googles_bytes(cluster)
-    print(f"{archive.name}: read as it was; written alone, beside nodes of version {version}, and in version {newest}")
-
-
-if sys.argv[1:2] == ["--make"]:
-    with Cluster(PORT) as cluster:
-        make(cluster, int(sys.argv[2]))
-else:
-    for archive in sorted(HERE.glob("version-*.tar.gz")) or sys.exit("there is no old data"):
-        with Cluster(PORT) as cluster:
-            carry_on(cluster, archive, int(archive.name.removeprefix("version-").removesuffix(".tar.gz")))

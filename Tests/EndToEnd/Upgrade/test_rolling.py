@@ -1,22 +1,23 @@
 """Takes three nodes under load to a new program, back again, and forward for good. No client may see an error.
 
-usage: rolling.py [OLD_CASENODE]      without it, the old program is the new one, told to know only the first version
+CASECLUSTER_OLD_CASENODE names the old program. Without it, the old program is the new one, told to know only the first version
 """
 import concurrent.futures
 import contextlib
-import sys
+import os
 import threading
 
-sys.path.append(f"{sys.path[0]}/../../Support/Python")
-from cluster import CASENODE, NODES, PATIENCE_SECONDS, Cluster, Refused, until
+import pytest
+
+from cluster import CASENODE, NODES, PATIENCE_SECONDS, Refused, until
 
 NEW = CASENODE
-OLD = sys.argv[1:] or [*NEW, "--cluster-version-max", "1"]
+GIVEN = os.environ.get("CASECLUSTER_OLD_CASENODE")
+OLD = [GIVEN] if GIVEN else [*NEW, "--cluster-version-max", "1"]
 EXIT_CONFIGURATION = 78
-solved = []
 
 
-def work(nodes, done):
+def work(cluster, solved, nodes, done):
     while not done.is_set():
         def case(*words):
             return cluster.ctl("sara", "case", *words, nodes=nodes)[0]
@@ -28,14 +29,14 @@ def work(nodes, done):
 
 
 @contextlib.contextmanager
-def load():
+def load(cluster, solved):
     """Two clients solve cases before, during and after the block. A client's error is raised at its end."""
     def await_progress():
         goal = len(solved) + 2
         until("cases are solved", lambda: len(solved) >= goal or any(client.done() for client in clients))
     done = threading.Event()
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        clients = [pool.submit(work, nodes, done) for nodes in (NODES, NODES[::-1])]
+        clients = [pool.submit(work, cluster, solved, nodes, done) for nodes in (NODES, NODES[::-1])]
         try:
             await_progress()
             yield
@@ -46,16 +47,18 @@ def load():
         client.result()
 
 
-def restart(node, program, version):
-    with load():
-        cluster.stop(node)
-        cluster.start([node], *options, program=program)
-    cluster.await_equal_replicas(version)
-    print(f"node {node} runs the {'old' if program is OLD else 'new'} program; versions {cluster.versions()}", flush=True)
-
-
-with Cluster() as cluster:
+@pytest.mark.short
+def test_no_client_sees_an_upgrade_or_a_rollback(cluster):
+    solved = []
     options = ["--shards", "3", "--initial-members", cluster.members()]
+
+    def restart(node, program, version):
+        with load(cluster, solved):
+            cluster.stop(node)
+            cluster.start([node], *options, program=program)
+        cluster.await_equal_replicas(version)
+        print(f"node {node} runs the {'old' if program is OLD else 'new'} program; versions {cluster.versions()}", flush=True)
+
     cluster.start(NODES, *options, program=OLD)
     cluster.add("sara", "--role", "supervisor")
     old, _ = cluster.versions()
@@ -64,14 +67,14 @@ with Cluster() as cluster:
             restart(node, program, old)
     restart(1, NEW, old)
     new = cluster.versions()[1][0]
-    assert new > old or sys.argv[1:], "the node has not reported its version"
+    assert new > old or GIVEN, "the node has not reported its version"
     with contextlib.suppress(Refused):
         cluster.ctl("admin", "cluster", "upgrade")
         assert new == old, "an upgrade was not refused while two nodes were old"
     for node in NODES[1:]:
         restart(node, NEW, old)
     until("all nodes have reported", lambda: cluster.versions() == (old, [new] * 3))
-    with load():
+    with load(cluster, solved):
         assert cluster.ctl("admin", "cluster", "upgrade")[0]["version"] == new
     cluster.await_equal_replicas(new)
     for id in solved:

@@ -1,16 +1,18 @@
-"""Starts nodes on loopback and runs casectl, for all Python scripts. CASECLUSTER_BIN names the programs."""
+"""Starts nodes on loopback and runs casectl, for all Python tests. CASECLUSTER_BIN names the programs."""
 import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import socket
 import sqlite3
 import subprocess
-import sys
 import tempfile
 import time
+
+import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 BIN = os.path.abspath(os.environ.get("CASECLUSTER_BIN", ROOT / ".build/debug"))
@@ -19,7 +21,10 @@ NODES = (1, 2, 3)
 # Node N listens N above these offsets from its cluster's first port. They are casenode's defaults.
 PEER, DESK, OPERATIONS = 10, 80, 90
 PATIENCE_SECONDS = 60
-reservations = []
+SEED = int(os.environ.get("CASECLUSTER_SEED", 1))
+# A shell script ends with this code if the machine lacks what it needs. Its last line says what.
+EXIT_SKIPPED = 77
+reservations = {}
 
 
 class Refused(Exception):
@@ -35,16 +40,39 @@ def until(what, found, seconds=PATIENCE_SECONDS):
     return result
 
 
+def run_script(*words, **env):
+    """Runs a shell script that checks its own results."""
+    with tempfile.TemporaryFile("w+", errors="replace") as log:  # Not a pipe, which the script's servers would hold open.
+        process = subprocess.Popen(words, cwd=ROOT, env=os.environ | {"CASECLUSTER_BIN": BIN} | env, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        try:
+            code = process.wait()
+        finally:
+            process.terminate()  # After a timeout. Unlike SIGKILL, it lets the script clean up.
+            log.seek(0)
+            print(output := log.read())
+    if code == EXIT_SKIPPED:
+        pytest.skip(output.splitlines()[-1])
+    assert code == 0, f"{words[0]} ends with {code}"
+
+
+def are_free(ports):
+    try:
+        for port in ports:
+            socket.create_server(("127.0.0.1", port)).close()
+    except OSError:
+        return False
+    return True
+
+
 def reserve_ports():
-    """Returns the first of 99 free ports. Other scripts avoid them until this one ends, also while a server is down."""
+    """Returns the first of 99 free ports. Other tests avoid them while the reservation lasts, also while a server is down."""
     # The Swift tests draw their ports from 12,000 up, and the kernel from 32,768 up.
     for first in range(10_000, 12_000, 100):
         with contextlib.suppress(OSError):
             reservation = socket.create_server(("127.0.0.1", first + 99))
-            for port in range(first, first + 99):
-                socket.create_server(("127.0.0.1", port)).close()
-            reservations.append(reservation)
-            return first
+            if are_free(range(first, first + 99)):
+                reservations[first] = reservation
+                return first
     raise OSError("no ports are free")
 
 
@@ -52,7 +80,6 @@ class Cluster:
     """Nodes without TLS in a temporary directory. The end of the `with` block kills them."""
     trust = ["--plaintext"]
     call_seconds = 30
-    keeps_files = False
 
     def __init__(self, port=None):
         self.port, self.processes, self.log_starts = port or reserve_ports(), {}, {}
@@ -66,15 +93,13 @@ class Cluster:
         (self.work / "secret").write_text(os.urandom(32).hex())
         return self
 
-    def __exit__(self, failure, *_):
+    def __exit__(self, *_):
         for node in list(self.processes):
             self.stop(node, signal.SIGKILL)
-        for log in sorted(self.work.glob("*.log")) if failure else []:
-            print(f"== {log.name}\n{log.read_text()[-2000:]}", file=sys.stderr)
-        if self.keeps_files:
-            print(f"everything is in {self.work}")
-        else:
-            shutil.rmtree(self.work, ignore_errors=True)
+        for log in sorted(self.work.glob("*.log")):  # pytest shows this if the test has failed.
+            print(f"== {log.name}\n{log.read_text(errors='replace')[-2000:]}")
+        shutil.rmtree(self.work, ignore_errors=True)
+        reservations.pop(self.port, None)
 
     def address(self, node, offset=0):
         return f"127.0.0.1:{self.port + offset + node}"
@@ -145,12 +170,8 @@ class Cluster:
         return [json.loads(line) for line in done.stdout.splitlines()]
 
     def refuses(self, reason, *words, **options):
-        try:
+        with pytest.raises(Refused, match=re.escape(reason)):
             self.ctl(*words, **options)
-        except Refused as error:
-            assert reason in str(error), error
-        else:
-            raise AssertionError(f"not refused: {words}")
 
     def offline(self, node, *words):
         """Runs a subcommand of casenode on a stopped node's directory, and returns its report."""

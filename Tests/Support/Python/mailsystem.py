@@ -1,4 +1,4 @@
-"""Debian's Exim and Dovecot with TLS and sign-in, and an OAuth provider whose tokens expire after seconds."""
+"""Debian's Exim and Dovecot with TLS and sign-in, an OAuth provider whose tokens expire after seconds, and a relay that keeps its email."""
 import base64
 import contextlib
 import email.message
@@ -9,9 +9,11 @@ import http.server
 import json
 import os
 import pathlib
+import re
 import secrets
 import signal
 import smtplib
+import socketserver
 import ssl
 import struct
 import subprocess
@@ -20,12 +22,13 @@ import threading
 import urllib.parse
 import zlib
 
-from cluster import ROOT, reserve_ports, until
+from cluster import ROOT, are_free, reserve_ports, until
 
 # The first of five ports: SMTP, IMAP, LMTP, the OAuth provider over HTTP (for Dovecot), and the OAuth provider over
 # HTTPS.
 PORT = reserve_ports()
 SMTP, IMAP, PROVIDER = f"smtp://localhost:{PORT}", f"imap://localhost:{PORT + 1}", f"https://localhost:{PORT + 4}"
+SERVERS = ["--imap", IMAP, "--smtp", SMTP]
 PASSWORD, CLIENT_SECRET = "open-sesame", "client-sesame"
 TOKEN_SECONDS = 6
 
@@ -77,14 +80,16 @@ class Mailroom(contextlib.ExitStack):
         """Starts both servers. Exim pipes mail for support@example.com to `casectl`."""
         self.work = work
         self.callback(self.stop)
-        self.push(lambda failure, *_: failure and print(*(log.read_text()[-1500:] for log in work.glob("log/*")), sep="\n"))
+        self.callback(lambda: print(*(log.read_text()[-1500:] for log in work.glob("log/*")), sep="\n"))
         intake = {"CASECTL_SERVER": servers, "CASECTL_TOKEN_FILE": str(token_file)}
         subprocess.run([ROOT / "Tests/Support/Python/start-mail-servers", work, str(PORT), casectl], env=os.environ | intake, check=True)
 
     def stop(self):
-        for name in ("exim", "master"):
-            with contextlib.suppress(OSError, ValueError):  # The server is down, or it never started.
-                os.kill(self.pid(name), signal.SIGTERM)
+        with contextlib.suppress(OSError, ValueError):  # The server is down, or it never started.
+            os.killpg(os.getpgid(self.pid("master")), signal.SIGKILL)
+        with contextlib.suppress(OSError, ValueError):
+            self.kill_relay()
+        until("the next test can have the ports", lambda: are_free(range(PORT, PORT + 3)))
 
     def pid(self, name):
         return int((self.work / f"run/{name}.pid").read_text())
@@ -105,13 +110,16 @@ class Mailroom(contextlib.ExitStack):
         start = ["/usr/sbin/dovecot", "-c", self.work / "dovecot.conf"]
         until("Dovecot starts", lambda: not subprocess.call(start, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
 
+    def mails(self, user, folder=""):
+        return [parse(path.read_bytes()) for path in self.files(user, folder)]
+
     def files(self, user, folder=""):
         return [path for part in ("new", "cur") for path in self.work.glob(f"mail/{user}/.{folder}/{part}/*")]
 
     def take(self, user):
         """Waits for a mail, and removes it from its mailbox."""
         path = until(f"a mail for {user}", lambda: self.files(user))[0]
-        found = email.message_from_bytes(path.read_bytes(), policy=email.policy.default)
+        found = parse(path.read_bytes())
         path.unlink()
         return found
 
@@ -142,6 +150,7 @@ class MailSystem(Mailroom):
         subprocess.run(f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout - >{pem} 2>/dev/null", shell=True, check=True)
         Provider.tokens = self.work / "tokens"
         Provider.tokens.mkdir()
+        Provider.requests.clear()
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(pem)
         for port in (PORT + 3, PORT + 4):
@@ -156,13 +165,46 @@ class MailSystem(Mailroom):
         return self
 
 
-def letter(subject, text, sender="ann", to="help", answers=None, subtype="plain"):
+class Relay(socketserver.ThreadingTCPServer):
+    """Accepts email for any address, and keeps it in `mails` with the recipient's name."""
+    daemon_threads = True
+
+    class Session(socketserver.StreamRequestHandler):
+        def handle(self):
+            self.wfile.write(b"220 relay\r\n")
+            for line in self.rfile:
+                if line.upper().startswith(b"RCPT"):
+                    name = re.search(rb"<([^@]+)", line)[1].decode()
+                elif line.upper().startswith(b"DATA"):
+                    self.wfile.write(b"354 go on\r\n")
+                    self.server.mails.append((name, parse(b"".join(iter(self.rfile.readline, b".\r\n")))))
+                self.wfile.write(b"221 bye\r\n" if line.upper().startswith(b"QUIT") else b"250 ok\r\n")
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), self.Session)
+        self.mails, self.url = [], f"smtp://127.0.0.1:{self.server_address[1]}"
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+
+def parse(raw):
+    return email.message_from_bytes(raw, policy=email.policy.default)
+
+
+def text(mail):
+    return mail.get_body("plain").get_content().replace("\r", "")
+
+
+def letter(subject, body, sender="ann", to="help", answers=None, subtype="plain"):
     mail = email.message.EmailMessage()
     mail["From"], mail["To"], mail["Subject"] = f"{sender}@kund.example", f"{to}@example.com", subject
     mail["Message-ID"] = email.utils.make_msgid(domain="kund.example")
     if answers:
         mail["In-Reply-To"] = answers["Message-ID"]
-    mail.set_content(text, subtype)
+    mail.set_content(body, subtype)
     return mail
 
 

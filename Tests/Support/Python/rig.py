@@ -1,14 +1,22 @@
 """Three nodes with certificates, as an operator runs them."""
+import os
 import re
+import sys
 import urllib.error
 import urllib.request
 
-from cluster import BIN, CASENODE, NODES, OPERATIONS, ROOT, Cluster, until
+from cluster import BIN, CASENODE, NODES, OPERATIONS, ROOT, Cluster, run_script, until
 
 MONITORING = ROOT / "Deploy/Monitoring"
-# Gives a command its own ports and mounts, and ends all its processes with it. Needs root.
 ISOLATED = ["unshare", "--net", "--pid", "--mount-proc", "--kill-child", "sh", "-c",
             'ip link set lo up && mount -t tmpfs shm /dev/shm && "$@"', "-"]
+
+
+def isolated(test):
+    """Runs a test whose one parameter is `name` in a second pytest, with ports, mounts and processes of its own. Needs root."""
+    def outside(request, name):
+        run_script(*ISOLATED, sys.executable, "-m", "pytest", f"{request.path}::{request.node.name}", TMPDIR="/dev/shm", IS_ISOLATED="1")
+    return test if "IS_ISOLATED" in os.environ else outside
 
 
 def get(url):

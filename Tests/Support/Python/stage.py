@@ -1,32 +1,26 @@
-"""A node and real browsers, for the tests beside this file."""
+"""A node, and people's browsers, for the desk's tests."""
 
-import contextlib
+import pathlib
 import signal
+import tempfile
 import urllib.request
 
 from playwright.sync_api import expect
 
-from cluster import DESK, OPERATIONS, Cluster
-
-
-@contextlib.contextmanager
-def lone_node():
-    with Cluster() as cluster:
-        cluster.call_seconds, cluster.protection = 10, lambda _: ["--plaintext"]
-        yield Node(cluster)
-        cluster.stop(1)
+from cluster import DESK, OPERATIONS
 
 
 class Node:
     """The only node of a cluster. Callers hold their tokens as text, as the desk shows them."""
 
-    def __init__(self, cluster):
+    def __init__(self, cluster, *options):
+        cluster.call_seconds, cluster.protection, self.options = 10, lambda _: ["--plaintext"], options
         self.cluster, self.work, self.address = cluster, cluster.work, f"http://{cluster.address(1, DESK)}"
         self.start()
         self.token = cluster.token_file("admin").read_text().strip()
 
     def start(self):
-        self.cluster.start([1], "--log-level", "error")
+        self.cluster.start([1], "--log-level", "error", *self.options)
         assert f"desk: {self.address}" in self.cluster.log(1)
 
     def kill(self):
@@ -68,3 +62,41 @@ class Screen:
 
     def press(self, name):
         self.page.locator("#composer").get_by_role("button", name=name, exact=True).click()
+
+
+class Floor:
+    """Two agents, and a customer whose words come as a channel brings them."""
+
+    def __init__(self, node, browser):
+        self.node = node
+        node.ctl("agent", "add", "door", "--role", "intake")
+        node.ctl("agent", "set", "eva", "--maximum", "1000")
+        self.tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("eva", "sam", "door")}
+        self.eva = Screen(browser, node.link("eva"))
+        self.count = 0
+
+    def mails(self, subjects, answers=None, text="Please help."):
+        """Mails come in. Returns their cases."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.node.work))
+        thread = f"In-Reply-To: <{answers}@kund.example>\n" if answers else ""
+        for subject in subjects:
+            self.count += 1
+            (folder / f"{self.count:04}.eml").write_text(
+                f"From: Kim Ek <kim@kund.example>\nTo: support@example.com\nSubject: {subject}\n"
+                f"Message-ID: <{self.count}@kund.example>\n{thread}\n{text}\n"
+            )
+        return [made["id"] for made in self.node.ctl("intake", "mail", str(folder), token=self.tokens["door"])]
+
+    def mail(self, subject, answers=None, text="Please help."):
+        """A mail comes in. Returns its case, and its own number."""
+        return self.mails([subject], answers, text)[0], self.count
+
+    def open(self, subject, view="mine"):
+        case, number = self.mail(subject)
+        self.node.ctl("case", "take", case, token=self.tokens["eva"])
+        self.eva.page.goto(f"{self.node.address}/desk/{view}/{case}")
+        return case, number
+
+    def said(self, case):
+        entries = self.node.ctl("case", "history", case, token=self.tokens["eva"])
+        return [entry["text"] for entry in entries if entry["kind"] == "comment"]

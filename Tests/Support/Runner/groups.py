@@ -12,7 +12,7 @@ import threading
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-LOGS = pathlib.Path(os.environ.get("CASECLUSTER_LOGS", ROOT / ".build/test-logs"))
+LOGS = ROOT / ".build/test-logs"
 LEVELS = ["short", "long", "release"]
 LANES = ["build", "idle", "alone", "shared", "last"]
 PASSED, FAILED, SKIPPED = "passed", "failed", "skipped"

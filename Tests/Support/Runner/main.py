@@ -9,7 +9,6 @@ import shutil
 import signal
 import sys
 import time
-
 import tomllib
 
 from groups import FAILED, LEVELS, LOGS, PASSED, ROOT, SKIPPED, Build, Group, Listing, interrupt
@@ -28,7 +27,6 @@ def parse():
                         help="for whatever the tests draw (1; a fresh one with --release)")
     parser.add_argument("--no-build", action="store_true", help="use the programs and the test binary in CASECLUSTER_BIN")
     parser.add_argument("--list", action="store_true", help="print each test with its group, and run none")
-    parser.add_argument("--plan", default=ROOT / "Tests/plan.toml", help=argparse.SUPPRESS)
     options = parser.parse_args()
     if options.seed is None:
         options.seed = random.randrange(1, 10**9) if options.level == "release" else 1
@@ -94,7 +92,7 @@ def main():
     programs = os.path.abspath(os.environ.get("CASECLUSTER_BIN", ".build/debug"))
     os.environ.update(CASECLUSTER_BIN=programs, CASECLUSTER_PYTHON=sys.executable, CASECLUSTER_SEED=str(options.seed),
                       CASECLUSTER_TEST_BINARY=f"{programs if options.no_build else '.build/debug'}/CaseClusterPackageTests.xctest")
-    with open(options.plan, "rb") as file:
+    with open("Tests/plan.toml", "rb") as file:
         groups = [Group.of(row) for row in tomllib.load(file)["groups"]]
     build, listings = Build(tests=[] if options.no_build else ["build"]), [assign(groups, "python", options)]
     for group in groups:

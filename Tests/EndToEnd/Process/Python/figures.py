@@ -46,7 +46,7 @@ class Life:
         self.spoken, self.answered, self.stands = case["channel"] == "call", False, False
 
     def count(self, at, agent, **more):
-        day = datetime.datetime.fromtimestamp(at / 1_000, datetime.timezone.utc).date().isoformat()
+        day = datetime.datetime.fromtimestamp(at / 1_000, datetime.UTC).date().isoformat()
         row = self.figures[day, self.queue, agent or "", self.case["channel"]]
         for name, value in more.items():
             row[name].append(value)

@@ -1,5 +1,5 @@
-# Container engine helpers, sourced by Tests/EndToEnd/Packages/test-containers and Tests/EndToEnd/Packages/try-package. Sets engine
-# (podman or docker) and compose_command, and builds the image.
+# shellcheck shell=bash
+# Sourced by the scripts in Tests/EndToEnd/Packages. Sets engine (podman or docker) and compose_command, and builds the image.
 
 swift_image=docker.io/library/swift:6.3-bookworm
 runtime_image=docker.io/library/debian:bookworm-slim
@@ -8,8 +8,8 @@ made_image=localhost/casecluster-base:bookworm
 own_tools=$PWD/.build/container-tools
 
 skip() {
-    echo "skipped: Deploy/${0##*/}: $1"
-    exit 0
+    echo "$1"
+    exit 77 # The tests count this code as skipped.
 }
 
 install_engine() {

@@ -1,0 +1,57 @@
+"""Keeps the layers of Sources/README.md. The compiler does not: it finds every module that any dependency has."""
+import json
+import re
+import subprocess
+
+import pytest
+
+from cluster import ROOT
+
+pytestmark = pytest.mark.short
+LAYERS = {"Base": 0, "Network": 1, "Cluster": 2, "Cases": 3, "Server": 4, "Clients": 4, "Programs": 5, "Tests": 6}
+# These modules have no clock, files, network or threads, so a seed replays them exactly. COpenSSL is there for hashes.
+PURE = {"Primitives", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator"}
+PURE_MAY_IMPORT = PURE | {"COpenSSL"}
+
+
+@pytest.fixture(scope="module")
+def targets(tmp_path_factory):
+    """Each target's layer, its declared dependencies, and the modules that it imports, each with a file."""
+    # A scratch path of its own, because the build beside this test locks .build.
+    dump = ["swift", "package", "--scratch-path", tmp_path_factory.mktemp("manifest"), "dump-package"]
+    return {target["name"]: {
+        "layer": target["path"].removeprefix("Sources/").split("/")[0],
+        "uses": {next(iter(dependency.values()))[0] for dependency in target["dependencies"]},
+        "imports": {module: path.name for path in (ROOT / target["path"]).rglob("*.swift")
+                    for module in re.findall(r"^ *(?:@\S+ |public |package |internal )*import (?:[a-z]+ )?(\w+)", path.read_text(), re.M)},
+    } for target in json.loads(subprocess.check_output(dump, cwd=ROOT))["targets"]}
+
+
+def reached(targets, name):
+    """Our modules that a target depends on, also through others."""
+    direct = targets[name]["uses"] & targets.keys()
+    return direct.union(*(reached(targets, other) for other in direct))
+
+
+def test_every_import_is_declared(targets):
+    declarable = set(targets).union(*(target["uses"] for target in targets.values()))
+    assert not [f"{name}/{file} imports {module}" for name, target in targets.items() for module, file in target["imports"].items()
+                if module in declarable - target["uses"]]
+
+
+def test_no_dependency_points_to_a_higher_layer(targets):
+    assert not [f"{name} uses {other}" for name, target in targets.items() for other in target["uses"] & targets.keys()
+                if LAYERS[targets[other]["layer"]] > LAYERS[target["layer"]]]
+
+
+def test_the_client_needs_only_the_api_and_the_network(targets):
+    assert {name for name in reached(targets, "CaseClient") if targets[name]["layer"] not in ("Base", "Network")} == {"CaseAPI"}
+
+
+def test_features_cannot_reach_the_log(targets):
+    assert not targets["CaseServices"]["uses"] & {"ReplicaDriver", "ReplicationLog"}
+
+
+def test_pure_modules_import_no_io(targets):
+    assert not [f"{name}/{file} imports {module}" for name in PURE for module, file in targets[name]["imports"].items()
+                if module not in PURE_MAY_IMPORT]
