@@ -34,7 +34,8 @@ def test_ruff_accepts_the_python():
 
 
 def test_shellcheck_accepts_the_scripts():
-    run(TOOLS / "shellcheck", "--external-sources", *SCRIPTS)
+    """SC2016 objects to a $ in single quotes, which is how the scripts hand commands to other shells."""
+    run(TOOLS / "shellcheck", "--external-sources", "--exclude=SC2016", *SCRIPTS)
 
 
 @pytest.mark.parametrize("generator", ["swift_types", "swift_actions"])

@@ -102,7 +102,7 @@ def pool():
     pytest.param("s3", 200, 30, "3", marks=[pytest.mark.long, pytest.mark.timeout(900)]),
     pytest.param("s3", 100_000, 500, "16", marks=[pytest.mark.release, pytest.mark.timeout(3_600)]),
 ], indirect=["place"])
-def test_a_named_second_is_restored_after_all_disks_are_lost(post, cluster, protocol, pool, place, cases, rate, shards):
+def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluster, protocol, pool, cases, rate, shards):
     written = []  # Each case's id, and the times at which it was sent and acknowledged.
 
     def write(number):

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034,SC2154 # It shares variables with the script that sources it.
 # Sourced by the scripts in Tests/EndToEnd/Packages. Sets engine (podman or docker) and compose_command, and builds the image.
 
 swift_image=docker.io/library/swift:6.3-bookworm
@@ -77,7 +77,7 @@ find_runtime() {
         runtime_image=$made_image
         return
     fi
-    if timeout 120 $engine pull --quiet "$runtime_image" >/dev/null 2>&1; then return; fi
+    if timeout 120 "$engine" pull --quiet "$runtime_image" >/dev/null 2>&1; then return; fi
     if ! command -v debootstrap >/dev/null || [ "$(id -u)" != 0 ]; then
         skip "no base image: $runtime_image can't be fetched, and there is no debootstrap"
     fi

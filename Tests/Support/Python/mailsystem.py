@@ -22,6 +22,8 @@ import threading
 import urllib.parse
 import zlib
 
+import pytest
+
 from cluster import ROOT, are_free, reserve_ports, until
 
 # The first of five ports: SMTP, IMAP, LMTP, the OAuth provider over HTTP (for Dovecot), and the OAuth provider over
@@ -145,8 +147,8 @@ class MailSystem(Mailroom):
 
     def __enter__(self):
         self.work = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
-        pem = os.environ["SSL_CERT_FILE"] = str(self.work / "tls.pem")
-        self.callback(os.environ.pop, "SSL_CERT_FILE")
+        pem = str(self.work / "tls.pem")
+        self.enter_context(pytest.MonkeyPatch.context()).setenv("SSL_CERT_FILE", pem)
         subprocess.run(f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout - >{pem} 2>/dev/null", shell=True, check=True)
         Provider.tokens = self.work / "tokens"
         Provider.tokens.mkdir()
