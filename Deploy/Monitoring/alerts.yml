@@ -167,7 +167,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Mail to customers does not leave, because the relay is unreachable or refuses the sign-in."
-          description: casectl mail list shows the reason. Mail is tried again for two days.
+          description: casectl email list shows the reason. Mail is tried again for two days.
           runbook: Deploy/Guide/mail.md#answers
 
       - alert: CaseClusterMailWaiting
@@ -176,7 +176,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A mail to a customer has waited for {{ $value | humanizeDuration }}."
-          description: casectl mail list shows the reason. Remove the cause, and run casectl mail retry.
+          description: casectl email list shows the reason. Remove the cause, and run casectl email retry.
           runbook: Deploy/Guide/mail.md#answers
 
       - alert: CaseClusterOutgoingMailRefused
@@ -216,7 +216,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A case without an owner entered the queue {{ $labels.queue }} {{ $value | humanizeDuration }} ago."
-          description: Tell the team's supervisor. casectl board says why no agent gets it.
+          description: Tell the team's supervisor. casectl dashboard says why no agent gets it.
           runbook: Deploy/Guide/terminal.md
 
       - alert: CaseClusterNightOverdue
