@@ -24,8 +24,6 @@ struct SupportTests {
         }
     }
 
-    /// A child process must inherit only standard input, output and error. If it inherited an
-    /// unrelated pipe, that pipe would stay open after its real writer exits.
     @Test func aDroppedNodeIsKilled() async throws {
         let options = try NodeProcess.Options(["--shards", "1"])
         let pid = try await NodeProcess.start(options).pid
@@ -33,6 +31,8 @@ struct SupportTests {
         withExtendedLifetime(options) {}
     }
 
+    /// A child process must inherit only standard input, output and error. If it inherited an
+    /// unrelated pipe, that pipe would stay open after its real writer exits.
     @Test func childGetsOnlyStdioAndItsWorkingDirectory() async throws {
         let directory = try TemporaryDirectory()
         let pipe = Pipe()
