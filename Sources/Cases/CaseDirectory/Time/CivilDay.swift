@@ -1,14 +1,14 @@
 /// A day of the proleptic Gregorian calendar, by its number: 0 is 1970-01-01.
 ///
 /// Source of the arithmetic: H. Hinnant, "chrono-Compatible Low-Level Date Algorithms".
-struct CivilDay: Hashable, Comparable, Sendable {
+package struct CivilDay: Hashable, Comparable, Sendable {
     static let seconds: Int64 = 86_400
 
     var number: Int64
 
     init(number: Int64) { self.number = number }
 
-    init(year: Int64, month: Int64, day: Int64) {
+    package init(year: Int64, month: Int64, day: Int64) {
         let shifted = month <= 2 ? year - 1 : year
         let era = floorDivide(shifted, 400)
         let yearOfEra = shifted - era * 400
@@ -21,7 +21,7 @@ struct CivilDay: Hashable, Comparable, Sendable {
     init(localSeconds: Int64) { number = floorDivide(localSeconds, Self.seconds) }
 
     /// The start of the day, in local seconds since 1970-01-01 00:00.
-    var localSeconds: Int64 { number * Self.seconds }
+    package var localSeconds: Int64 { number * Self.seconds }
 
     var next: CivilDay { CivilDay(number: number + 1) }
     var previous: CivilDay { CivilDay(number: number - 1) }
@@ -45,7 +45,7 @@ struct CivilDay: Hashable, Comparable, Sendable {
         year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
     }
 
-    static func < (left: CivilDay, right: CivilDay) -> Bool { left.number < right.number }
+    package static func < (left: CivilDay, right: CivilDay) -> Bool { left.number < right.number }
 }
 
 /// Divides and rounds down, even for negative values such as times before 1970.
