@@ -26,6 +26,7 @@ let base = [
     system("CNghttp2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
     system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
     system("CSQLiteSettings", pkgConfig: "sqlite3", apt: "libsqlite3-dev"),
+    library("Sources/Base/Curl", uses: ["CCurl"]),
     library("Sources/Base/Primitives", uses: ["COpenSSL"]),
 ]
 
@@ -88,12 +89,12 @@ let cases = [
 let server = [
     library(
         "Sources/Server/Mail",
-        uses: ["CCurl", "CGMime", "COpenSSL", "CaseModel", "Primitives"]
+        uses: ["CCurl", "CGMime", "COpenSSL", "CaseModel", "Curl", "Primitives"]
     ),
     library(
         "Sources/Server/CaseBackup",
         uses: [
-            "CCurl", "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseStore", "Mail",
+            "CCurl", "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseStore", "Curl",
             "Primitives", "RaftCore", "ReplicaStore", "ShardRuntime",
         ]
     ),
@@ -156,7 +157,7 @@ let programs = [
     ),
     program(
         "Sources/Programs/caseagent",
-        uses: ["CCurl", "CaseClient", "Primitives", "ArgumentParser"]
+        uses: ["CCurl", "CaseClient", "Curl", "Primitives", "ArgumentParser"]
     ),
     program(
         "Sources/Programs/casebench",
@@ -197,7 +198,7 @@ let moduleTests = [
         "Tests/Modules/Clients/CaseClientTests",
         uses: [
             "CaseAPI", "CaseClient", "HTTP2Transport", "Primitives", "ProcessSupport", "RPC",
-            "TestSupport", "casebench", "casectl", "NIOCore", "NIOPosix",
+            "TestSupport", "casebench", "casectl", "ArgumentParser", "NIOCore", "NIOPosix",
         ]
     ),
     suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk"]),
@@ -234,7 +235,7 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Server/CaseServicesTests",
-        uses: ["CaseModel", "CaseServices", "Primitives", "RPC"]
+        uses: ["CaseModel", "CaseServices", "Mail", "Primitives", "RPC", "TestSupport"]
     ),
     suite(
         "Tests/Modules/Server/MailTests",

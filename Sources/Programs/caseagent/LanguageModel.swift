@@ -1,7 +1,7 @@
 import CCurl
+import Curl
 import Dispatch
 import FoundationEssentials
-import Glibc
 
 /// A client for the common chat completion API: `POST URL/chat/completions`.
 struct LanguageModel {
@@ -78,43 +78,14 @@ struct LanguageModel {
         } catch { throw Fault("its answer can't be read") }
     }
 
-    private final class Reply {
-        var bytes: [UInt8] = []
-    }
-
     private func post(_ body: [UInt8]) throws -> [UInt8] {
-        guard let handle = curl_easy_init() else { throw Fault("no memory") }
-        if let path = getenv("SSL_CERT_FILE") { ccurl_set_text(handle, CURLOPT_CAINFO, path) }
+        let handle = Curl.handle("\(url)/chat/completions", secondsMax: Self.secondsMax)
         defer { curl_easy_cleanup(handle) }
-        var headers = curl_slist_append(nil, "content-type: application/json")
-        if !key.isEmpty { headers = curl_slist_append(headers, "authorization: Bearer \(key)") }
-        defer { curl_slist_free_all(headers) }
-        let reply = Reply()
-        ccurl_set_text(handle, CURLOPT_URL, "\(url)/chat/completions")
-        ccurl_set_pointer(handle, CURLOPT_HTTPHEADER, headers)
-        ccurl_set_number(handle, CURLOPT_NOSIGNAL, 1)
-        ccurl_set_number(handle, CURLOPT_TIMEOUT, Self.secondsMax)
         ccurl_set_number(handle, CURLOPT_FAILONERROR, 1)
-        ccurl_set_number(handle, CURLOPT_POSTFIELDSIZE, body.count)
-        ccurl_set_pointer(handle, CURLOPT_WRITEDATA, Unmanaged.passUnretained(reply).toOpaque())
-        ccurl_set_transfer(handle, CURLOPT_WRITEFUNCTION) { bytes, size, count, context in
-            guard let bytes, let context else { return 0 }
-            let reply = Unmanaged<Reply>.fromOpaque(context).takeUnretainedValue()
-            guard reply.bytes.count + size * count <= LanguageModel.bytesMax else { return 0 }
-            reply.bytes += UnsafeRawBufferPointer(start: bytes, count: size * count)
-            return size * count
-        }
-        let result = body.withUnsafeBytes { bytes in
-            ccurl_set_pointer(
-                handle,
-                CURLOPT_POSTFIELDS,
-                UnsafeMutableRawPointer(mutating: bytes.baseAddress)
-            )
-            return withExtendedLifetime(reply) { curl_easy_perform(handle) }
-        }
-        guard result == CURLE_OK else {
-            throw Fault(curl_easy_strerror(result).map { String(cString: $0) } ?? "")
-        }
-        return reply.bytes
+        var headers = ["content-type: application/json"]
+        if !key.isEmpty { headers.append("authorization: Bearer \(key)") }
+        let reply = Curl.request(handle, headers: headers, body: body, bytesMax: Self.bytesMax)
+        guard reply.code == CURLE_OK else { throw Fault(Curl.reason(reply.code)) }
+        return reply.body
     }
 }

@@ -1,8 +1,8 @@
 import CCurl
 import CaseAPI
 import CaseDirectory
+import Curl
 import Foundation
-import Mail
 import Primitives
 import Synchronization
 
@@ -82,7 +82,7 @@ final class S3Store: ObjectStore {
         while true {
             // Paginate with `start-after` instead of S3's continuation token. The token may contain
             // `+`, and some libcurl versions then compute a wrong request signature.
-            let query = OAuthTokens.query([
+            let query = Curl.query([
                 "list-type": "2", "prefix": path, "delimiter": "/", "start-after": last,
             ])
             let page = String(decoding: try request("GET", "?" + query) ?? [], as: UTF8.self)
@@ -122,7 +122,7 @@ final class S3Store: ObjectStore {
             Thread.sleep(forTimeInterval: Self.retrySeconds * Double(1 << (attempt - 1)))
             return try request(method, path, body, attempt: attempt + 1)
         }
-        guard code == CURLE_OK else { throw BackupError("\(MailServerError(code, at: bucketURL))") }
+        guard code == CURLE_OK else { throw BackupError("\(bucketURL): \(Curl.reason(code))") }
         let reason: String
         switch Self.elements("Code", String(decoding: response, as: UTF8.self)).first {
         case "NoSuchKey" where method != "PUT": return nil
@@ -143,14 +143,10 @@ final class S3Store: ObjectStore {
         _ method: String,
         _ url: String,
         _ body: [UInt8]
-    ) -> (CURLcode, status: Int, [UInt8]) {
+    ) -> (code: CURLcode, status: Int, body: [UInt8]) {
         let connection = idle.withLock { $0.popLast() } ?? Connection()
         defer { idle.withLock { $0.append(connection) } }
         let handle = connection.handle
-        var headers = curl_slist_append(nil, "x-amz-content-sha256: \(SHA256Digest(hashing: body))")
-        headers = curl_slist_append(headers, "content-type: application/octet-stream")
-        defer { curl_slist_free_all(headers) }
-        ccurl_set_pointer(handle, CURLOPT_HTTPHEADER, headers)
         ccurl_set_text(handle, CURLOPT_URL, url)
         ccurl_set_text(handle, CURLOPT_CUSTOMREQUEST, method)
         ccurl_set_text(handle, CURLOPT_AWS_SIGV4, "aws:amz:\(region):s3")
@@ -158,18 +154,15 @@ final class S3Store: ObjectStore {
         ccurl_set_text(handle, CURLOPT_PASSWORD, secret)
         ccurl_set_number(handle, CURLOPT_LOW_SPEED_LIMIT, 1)
         ccurl_set_number(handle, CURLOPT_LOW_SPEED_TIME, Self.stalledSecondsMax)
-        return body.withUnsafeBytes { body in
-            ccurl_set_number(handle, CURLOPT_POSTFIELDSIZE, body.count)
-            ccurl_set_pointer(
-                handle,
-                CURLOPT_POSTFIELDS,
-                UnsafeMutableRawPointer(mutating: body.baseAddress)
-            )
-            if body.isEmpty { ccurl_set_number(handle, CURLOPT_HTTPGET, 1) }
-            let (code, response) = Curl.perform(handle, bytesMax: BackupLimits.objectBytesMax)
-            var status = 0
-            ccurl_response_code(handle, &status)
-            return (code, status, response)
-        }
+        let headers = [
+            "x-amz-content-sha256: \(SHA256Digest(hashing: body))",
+            "content-type: application/octet-stream",
+        ]
+        return Curl.request(
+            handle,
+            headers: headers,
+            body: body,
+            bytesMax: BackupLimits.objectBytesMax
+        )
     }
 }

@@ -2,11 +2,11 @@ import CGMime
 import Primitives
 
 /// Sanitises untrusted text for storage and display, and truncates it at character boundaries.
-enum TextHygiene {
+package enum TextHygiene {
     /// Sanitises multi-line text. Normalises line endings to `\n`, and removes trailing white space
     /// and surrounding blank lines. Also removes control characters, which are invisible and can
     /// break storage. Longer runs of empty lines are shortened to `emptyLinesMax`.
-    static func multiline(_ text: String, emptyLinesMax: Int = .max) -> String {
+    package static func multiline(_ text: String, emptyLinesMax: Int = .max) -> String {
         var output: [UInt8] = []
         output.reserveCapacity(text.utf8.count)
         var previousWasReturn = false
@@ -35,7 +35,7 @@ enum TextHygiene {
 
     /// Reduces `text` to one line of at most `limit` bytes. Collapses white space, and removes
     /// control characters and text direction overrides, which can be used to spoof a name.
-    static func line(_ text: String, bytesMax limit: Int) -> String {
+    package static func line(_ text: String, bytesMax limit: Int) -> String {
         precondition(limit > 3)
         var scalars = String.UnicodeScalarView()
         var wantsSpace = false
@@ -54,7 +54,7 @@ enum TextHygiene {
     }
 
     /// Truncates `text` if needed and appends a notice. The result has at most `limit` bytes.
-    static func truncated(_ text: String, bytesMax limit: Int) -> String {
+    package static func truncated(_ text: String, bytesMax limit: Int) -> String {
         guard text.utf8.count > limit else { return text }
         let notice = "\n[… the rest is left out; the raw contact has it]"
         return prefix(of: text, bytesMax: limit - notice.utf8.count) + notice
@@ -70,13 +70,13 @@ enum TextHygiene {
     }
 
     /// Whether `text` is empty or contains only white space.
-    static func isBlank(_ text: some StringProtocol) -> Bool {
+    package static func isBlank(_ text: some StringProtocol) -> Bool {
         text.unicodeScalars.allSatisfy { isSpace($0) }
     }
 
     /// Trims white space, including the Unicode spaces that mail programs put into dates and
     /// quotes.
-    static func trimmed(_ text: some StringProtocol) -> Substring {
+    package static func trimmed(_ text: some StringProtocol) -> Substring {
         let scalars = Substring(text).unicodeScalars
         guard let first = scalars.firstIndex(where: { !isSpace($0) }),
             let last = scalars.lastIndex(where: { !isSpace($0) })

@@ -1,4 +1,5 @@
 import CCurl
+import Curl
 import Foundation
 import Primitives
 
@@ -51,7 +52,7 @@ package final class IMAPConnection: @unchecked Sendable {
         isCancelled: @escaping @Sendable () -> Bool = { false }
     ) throws {
         (self.url, self.isCancelled) = (url, isCancelled)
-        handle = Curl.handle(url, secondsMax: MailRelay.connectSecondsMax)
+        handle = Curl.handle(url, secondsMax: Curl.connectSecondsMax)
         ccurl_set_number(handle, CURLOPT_CONNECT_ONLY, 1)
         account.signIn(handle)
         let (code, words) = Self.signIn(handle)

@@ -1,4 +1,5 @@
 import CCurl
+import Curl
 import Foundation
 
 /// A failure of a mail server or an OAuth provider, described for an admin. The description never
@@ -15,21 +16,8 @@ package struct MailServerError: Error, CustomStringConvertible {
 
     /// `words` is the server's own response, or empty.
     package init(_ code: CURLcode, at url: String, words: String = "") {
-        let reason =
-            switch code {
-            case CURLE_COULDNT_RESOLVE_HOST: "no server has this name"
-            case CURLE_COULDNT_CONNECT: "the server refuses connections: check the port"
-            case CURLE_OPERATION_TIMEDOUT:
-                "the server does not answer: check the port and the firewall"
-            case CURLE_LOGIN_DENIED: "the server refused the user name or the password"
-            case CURLE_PEER_FAILED_VERIFICATION:
-                "the server's certificate is not trusted, or is for another name"
-            case CURLE_USE_SSL_FAILED, CURLE_SSL_CONNECT_ERROR:
-                "the server offers no TLS on this port"
-            default: String(cString: curl_easy_strerror(code))
-            }
         self.init(
-            "\(url): \(reason)\(words.isEmpty ? "" : ": ")\(words)",
+            "\(url): \(Curl.reason(code))\(words.isEmpty ? "" : ": ")\(words)",
             // With this code the server says that it could not check the password (RFC 5530).
             isDenied: code == CURLE_LOGIN_DENIED && !words.contains("[UNAVAILABLE]")
         )
@@ -67,46 +55,6 @@ package struct MailAccount: Sendable {
     }
 }
 
-package enum Curl {
-    /// Initialises libcurl once per process. Access this before opening any connection.
-    private static let initialize: Void = { _ = curl_global_init(Int(CURL_GLOBAL_SSL)) }()
-
-    /// Creates a libcurl handle, which the caller must free. If `SSL_CERT_FILE` is set, that file
-    /// replaces the system's certificate bundle.
-    package static func handle(_ url: String, secondsMax: Int) -> UnsafeMutableRawPointer {
-        initialize
-        guard let handle = curl_easy_init() else { preconditionFailure("libcurl has no memory") }
-        ccurl_set_text(handle, CURLOPT_URL, url)
-        ccurl_set_number(handle, CURLOPT_NOSIGNAL, 1)
-        ccurl_set_number(handle, CURLOPT_CONNECTTIMEOUT, MailRelay.connectSecondsMax)
-        ccurl_set_number(handle, CURLOPT_TIMEOUT, secondsMax)
-        if let path = getenv("SSL_CERT_FILE") { ccurl_set_text(handle, CURLOPT_CAINFO, path) }
-        return handle
-    }
-
-    /// Performs a request and returns the response's body. The request fails if the body exceeds
-    /// `bytesMax`.
-    package static func perform(
-        _ handle: UnsafeMutableRawPointer,
-        bytesMax: Int
-    ) -> (code: CURLcode, body: [UInt8]) {
-        typealias Sink = (body: [UInt8], bytesMax: Int)
-        ccurl_set_transfer(handle, CURLOPT_WRITEFUNCTION) { bytes, _, count, context in
-            guard let sink = context?.assumingMemoryBound(to: Sink.self),
-                sink.pointee.body.count < sink.pointee.bytesMax
-            else { return 0 }
-            sink.pointee.body.append(contentsOf: UnsafeRawBufferPointer(start: bytes, count: count))
-            return count
-        }
-        var sink: Sink = ([], bytesMax)
-        let code = withUnsafeMutablePointer(to: &sink) {
-            ccurl_set_pointer(handle, CURLOPT_WRITEDATA, $0)
-            return curl_easy_perform(handle)
-        }
-        return (code, sink.body)
-    }
-}
-
 /// The response of an OAuth 2 token endpoint (RFC 6749, 5).
 package struct OAuthTokens: Sendable {
     private static let bytesMax = 64 << 10
@@ -118,21 +66,13 @@ package struct OAuthTokens: Sendable {
     package let refresh: String?
     package let seconds: Int
 
-    /// Percent-encodes the parameters for a URL query or a form body.
-    package static func query(_ parameters: [String: String]) -> String {
-        let plain = CharacterSet.alphanumerics.union(CharacterSet(charactersIn: "-._~"))
-        return parameters.filter { !$0.value.isEmpty }.map {
-            "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: plain) ?? "")"
-        }.sorted().joined(separator: "&")
-    }
-
     /// Requests tokens by posting an OAuth grant to the token endpoint. Blocks the thread for up to
     /// 10 seconds.
     package init(from url: String, _ parameters: [String: String]) throws {
-        let handle = Curl.handle(url, secondsMax: MailRelay.connectSecondsMax)
+        let handle = Curl.handle(url, secondsMax: Curl.connectSecondsMax)
         defer { curl_easy_cleanup(handle) }
-        ccurl_set_text(handle, CURLOPT_COPYPOSTFIELDS, Self.query(parameters))
-        let (code, body) = Curl.perform(handle, bytesMax: Self.bytesMax)
+        let form = Array(Curl.query(parameters).utf8)
+        let (code, _, body) = Curl.request(handle, body: form, bytesMax: Self.bytesMax)
         guard code == CURLE_OK else { throw MailServerError(code, at: url) }
         // The parser's error is dropped, because it may quote a token from the response.
         guard let fields = try? JSONSerialization.jsonObject(with: Data(body)) as? [String: Any]

@@ -1,4 +1,5 @@
 import CCurl
+import Curl
 import Glibc
 
 /// The SMTP relay for all outgoing mail, accessed through libcurl.
@@ -22,14 +23,13 @@ package struct MailRelay: Sendable {
         case denied(String)
     }
 
-    /// The timeouts for sending one mail and for connecting, in seconds.
+    /// The timeout for sending one mail, in seconds.
     ///
     /// The send timeout is a trade-off. If it is too short, a slow relay may accept the mail after
     /// we give up, and our retry sends a duplicate. RFC 5321, 4.5.3.2.6, therefore suggests ten
     /// minutes. But if the sending node crashes, the retry is delayed by the whole timeout, so we
     /// use less.
     package static let secondsMax = 120
-    static let connectSecondsMax = 10
     /// The maximum number of bytes kept from the relay's response.
     static let wordsBytesMax = 500
 

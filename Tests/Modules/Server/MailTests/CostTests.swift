@@ -1,35 +1,20 @@
 import CaseModel
 import Foundation
 import Primitives
+import TestSupport
 import Testing
 
 @testable import Mail
 
-/// Compares the processor time for two sizes of each hostile input. Eight times the input costs a
-/// linear parser eight times as much, and a quadratic one 64 times.
+/// Checks that no hostile input costs more than linear time.
 struct CostTests {
-    private static let ratioMax = 24.0
-
     private func expectLinear<Input>(
         bytes: Int = 3_000,
         _ make: (Int) -> Input,
         _ read: (Input) -> Void
     ) {
-        func cost(_ input: Input) -> Double {
-            var (start, end) = (timespec(), timespec())
-            clock_gettime(CLOCK_THREAD_CPUTIME_ID, &start)
-            read(input)
-            clock_gettime(CLOCK_THREAD_CPUTIME_ID, &end)
-            return Double(end.tv_sec - start.tv_sec) * 1e9 + Double(end.tv_nsec - start.tv_nsec)
-        }
-        let (small, large) = (make(bytes), make(8 * bytes))
-        // The first reading fills tables and caches. A disturbed measurement is only ever too high.
-        let base = min(cost(small), cost(small))
-        #expect((0..<3).contains { _ in cost(large) < Self.ratioMax * base })
-    }
-
-    private func repeated(_ unit: String, _ bytes: Int) -> String {
-        String(repeating: unit, count: bytes / unit.utf8.count)
+        let grewLinearly = isLinear(bytes: bytes, make, read)
+        #expect(grewLinearly)
     }
 
     /// GMime rescans malformed fields. Only the budget limits those, as the next test shows.
@@ -61,29 +46,6 @@ struct CostTests {
             repeated(unit, $0)
         } _: {
             _ = AnswerFormat.html($0)
-        }
-    }
-
-    @Test(
-        arguments: ["\u{301}\u{316}", "\u{1F1F8}", "\\n", "\\u0301 ", "1"],
-        ["text", "name", "at", "phone"]
-    )
-    func chatAndCallCostGrowsWithItsSize(unit: String, field: String) {
-        expectLinear { bytes in
-            func value(_ name: String, _ usual: String) -> String {
-                name == field ? repeated(unit, bytes) : usual
-            }
-            let (at, phone) = (value("at", "2026-03-02T08:15:30Z"), value("phone", "+46701234567"))
-            let record = """
-                {"chatID": "c", "callID": "c", "widget": "w", "direction": "inbound", "startedAt": "\(at)",
-                "dialledNumber": "\(phone)", "visitor": {"phone": "\(phone)"}, "subject": "\(value("name", "a"))",
-                "transcript": "\(value("text", "a"))",
-                "messages": [{"at": "\(at)", "from": "visitor", "text": "\(value("text", "a"))"}]}
-                """
-            return Array(record.utf8)
-        } _: { record in
-            // A refusal is as good as a contact here.
-            _ = (try? ChatParser.parse(record), try? CallParser.parse(record))
         }
     }
 

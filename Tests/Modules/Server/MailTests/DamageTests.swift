@@ -99,39 +99,8 @@ struct DamageTests {
         }
     }
 
-    /// Parsing a damaged chat or call record either succeeds or throws an error. It is
-    /// deterministic and never crashes.
-    @Test(arguments: UInt64(1)...32)
-    func damagedRecordsYieldAnErrorOrAContact(seed: UInt64) throws {
-        var random = SeededGenerator(seed: seed)
-        for text in [RecordSamples.chat, RecordSamples.call] {
-            for _ in 0..<20 {
-                var bytes = Array(text.utf8)
-                let position = Int.random(in: 0..<bytes.count, using: &random)
-                if Bool.random(using: &random) {
-                    bytes.removeSubrange(position...)
-                } else {
-                    bytes[position] = UInt8.random(in: 0...255, using: &random)
-                }
-                #expect(outcome(bytes, ChatParser.parse) == outcome(bytes, ChatParser.parse))
-                #expect(outcome(bytes, CallParser.parse) == outcome(bytes, CallParser.parse))
-            }
-        }
-    }
-
     private func mails() throws -> [[UInt8]] {
         Fixtures.awkward + (Fixtures.hasSamples ? try Fixtures.allSamples().map(\.bytes) : [])
-    }
-
-    private func outcome(
-        _ bytes: [UInt8],
-        _ parse: ([UInt8], String?) throws(IntakeError) -> IncomingContact
-    ) -> String {
-        do {
-            return try parse(bytes, "46").externalKey
-        } catch {
-            return error.description
-        }
     }
 
     /// Parses the mail, and checks that the parser agrees with `NaiveSender` on whether the mail

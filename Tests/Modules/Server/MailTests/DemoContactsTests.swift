@@ -2,7 +2,7 @@ import Mail
 import Primitives
 import Testing
 
-/// Checks that the sample mails, chats and calls in Deploy/Samples are parsed as expected.
+/// Checks that the sample mails in Deploy/Samples are parsed as expected.
 struct DemoContactsTests {
     struct Expectation: Sendable, CustomStringConvertible {
         var file: String
@@ -139,40 +139,5 @@ struct DemoContactsTests {
         #expect(contacts.first?.title == "Långsamt på kvällarna")
         #expect(contacts.first?.text.contains("\n\nFrån måndag") == false)
         #expect(contacts.first?.text.contains("\n\nFrom måndag till onsdag") == true)
-    }
-
-    @Test func chats() throws {
-        let first = try ChatParser.parse(Fixtures.demo("11-chat-move-house.json"))
-        #expect(first.sender.address.value == "priya.nair@mail.example")
-        #expect(first.sender.isVerified)
-        #expect(first.language == "en")
-        #expect(first.text.contains("[12:04:02] Priya Nair (visitor): Storgatan 18 B in Lund."))
-        let second = try ChatParser.parse(
-            Fixtures.demo("12-chatt-router-lampa.json"),
-            countryCode: "46"
-        )
-        #expect(second.sender.address == ContactAddress(kind: .phone, value: "+46701740605"))
-        #expect(second.title == "Röd lampa på routern")
-        #expect(second.text.hasPrefix("[12:20:00] Lars (visitor): Hej"))
-    }
-
-    @Test func calls() throws {
-        let first = try CallParser.parse(Fixtures.demo("13-call-technician-appointment.json"))
-        #expect(
-            first.sender
-                == ContactSender(
-                    displayName: "Brf Eken",
-                    address: ContactAddress(kind: .phone, value: "+46846500425"),
-                    isVerified: false
-                )
-        )
-        #expect(first.title == "Technician did not come")
-        let second = try CallParser.parse(
-            Fixtures.demo("14-samtal-dolt-nummer.json"),
-            countryCode: "46"
-        )
-        #expect(second.sender.displayName == "Withheld number")
-        #expect(second.recipients.map(\.value) == ["+46846500400"])
-        #expect(second.language == "sv")
     }
 }

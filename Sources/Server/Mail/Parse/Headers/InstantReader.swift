@@ -2,7 +2,7 @@ import Primitives
 
 /// Parses dates without using a locale, time zone data or a clock, so the result is the same on
 /// every machine.
-enum InstantReader {
+package enum InstantReader {
     /// Parses a mail date such as `Mon, 2 Apr 2012 18:22:10 +0400 (MSK)`. Accepts RFC 5322, its
     /// obsolete forms and other common variants. The default zone is UTC. Returns nil if the date
     /// is invalid.
@@ -37,7 +37,7 @@ enum InstantReader {
 
     /// Parses a date such as `2026-03-02T08:15:30Z`. Fractional seconds are optional. A zone (`Z`
     /// or an offset) is required.
-    static func iso8601(_ text: String) -> Timestamp? {
+    package static func iso8601(_ text: String) -> Timestamp? {
         let bytes = Array(text.utf8)
         guard bytes.count >= 20, bytes.count <= 40, bytes[4] == 45, bytes[7] == 45,
             bytes[10] == UInt8(ascii: "T") || bytes[10] == UInt8(ascii: "t") || bytes[10] == 32,

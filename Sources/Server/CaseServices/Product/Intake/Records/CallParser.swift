@@ -1,9 +1,10 @@
 import CaseModel
+import Mail
 import Primitives
 
 /// Parses a JSON phone call record (see `Protocol/Specs/intake.md`) into a contact. Parsing is pure and
 /// thread-safe.
-package enum CallParser {
+enum CallParser {
     /// Parses one call record.
     ///
     /// - Parameters:
@@ -13,7 +14,7 @@ package enum CallParser {
     /// - Returns: the contact. The same input always gives the same result.
     /// - Throws: `.tooLarge`, `.notJSON`, `.missingField` or `.invalidField`. Retrying the same
     ///   bytes fails again.
-    package static func parse(
+    static func parse(
         _ bytes: [UInt8],
         countryCode: String? = nil
     ) throws(IntakeError) -> IncomingContact {
@@ -35,29 +36,22 @@ package enum CallParser {
         let fullText = TextHygiene.truncated(text(of: record), bytesMax: IntakeLimits.textBytesMax)
         let person = name ?? customer ?? "Withheld number"
         return IncomingContact(
+            record: bytes,
             channel: .call,
-            externalKey: "call:" + id,
+            id: id,
             sender: ContactSender(
                 displayName: person,
                 address: address,
                 isVerified: false
             ),
-            recipients: house.map { [ContactAddress(kind: .phone, value: $0)] } ?? [],
+            recipient: house.map { ContactAddress(kind: .phone, value: $0) },
             // Do not use the summary as the title: it is internal, and customers see titles.
             title: IncomingContact.title(subject, text: "", name: person),
-            text: fullText.isEmpty ? IncomingContact.defaultText : fullText,
-            fullText: fullText,
+            text: fullText,
             sentAt: startedAt,
-            references: [],
             caseIDHint: try RecordReader.caseID(ifPresent: record.caseID, path: "caseID"),
-            automatic: .none,
-            allowsAutomaticAnswer: true,
-            attachments: [],
-            language: record.locale.flatMap(LanguageHint.code(ofTag:))
-                ?? LanguageHint.code(ofText: fullText),
-            details: try details(of: record, startedAt: startedAt),
-            rawByteCount: bytes.count,
-            rawDigest: SHA256Digest(hashing: bytes)
+            locale: record.locale,
+            details: try details(of: record, startedAt: startedAt)
         )
     }
 

@@ -2,6 +2,8 @@ import Mail
 import Primitives
 import Testing
 
+@testable import CaseServices
+
 enum RecordSamples {
     static let chat = """
         {"chatID": "c-81", "widget": "webb-support", "locale": "sv-SE",

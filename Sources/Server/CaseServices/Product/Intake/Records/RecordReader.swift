@@ -1,4 +1,5 @@
 import Foundation
+import Mail
 import Primitives
 
 /// Decodes a JSON record, with errors that name the offending field.

@@ -1,9 +1,10 @@
 import CaseModel
+import Mail
 import Primitives
 
 /// Parses a JSON web chat transcript (see `Protocol/Specs/intake.md`) into an `IncomingContact`. Parsing
 /// is pure and thread-safe.
-package enum ChatParser {
+enum ChatParser {
     /// Parses one transcript.
     ///
     /// - Parameters:
@@ -13,7 +14,7 @@ package enum ChatParser {
     /// - Returns: the contact. The same input always gives the same result.
     /// - Throws: `.tooLarge`, `.notJSON`, `.missingField` or `.invalidField`. Retrying the same
     ///   bytes fails again.
-    package static func parse(
+    static func parse(
         _ bytes: [UInt8],
         countryCode: String? = nil
     ) throws(IntakeError) -> IncomingContact {
@@ -41,28 +42,21 @@ package enum ChatParser {
             details.append(ContactDetail(name: "endedAt", value: endedAt.description))
         }
         return IncomingContact(
+            record: bytes,
             channel: .chat,
-            externalKey: "chat:" + id,
+            id: id,
             sender: sender,
-            recipients: [ContactAddress(kind: .widget, value: widget)],
+            recipient: ContactAddress(kind: .widget, value: widget),
             title: IncomingContact.title(
                 subject,
                 text: record.messages.first { $0.from == .visitor }?.text ?? "",
                 name: sender.displayName
             ),
-            text: fullText.isEmpty ? IncomingContact.defaultText : fullText,
-            fullText: fullText,
+            text: fullText,
             sentAt: startedAt,
-            references: [],
             caseIDHint: try RecordReader.caseID(ifPresent: record.caseID, path: "caseID"),
-            automatic: .none,
-            allowsAutomaticAnswer: true,
-            attachments: [],
-            language: locale.flatMap(LanguageHint.code(ofTag:))
-                ?? LanguageHint.code(ofText: fullText),
-            details: details,
-            rawByteCount: bytes.count,
-            rawDigest: SHA256Digest(hashing: bytes)
+            locale: locale,
+            details: details
         )
     }
 

@@ -2,7 +2,7 @@ import CGMime
 import Primitives
 
 /// Parses address headers, including malformed ones.
-enum MailAddresses {
+package enum MailAddresses {
     /// An address as written, with its display name if there is one.
     struct Mailbox: Equatable {
         var name: String
@@ -44,7 +44,7 @@ enum MailAddresses {
 
     /// Lowercases an address and removes white space, for comparison. Returns nil if the address is
     /// invalid.
-    static func normalised(_ address: String, needsDomain: Bool) -> String? {
+    package static func normalised(_ address: String, needsDomain: Bool) -> String? {
         let bytes = address.utf8.filter { !ASCII.isBlank($0) && $0 >= 32 && $0 != 127 }
         let value = String(decoding: bytes.map(ASCII.lowercased), as: UTF8.self)
         guard !value.isEmpty, value.utf8.count <= IntakeLimits.nameBytesMax else { return nil }

@@ -100,7 +100,7 @@ package struct IncomingContact: Equatable, Sendable {
 
     /// Returns the first non-empty candidate: the subject, the first line of `text`, or `name` (a
     /// file's or person's name).
-    static func title(_ subject: String, text: String, name: String) -> String {
+    package static func title(_ subject: String, text: String, name: String) -> String {
         let titles = [subject, LastMessage.firstLine(text), name]
         return titles.first { !$0.isEmpty } ?? defaultText
     }
@@ -108,6 +108,44 @@ package struct IncomingContact: Equatable, Sendable {
     /// The placeholder for a mail, chat or call without text, because a case's message must not be
     /// blank.
     package static let defaultText = "(no text)"
+}
+
+extension IncomingContact {
+    /// Creates the contact of a chat or call, which has no thread and no attachments. `locale` is a
+    /// language tag such as `sv-SE`. Without one, the language is guessed from the text.
+    package init(
+        record bytes: [UInt8],
+        channel: Way,
+        id: String,
+        sender: ContactSender,
+        recipient: ContactAddress?,
+        title: String,
+        text: String,
+        sentAt: Timestamp,
+        caseIDHint: CaseID?,
+        locale: String?,
+        details: [ContactDetail]
+    ) {
+        self.init(
+            channel: channel,
+            externalKey: "\(channel.rawValue):\(id)",
+            sender: sender,
+            recipients: recipient.map { [$0] } ?? [],
+            title: title,
+            text: text.isEmpty ? Self.defaultText : text,
+            fullText: text,
+            sentAt: sentAt,
+            references: [],
+            caseIDHint: caseIDHint,
+            automatic: .none,
+            allowsAutomaticAnswer: true,
+            attachments: [],
+            language: locale.flatMap(LanguageHint.code(ofTag:)) ?? LanguageHint.code(ofText: text),
+            details: details,
+            rawByteCount: bytes.count,
+            rawDigest: SHA256Digest(hashing: bytes)
+        )
+    }
 }
 
 /// An address on any channel. It is normalised for comparison: mail addresses are lowercase, and
