@@ -125,16 +125,13 @@ let deskAssets = [
 let clients = [
     library(
         "Sources/Clients/CaseClient",
-        uses: [
-            "CaseAPI", "CaseDirectory", "CaseModel", "HTTP2Transport", "Primitives", "RPC",
-            "NIOCore", "NIOPosix",
-        ]
+        uses: ["CaseAPI", "HTTP2Transport", "Primitives", "RPC", "NIOCore", "NIOPosix"]
     ),
     library(
         "Sources/Clients/CaseDesk",
         uses: [
-            "CaseClient", "HTTP1Transport", "HTTP2Transport", "Primitives", "HTTPTypes",
-            "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "CaseClient", "CaseModel", "HTTP1Transport", "HTTP2Transport", "Primitives",
+            "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ],
         embeds: deskAssets.map { "Assets/\($0)" }
     ),
@@ -151,8 +148,7 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "COpenSSL", "CaseAPI", "CaseClient", "CaseModel", "HTTP2Transport", "Primitives",
-            "ArgumentParser",
+            "COpenSSL", "CaseAPI", "CaseClient", "HTTP2Transport", "Primitives", "ArgumentParser",
         ]
     ),
     program(

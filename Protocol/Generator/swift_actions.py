@@ -170,13 +170,13 @@ def sources():
         *block("package init?(named name: String, _ value: (_ field: String) -> String) {", named)]))
     groups = [f'CommandGroup(name: "{group}", subcommands: [{", ".join(a.command + ".self" for a in actions if a.row.group == group)}])'
               for group in dict.fromkeys(a.row.group for a in actions)]
-    yield file("casectl", ["ArgumentParser", "CaseClient", "CaseModel"],
+    yield file("casectl", ["ArgumentParser", "CaseClient"],
                block("extension CaseCommand {", listed("static let verbs = [", groups, "]")
                      + listed("static let formerNames = [", [name for a in actions for name in a.former_names()], "]")), *(a.casectl() for a in actions))
     buttons = [a.button() for a in sorted(actions, key=lambda a: a.row.button.order) if a.row.HasField("button")]
     yield file("CaseDesk", [], block("extension Move {", listed("static let all = [", buttons, "]")))
     checks = ['case nil: throw RequestError("action", "is required, or is not known here")', *(a.check() for a in actions)]
-    yield file("CaseServices", ["CaseAPI", "CaseModel", "Primitives"], block("extension PBExecuteRequest {", [
+    yield file("CaseServices", ["CaseAPI", "CaseModel", "Primitives"], block("extension ExecuteRequest {", [
         "/// The action, checked field by field, with names resolved in the directory.",
         *block("package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {", switch("action", checks))]))
 

@@ -18,6 +18,11 @@ from google.protobuf import descriptor_pb2
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # The modules whose messages are stored together with the clients' types that they hold. Those types are read as strictly.
 STORING_MODULES = ["CaseModel", "CaseDirectory", "CaseCoordinator"]
+# The clients' types whose Swift name differs from the protocol's, because that is taken or is not the glossary's word.
+SWIFT_NAMES = {
+    "Channel": "CaseChannel", "ClockStep": "ClockJump", "Delivery": "PendingDelivery", "Entry": "CaseEntry",
+    "FigurePart": "StatisticsDimension", "Figures": "Statistics", "HelpCall": "SupervisorAlert", "Reply": "SavedReply",
+}
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {
     PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),
@@ -164,8 +169,14 @@ class Type:
 
     @property
     def name(self):
-        """A type that only calls use has a prefix, since the nodes may store a type of the same name."""
-        return "PB" * (not self.is_stored and not self.parent) + self.described.name
+        """A type of the nodes gets the suffix `Record` if a type of the clients has its name."""
+        name = self.described.name
+        if self.parent:
+            return name
+        if self.is_clients:
+            return SWIFT_NAMES.get(name, name)
+        twin = TYPES.get(f".casecluster.v1.{name}")
+        return name + "Record" * bool(twin and twin.name == name)
 
     @property
     def swift(self):
@@ -297,7 +308,8 @@ class Message(Type):
 
     def view(self):
         """An initializer of the clients' message that copies the fields of the same name."""
-        shown = {f.name: f for f in TYPES[f".casecluster.v1.{option(self.described, 'shown_as')}"].fields}
+        view = TYPES[f".casecluster.v1.{option(self.described, 'shown_as')}"]
+        shown = {f.name: f for f in view.fields}
         body = ["self.init()"]
         for f in (f for f in self.fields if f.name in shown):
             if f.element == shown[f.name].element and (f.shape != "optional" or shown[f.name].shape == "optional"):
@@ -308,7 +320,7 @@ class Message(Type):
                 body.append(f.each(f"value.{f.name}", f"self.{f.name}" + (f".append({item})" if f.shape == "repeated" else f" = {item}")))
         # A record with fields for staff is not for other modules to show as it is.
         access = "" if any(option(f.described, "customer") for f in self.fields) else "package "
-        return block(f"extension PB{option(self.described, 'shown_as')} {{", block(f"{access}init(_ value: {self.swift}) {{", body))
+        return block(f"extension {view.swift} {{", block(f"{access}init(_ value: {self.swift}) {{", body))
 
 
 class CallMessage(Message):

@@ -63,7 +63,7 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case watchReplaced = "watch-replaced"
 }
 
-extension PBErrorDetail {
+extension ErrorDetail {
     /// The name of the gRPC trailer that carries the details of an error.
     package static let trailer = "casecluster-error-bin"
 }

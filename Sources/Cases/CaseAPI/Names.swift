@@ -48,3 +48,9 @@ public struct QueueID: ByteName {
     /// Wraps a name.
     public init(_ rawValue: String) { self.rawValue = rawValue }
 }
+
+extension Attachment {
+    /// The maximum total size of the files attached to one message. Most mail servers reject larger
+    /// emails.
+    public static let bytesMax = 25 << 20
+}

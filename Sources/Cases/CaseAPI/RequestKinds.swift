@@ -20,24 +20,24 @@ package protocol DirectoryPage: CallMessage {
     var directoryVersion: UInt64 { get set }
 }
 
-extension PBCreateRequest: KeyedRequest {}
-extension PBExecuteRequest: KeyedRequest {}
-extension PBSetSettingRequest: KeyedRequest {}
-extension PBUpgradeRequest: KeyedRequest {}
-extension PBSetPresenceRequest: KeyedRequest {}
-extension PBIssueTokenRequest: KeyedRequest {}
-extension PBSignInRequest: KeyedRequest {}
-extension PBSignOutRequest: KeyedRequest {}
-extension PBPutReplyRequest: KeyedRequest {}
-extension PBNameRequest: KeyedRequest {}
-extension PBRestoreRequest: KeyedRequest {}
+extension CreateRequest: KeyedRequest {}
+extension ExecuteRequest: KeyedRequest {}
+extension SetSettingRequest: KeyedRequest {}
+extension UpgradeRequest: KeyedRequest {}
+extension SetPresenceRequest: KeyedRequest {}
+extension IssueTokenRequest: KeyedRequest {}
+extension SignInRequest: KeyedRequest {}
+extension SignOutRequest: KeyedRequest {}
+extension PutReplyRequest: KeyedRequest {}
+extension NameRequest: KeyedRequest {}
+extension RestoreRequest: KeyedRequest {}
 
-extension PBPutPrincipalRequest: PutRequest {}
-extension PBPutTeamRequest: PutRequest {}
-extension PBPutQueueRequest: PutRequest {}
+extension PutPrincipalRequest: PutRequest {}
+extension PutTeamRequest: PutRequest {}
+extension PutQueueRequest: PutRequest {}
 
-extension PBListPrincipalsResponse: DirectoryPage {}
-extension PBListTeamsResponse: DirectoryPage {}
-extension PBListQueuesResponse: DirectoryPage {}
-extension PBListRepliesResponse: DirectoryPage {}
-extension PBListTokensResponse: DirectoryPage {}
+extension ListPrincipalsResponse: DirectoryPage {}
+extension ListTeamsResponse: DirectoryPage {}
+extension ListQueuesResponse: DirectoryPage {}
+extension ListRepliesResponse: DirectoryPage {}
+extension ListTokensResponse: DirectoryPage {}

@@ -117,7 +117,7 @@ package struct FigureKey: Hashable, Comparable, Sendable {
     /// The staff member who acted or who owned the case, if any.
     package var agent: PrincipalID?
     /// The channel through which the case was created.
-    package var channel: Channel
+    package var channel: CaseChannel
 }
 
 extension FigureKey {

@@ -125,12 +125,12 @@ extension SystemMachine {
 
     /// Returns the changes in the directory's audit chain that are numbered below `number`, newest
     /// first. Reads the store, so call it on a reader thread.
-    package func changes(below number: UInt64, limit: Int) throws -> [DirectoryChange] {
+    package func changes(below number: UInt64, limit: Int) throws -> [DirectoryChangeRecord] {
         try store.records(
-            ofKind: DirectoryChange.recordKind,
-            below: DirectoryChange.recordKey(number),
+            ofKind: DirectoryChangeRecord.recordKind,
+            below: DirectoryChangeRecord.recordKey(number),
             limit: limit
-        ).map { try DirectoryChange(record: $0.1) }
+        ).map { try DirectoryChangeRecord(record: $0.1) }
     }
 
     package func replicaChecksum() throws(StoreError) -> SHA256Digest {

@@ -114,7 +114,7 @@ extension ShardWriter {
     }
 
     /// Records a refused incoming mail. A redelivered mail is recorded only once.
-    func refuse(_ mail: RefusedMail, under key: String) throws(StoreError) -> ShardResult {
+    func refuse(_ mail: RefusedMailRecord, under key: String) throws(StoreError) -> ShardResult {
         let isNew = try RefusedTable(sql: sql).add(
             mail,
             key: key,

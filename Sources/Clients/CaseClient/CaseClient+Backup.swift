@@ -1,21 +1,12 @@
 import CaseAPI
 
-/// A backup's target, credentials and options.
-public typealias NewBackup = PBCreateBackupRequest
-/// The state of a backup: the period that it covers, its problems, and its last drill (test
-/// restore). Times are milliseconds since 1970.
-public typealias BackupStatus = PBBackupStatus
-/// The mails and timers that stay paused after a restore from backup, until an admin calls
-/// `openCluster`.
-public typealias ClusterOpening = PBOpenResponse
-
 // Backup calls. They all need an admin's token and are safe to repeat.
 extension CaseClient {
     /// Starts a continuous backup of the cluster. The backup is usable once `backupStatus` shows
     /// that all Raft groups have been copied.
     /// - Throws: `invalidArgument` if the target can't be written, or belongs to another cluster.
     public func createBackup(
-        _ backup: NewBackup,
+        _ backup: CreateBackupRequest,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> BackupStatus {
         try await call(BackupsMethods.create, backup, options.slow).value
@@ -53,7 +44,7 @@ extension CaseClient {
         dryRun: Bool = false,
         sendWaiting: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> ClusterOpening {
+    ) async throws(CaseClientError) -> OpenResponse {
         try await call(
             BackupsMethods.open,
             .with { ($0.dryRun, $0.sendWaiting) = (dryRun, sendWaiting) },
@@ -62,7 +53,7 @@ extension CaseClient {
     }
 }
 
-extension PBBackupStatus {
+extension BackupStatus {
     /// True if a drill (a test restore of the backup) has been requested or is running.
     public var isDrilling: Bool {
         drillRequestedAt > drill.startedAt.rawValue

@@ -9,9 +9,9 @@ extension CaseClient {
     /// Generates an idempotency key unless `options` or `new` has one.
     @discardableResult
     public func create(
-        _ new: CaseDraft,
+        _ new: CreateRequest,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> CommandReceipt {
+    ) async throws(CaseClientError) -> Receipt {
         try await command(CasesMethods.create, new, options)
     }
 
@@ -30,7 +30,7 @@ extension CaseClient {
         on caseID: String,
         expecting version: UInt64? = nil,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> CommandReceipt {
+    ) async throws(CaseClientError) -> Receipt {
         var request = action.wire
         request.caseID = try Self.checked(caseID)
         request.expectedVersion = version
@@ -56,7 +56,7 @@ extension CaseClient {
         to colleague: String? = nil,
         reason: String = "",
         options: CaseCallOptions = CaseCallOptions(),
-        moved: (CommandReceipt) -> Void
+        moved: (Receipt) -> Void
     ) async throws(CaseClientError) {
         // Clear the idempotency key, so that each command below generates its own.
         var options = options
@@ -64,7 +64,7 @@ extension CaseClient {
         if try await principal(named: agent, options: options)?.takesCases == true {
             try await setPresence(.away, of: agent, options: options)
         }
-        var query = CaseFilter.with {
+        var query = ListRequest.with {
             $0.owner = agent
             $0.statuses = [.assigned, .open, .parked, .pending]
             $0.order = .created
@@ -99,17 +99,17 @@ extension CaseClient {
     public func get(
         _ caseID: String,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> CaseDetails {
-        var request = PBGetRequest()
+    ) async throws(CaseClientError) -> Case {
+        var request = GetRequest()
         request.caseID = try Self.checked(caseID)
         return try await read(CasesMethods.get, request, options)
     }
 
     /// Reads one page of a list. See `cases(_:)` for all pages.
     public func list(
-        _ query: CaseFilter = CaseFilter(),
+        _ query: ListRequest = ListRequest(),
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> CaseListPage {
+    ) async throws(CaseClientError) -> ListResponse {
         try await read(CasesMethods.list, query, options)
     }
 
@@ -119,17 +119,17 @@ extension CaseClient {
         at caseID: String,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> [String] {
-        let request = PBGetRequest.with { $0.caseID = caseID }
+        let request = GetRequest.with { $0.caseID = caseID }
         return try await read(CasesMethods.look, request, options).names
     }
 
     /// Returns case statistics for the last `days` days, including today, grouped by `parts`.
     public func figures(
         days: UInt32 = 1,
-        by parts: [FigurePart] = [],
+        by parts: [StatisticsDimension] = [],
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [Figures] {
-        let request = PBFiguresRequest.with {
+    ) async throws(CaseClientError) -> [Statistics] {
+        let request = FiguresRequest.with {
             $0.days = days
             $0.by = parts
         }
@@ -139,10 +139,10 @@ extension CaseClient {
     /// Counts the cases that match each of 1 to 50 filters. The counts are in the order of the
     /// filters.
     public func count(
-        _ lists: [CaseFilter],
+        _ lists: [ListRequest],
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> [UInt64] {
-        let request = PBCountRequest.with { $0.lists = lists }
+        let request = CountRequest.with { $0.lists = lists }
         return try await read(CasesMethods.count, request, options).counts
     }
 
@@ -152,7 +152,7 @@ extension CaseClient {
         limit: UInt32 = 0,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> (waiting: [PendingDelivery], count: UInt64) {
-        let request = PBMailsRequest.with { $0.limit = limit }
+        let request = MailsRequest.with { $0.limit = limit }
         let page = try await read(CasesMethods.mails, request, options)
         return (page.mails, page.count)
     }
@@ -162,7 +162,7 @@ extension CaseClient {
     public func refusedMails(
         limit: UInt32 = 0,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [RefusedContact] {
+    ) async throws(CaseClientError) -> [RefusedMail] {
         try await read(IntakeMethods.refused, .with { $0.limit = limit }, options).mails
     }
 
@@ -173,7 +173,7 @@ extension CaseClient {
         of caseID: String? = nil,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
-        var request = PBRetryMailsRequest()
+        var request = RetryMailsRequest()
         if let caseID { request.caseID = try Self.checked(caseID) }
         return try await read(CasesMethods.retryMails, request, options).count
     }
@@ -186,8 +186,8 @@ extension CaseClient {
         pageSize: UInt32 = 0,
         wholeTexts: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> CaseHistoryPage {
-        var request = PBHistoryRequest()
+    ) async throws(CaseClientError) -> HistoryResponse {
+        var request = HistoryRequest()
         request.caseID = try Self.checked(caseID)
         request.afterNumber = number
         request.pageSize = pageSize
@@ -199,8 +199,8 @@ extension CaseClient {
     public func verify(
         _ caseID: String,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> CaseVerification {
-        var request = PBVerifyRequest()
+    ) async throws(CaseClientError) -> VerifyResponse {
+        var request = VerifyRequest()
         request.caseID = try Self.checked(caseID)
         return try await read(CasesMethods.verify, request, options)
     }
@@ -211,7 +211,7 @@ extension CaseClient {
         entry number: UInt64,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> [UInt8] {
-        var request = PBGetRawRequest()
+        var request = GetRawRequest()
         request.caseID = try Self.checked(caseID)
         request.number = number
         let reply = try await read(CasesMethods.getRaw, request, options)

@@ -5,8 +5,8 @@ extension CaseClient {
     /// Returns the responding node's view of the cluster.
     public func clusterStatus(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> ClusterStatus {
-        try await read(ClusterMethods.status, PBStatusRequest(), options)
+    ) async throws(CaseClientError) -> StatusResponse {
+        try await read(ClusterMethods.status, StatusRequest(), options)
     }
 
     /// Confirms or rejects a forward jump of the responding node's clock. Needs an admin.
@@ -20,10 +20,10 @@ extension CaseClient {
     @discardableResult
     public func judgeClock(
         isRight: Bool,
-        _ step: ClockStep,
+        _ step: ClockJump,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Int64 {
-        let request = PBJudgeClockRequest.with {
+        let request = JudgeClockRequest.with {
             $0.right = isRight
             $0.aheadMs = step.aheadMs
         }
@@ -33,8 +33,8 @@ extension CaseClient {
     /// Returns the responding node's metrics: counters, sizes and replica states. Needs an admin.
     public func nodeLoad(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> NodeLoad {
-        try await read(ClusterMethods.load, PBLoadRequest(), options)
+    ) async throws(CaseClientError) -> LoadResponse {
+        try await read(ClusterMethods.load, LoadRequest(), options)
     }
 
     /// Returns checksums of the responding node's replicas. They are equal on all nodes at the same
@@ -48,7 +48,7 @@ extension CaseClient {
         of shards: [UInt32] = [],
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> [ShardChecksum] {
-        var request = PBChecksumsRequest()
+        var request = ChecksumsRequest()
         request.shards = shards
         return try await read(ClusterMethods.checksums, request, options).shards
     }
@@ -65,8 +65,8 @@ extension CaseClient {
     /// All settings, sorted by name.
     public func settings(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [ClusterSetting] {
-        try await read(ClusterMethods.getSettings, PBGetSettingsRequest(), options).settings
+    ) async throws(CaseClientError) -> [Setting] {
+        try await read(ClusterMethods.getSettings, GetSettingsRequest(), options).settings
     }
 
     /// Changes one setting and returns it.
@@ -75,8 +75,8 @@ extension CaseClient {
         _ name: String,
         to value: String,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> ClusterSetting {
-        let request = PBSetSettingRequest.with {
+    ) async throws(CaseClientError) -> Setting {
+        let request = SetSettingRequest.with {
             $0.name = name
             $0.value = value
         }
@@ -88,8 +88,8 @@ extension CaseClient {
     public func nights(
         count: UInt32 = 10,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [ClusterNight] {
-        var request = PBNightsRequest()
+    ) async throws(CaseClientError) -> [Night] {
+        var request = NightsRequest()
         request.count = count
         return try await read(ClusterMethods.nights, request, options).nights
     }
@@ -110,8 +110,8 @@ extension CaseClient {
         _ contact: RawContact,
         queue: String = "",
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> IntakeReceipt {
-        var request = PBSubmitRequest()
+    ) async throws(CaseClientError) -> SubmitResponse {
+        var request = SubmitRequest()
         request.queue = queue
         request.contact = contact.wire
         return try await call(IntakeMethods.submit, request, options).value

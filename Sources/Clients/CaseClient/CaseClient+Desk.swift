@@ -1,20 +1,14 @@
 import CaseAPI
 
-/// Selects the data to read for one page of the desk (the agents' web UI).
-public typealias DeskQuery = PBDeskRequest
-/// The data for one page of the agents' web UI: case lists, counts, directory entries and the
-/// selected case.
-public typealias DeskContents = PBDeskResponse
-
 extension CaseClient {
     /// Reads the data for one page of the agents' web UI. For staff.
     ///
     /// This usually takes one RPC. If a part exceeds the message size limit or 500 items, further
     /// RPCs fetch the rest.
     public func desk(
-        _ query: DeskQuery,
+        _ query: DeskRequest,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> DeskContents {
+    ) async throws(CaseClientError) -> DeskResponse {
         var page = try await read(CasesMethods.desk, query, options)
         let isCut = page.queues == nil
         for filter in query.lists where isCut {
@@ -38,7 +32,7 @@ extension CaseClient {
             }
         }
         if isCut {
-            let filter = CaseFilter.with {
+            let filter = ListRequest.with {
                 ($0.requester, $0.pageSize) = (
                     record.requester.principal.rawValue, query.customersCases
                 )

@@ -39,7 +39,7 @@ extension CaseClient {
     /// Adds or replaces a team.
     @discardableResult
     public func put(
-        _ team: TeamEntry,
+        _ team: Team,
         if condition: DirectoryCondition = .always,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
@@ -49,7 +49,7 @@ extension CaseClient {
     /// Adds or replaces a queue.
     @discardableResult
     public func put(
-        _ queue: QueueEntry,
+        _ queue: Queue,
         if condition: DirectoryCondition = .always,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
@@ -88,7 +88,7 @@ extension CaseClient {
         _ name: String,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
-        let request = PBRestoreRequest.with {
+        let request = RestoreRequest.with {
             $0.subject = subject
             $0.name = name
         }
@@ -102,7 +102,7 @@ extension CaseClient {
         limit: UInt32 = 0,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> [DirectoryChange] {
-        let request = PBChangesRequest.with {
+        let request = ChangesRequest.with {
             $0.below = number
             $0.limit = limit
         }
@@ -112,8 +112,8 @@ extension CaseClient {
     /// Asks the cluster to verify the audit chain of directory changes. For admins.
     public func verifyChanges(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> DirectoryVerification {
-        try await read(DirectoryMethods.verifyChanges, PBVerifyChangesRequest(), options)
+    ) async throws(CaseClientError) -> VerifyChangesResponse {
+        try await read(DirectoryMethods.verifyChanges, VerifyChangesRequest(), options)
     }
 
     /// Sets whether an agent accepts new cases.
@@ -128,11 +128,11 @@ extension CaseClient {
     ///   presence.
     @discardableResult
     public func setPresence(
-        _ presence: PrincipalPresence,
+        _ presence: Presence,
         of name: String? = nil,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
-        let request = PBSetPresenceRequest.with {
+        let request = SetPresenceRequest.with {
             $0.presence = presence
             $0.name = name ?? ""
         }
@@ -149,7 +149,7 @@ extension CaseClient {
         typingOn caseID: String? = nil,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) {
-        let request = PBHereRequest.with { $0.caseID = caseID ?? "" }
+        let request = HereRequest.with { $0.caseID = caseID ?? "" }
         _ = try await read(DirectoryMethods.here, request, options)
     }
 
@@ -157,31 +157,31 @@ extension CaseClient {
     public func me(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Principal {
-        try await read(DirectoryMethods.me, PBMeRequest(), options)
+        try await read(DirectoryMethods.me, MeRequest(), options)
     }
 
     /// Adds or replaces a canned reply; an empty text removes it.
     @discardableResult
     public func put(
-        _ reply: StandardReply,
+        _ reply: SavedReply,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
-        let request = PBPutReplyRequest.with { $0.reply = reply }
+        let request = PutReplyRequest.with { $0.reply = reply }
         return try await command(DirectoryMethods.putReply, request, options).directoryVersion
     }
 
     /// All canned replies, sorted by name.
     public func replies(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [StandardReply] {
+    ) async throws(CaseClientError) -> [SavedReply] {
         try await pages(DirectoryMethods.listReplies, \.replies, \.name, options)
     }
 
     /// Returns each agent's case load and the waiting cases.
     public func board(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> Board {
-        try await read(DirectoryMethods.board, PBBoardRequest(), options)
+    ) async throws(CaseClientError) -> BoardResponse {
+        try await read(DirectoryMethods.board, BoardRequest(), options)
     }
 
     /// Removes a queue that is not the default one.
@@ -218,8 +218,8 @@ extension CaseClient {
         lifetime: String? = nil,
         signsInOnce: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> IssuedToken {
-        let request = PBIssueTokenRequest.with {
+    ) async throws(CaseClientError) -> IssueTokenResponse {
+        let request = IssueTokenRequest.with {
             $0.principal = principal
             $0.lifetime = lifetime ?? ""
             $0.signsInOnce = signsInOnce
@@ -231,8 +231,8 @@ extension CaseClient {
     /// token of later calls.
     public func signIn(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> SignedIn {
-        try await command(DirectoryMethods.signIn, PBSignInRequest(), options)
+    ) async throws(CaseClientError) -> SignInResponse {
+        try await command(DirectoryMethods.signIn, SignInRequest(), options)
     }
 
     /// Ends the session whose token is used for this call. The user's other sessions and tokens
@@ -240,7 +240,7 @@ extension CaseClient {
     public func signOut(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) {
-        _ = try await command(DirectoryMethods.signOut, PBSignOutRequest(), options)
+        _ = try await command(DirectoryMethods.signOut, SignOutRequest(), options)
     }
 
     /// Returns the directory's current version. To make a change that fails if the directory was
@@ -251,7 +251,7 @@ extension CaseClient {
     ) async throws(CaseClientError) -> UInt64 {
         try await read(
             DirectoryMethods.listTeams,
-            PBListDirectoryRequest.with { $0.pageSize = 1 },
+            ListDirectoryRequest.with { $0.pageSize = 1 },
             options
         ).directoryVersion
     }
@@ -268,7 +268,7 @@ extension CaseClient {
         named name: String,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Principal? {
-        var request = PBListDirectoryRequest()
+        var request = ListDirectoryRequest()
         request.pageSize = Self.pageRows
         // The listing starts after `request.after`. Drop the name's last character to get a value
         // that sorts before the name.
@@ -286,21 +286,21 @@ extension CaseClient {
     /// All teams, sorted by name.
     public func teams(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [TeamEntry] {
+    ) async throws(CaseClientError) -> [Team] {
         try await pages(DirectoryMethods.listTeams, \.teams, \.name, options)
     }
 
     /// All queues, sorted by name.
     public func queues(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [QueueEntry] {
+    ) async throws(CaseClientError) -> [Queue] {
         try await pages(DirectoryMethods.listQueues, \.queues, \.name, options)
     }
 
     /// All tokens, sorted by id, without secrets.
     public func tokens(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [TokenEntry] {
+    ) async throws(CaseClientError) -> [Token] {
         try await pages(DirectoryMethods.listTokens, \.tokens, \.tokenID, options)
     }
 
@@ -308,15 +308,15 @@ extension CaseClient {
     private static let pageRows: UInt32 = 500
 
     private func change(
-        _ method: ProtocolMethod<PBNameRequest, PBDirectoryReceipt>,
+        _ method: ProtocolMethod<NameRequest, DirectoryReceipt>,
         _ name: String,
         _ options: CaseCallOptions
     ) async throws(CaseClientError) -> UInt64 {
-        try await command(method, PBNameRequest.with { $0.name = name }, options).directoryVersion
+        try await command(method, NameRequest.with { $0.name = name }, options).directoryVersion
     }
 
     private func put<Request: PutRequest>(
-        _ method: ProtocolMethod<Request, PBDirectoryReceipt>,
+        _ method: ProtocolMethod<Request, DirectoryReceipt>,
         _ condition: DirectoryCondition,
         _ options: CaseCallOptions,
         _ fill: (inout Request) -> Void
@@ -329,12 +329,12 @@ extension CaseClient {
 
     /// Reads all pages. Stops at a page that is empty or makes no progress, even if `more` is true.
     private func pages<Page: DirectoryPage, Row>(
-        _ method: ProtocolMethod<PBListDirectoryRequest, Page>,
+        _ method: ProtocolMethod<ListDirectoryRequest, Page>,
         _ rows: KeyPath<Page, [Row]>,
         _ name: KeyPath<Row, String>,
         _ options: CaseCallOptions
     ) async throws(CaseClientError) -> [Row] {
-        var request = PBListDirectoryRequest()
+        var request = ListDirectoryRequest()
         request.pageSize = Self.pageRows
         var all: [Row] = []
         while true {

@@ -1,23 +1,8 @@
 import CaseAPI
-import CaseModel
-
-/// Up to 1 MiB of a file.
-public typealias FileChunk = PBGetFileResponse
-/// A mailbox that the cluster reads and sends from.
-public typealias MailboxEntry = PBMailbox
-/// The number of emails in an inbox: all, unread, and from today.
-public typealias InboxCounts = PBInboxCounts
-/// An OAuth provider of mailboxes.
-public typealias MailProviderEntry = PBMailProvider
-/// The steps that a test mail has passed.
-public typealias TestMailProgress = PBTestMailboxResponse
 
 extension CaseClient {
-    /// The maximum total size of the files attached to one message: 25 MiB.
-    public static let fileBytesMax = CaseLimits.fileBytesMax
-
     /// Uploads a file and returns a token, which is valid for a day. Pass the token to
-    /// `CaseOperation.attaching` or put it in `CaseDraft.files`.
+    /// `CaseOperation.attaching` or put it in `CreateRequest.files`.
     ///
     /// If the case does not exist yet, omit `caseID`. Instead, set the idempotency key in `options`
     /// to the key that you will use for `create`.
@@ -27,7 +12,7 @@ extension CaseClient {
         for caseID: String? = nil,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> String {
-        let request = PBUploadRequest.with {
+        let request = UploadRequest.with {
             ($0.caseID, $0.createKey) = (caseID ?? "", options.idempotencyKey ?? "")
             ($0.fileName, $0.content) = (name, .init(content))
         }
@@ -42,8 +27,8 @@ extension CaseClient {
         index: UInt32,
         chunk: UInt32 = 0,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> FileChunk {
-        let request = PBGetFileRequest.with {
+    ) async throws(CaseClientError) -> GetFileResponse {
+        let request = GetFileRequest.with {
             ($0.caseID, $0.number, $0.index, $0.chunk) = (caseID, entry, index, chunk)
         }
         return try await read(CasesMethods.getFile, request, options)
@@ -52,7 +37,7 @@ extension CaseClient {
     /// Lists mailboxes and OAuth providers. Only admins may list or manage mailboxes.
     public func mailboxes(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> (mailboxes: [MailboxEntry], providers: [MailProviderEntry]) {
+    ) async throws(CaseClientError) -> (mailboxes: [Mailbox], providers: [MailProvider]) {
         let page = try await read(MailboxesMethods.list, .init(), options)
         return (page.mailboxes, page.providers)
     }
@@ -60,10 +45,10 @@ extension CaseClient {
     /// Connects a mailbox by password. If the IMAP server refuses, the error says why and nothing is stored.
     ///
     /// Pass `smtpPassword` if sending has a password of its own. The first connection returns the
-    /// number of emails in the inbox; `MailboxEntry.imports` says which of them become cases.
+    /// number of emails in the inbox; `Mailbox.imports` says which of them become cases.
     @discardableResult
     public func connect(
-        _ mailbox: MailboxEntry,
+        _ mailbox: Mailbox,
         password: String,
         smtpPassword: String = "",
         options: CaseCallOptions = CaseCallOptions()
@@ -94,7 +79,7 @@ extension CaseClient {
     /// Returns the URL of the OAuth provider's sign-in page. After the admin signs in there, the
     /// provider sends the browser to `redirect`.
     public func authorizationURL(
-        for mailbox: MailboxEntry,
+        for mailbox: Mailbox,
         redirect: String,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> String {
@@ -129,7 +114,7 @@ extension CaseClient {
 
     /// Adds or changes a provider; empty fields keep their values.
     public func put(
-        _ provider: MailProviderEntry,
+        _ provider: MailProvider,
         clientSecret: String,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) {
@@ -147,7 +132,7 @@ extension CaseClient {
         replyTo: String,
         key: String,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> TestMailProgress {
+    ) async throws(CaseClientError) -> TestMailboxResponse {
         try await read(
             MailboxesMethods.test,
             .with { ($0.address, $0.replyTo, $0.key) = (address, replyTo, key) },
@@ -156,7 +141,7 @@ extension CaseClient {
     }
 }
 
-extension PBTestStep {
+extension TestStep {
     /// The display name of this test step, in English and Swedish.
     public var words: (english: String, swedish: String) {
         switch name {

@@ -18,8 +18,8 @@ extension CaseClient {
         peerAddress: String,
         replacing: UInt64 = 0,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> AddedNode {
-        var request = PBAddNodeRequest()
+    ) async throws(CaseClientError) -> AddNodeResponse {
+        var request = AddNodeRequest()
         request.nodeID = id
         request.peerAddress = peerAddress
         request.replaces = replacing
@@ -37,8 +37,8 @@ extension CaseClient {
         _ id: UInt64,
         peerAddress: String,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> ClusterNode {
-        let request = PBSetNodeRequest.with {
+    ) async throws(CaseClientError) -> NodeStatus {
+        let request = SetNodeRequest.with {
             $0.nodeID = id
             $0.peerAddress = peerAddress
         }
@@ -52,8 +52,8 @@ extension CaseClient {
     public func removeNode(
         _ id: UInt64,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [ClusterNode] {
-        let request = PBRemoveNodeRequest.with { $0.nodeID = id }
+    ) async throws(CaseClientError) -> [NodeStatus] {
+        let request = RemoveNodeRequest.with { $0.nodeID = id }
         return try await call(ClusterMethods.removeNode, request, options).value.nodes
     }
 
@@ -69,7 +69,7 @@ extension CaseClient {
         undo: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Int {
-        let request = PBDrainNodeRequest.with {
+        let request = DrainNodeRequest.with {
             $0.nodeID = id
             $0.undo = undo
         }
@@ -81,8 +81,8 @@ extension CaseClient {
     public func nodeProgress(
         _ id: UInt64,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> NodeProgress {
-        var request = PBNodeProgressRequest()
+    ) async throws(CaseClientError) -> NodeProgressResponse {
+        var request = NodeProgressRequest()
         request.nodeID = id
         return try await read(ClusterMethods.nodeProgress, request, options)
     }

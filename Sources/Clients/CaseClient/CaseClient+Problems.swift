@@ -1,14 +1,10 @@
 import CaseAPI
-import CaseDirectory
-
-/// A fault that staff must hear of, such as a mailbox that can't be read.
-public typealias ClusterProblem = Problem
 
 extension CaseClient {
     /// Lists the cluster's current problems. Needs a staff member's or an admin's token.
     public func problems(
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> [ClusterProblem] {
+    ) async throws(CaseClientError) -> [Problem] {
         try await clusterStatus(options: options).problems
     }
 }

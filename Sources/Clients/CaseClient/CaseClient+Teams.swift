@@ -1,5 +1,4 @@
 import CaseAPI
-import CaseModel
 
 extension CaseClient {
     /// Returns the team of the queues, or nil if they belong to several teams. The built-in queue
@@ -14,9 +13,4 @@ extension CaseClient {
         let teams = Set(inUse.map(\.team))
         return teams.count == 1 ? teams.first : nil
     }
-}
-
-extension PBPrincipal {
-    /// The name under which this principal counts toward limits.
-    package var quotaName: String { ContactURI.quotaName(name) }
 }

@@ -1,8 +1,12 @@
+// Users import only this module. The messages and the id type come with it.
+@_exported import CaseAPI
 import HTTP2Transport
 import NIOCore
 import Primitives
 import RPC
 import Synchronization
+
+@_exported import struct Primitives.CaseID
 
 /// A thin client for a case cluster, with typed calls, safe retries and a feed that reconnects
 /// automatically.

@@ -162,10 +162,10 @@ extension CaseClientError {
 enum ErrorTrailer {
     /// Returns nil if the trailer is absent or corrupt. The caller then relies on the status code
     /// alone.
-    static func read(_ metadata: RPCMetadata) -> PBErrorDetail? {
-        guard let bytes = metadata.bytes(PBErrorDetail.trailer) else { return nil }
+    static func read(_ metadata: RPCMetadata) -> ErrorDetail? {
+        guard let bytes = metadata.bytes(ErrorDetail.trailer) else { return nil }
         do {
-            return try PBErrorDetail(decoding: bytes, from: .response)
+            return try ErrorDetail(decoding: bytes, from: .response)
         } catch {
             return nil
         }

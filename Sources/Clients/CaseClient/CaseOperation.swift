@@ -1,5 +1,4 @@
 import CaseAPI
-import CaseModel
 
 /// An action on a case. The server decides whether the action is allowed for the case and the
 /// caller.
@@ -7,11 +6,11 @@ import CaseModel
 /// Texts have at most 262,144 bytes; see `ExecuteRequest` in Protocol/casecluster/v1/cases.proto.
 public struct CaseOperation: Sendable, Hashable {
     /// The protobuf request that holds the action, its attachments and any changes to the Cc list.
-    let wire: PBExecuteRequest
+    let wire: ExecuteRequest
 
-    init(_ wire: PBExecuteRequest.Action) { self.wire = .with { $0.action = wire } }
+    init(_ wire: ExecuteRequest.Action) { self.wire = .with { $0.action = wire } }
 
-    private init(_ wire: PBExecuteRequest) { self.wire = wire }
+    private init(_ wire: ExecuteRequest) { self.wire = wire }
 
 }
 
@@ -54,7 +53,7 @@ extension CaseOperation {
     public static let acceptSolution = acceptSolution(saying: "")
 
     /// Changes the fields that are set in `update`.
-    public static func update(_ update: CaseUpdate) -> CaseOperation {
+    public static func update(_ update: UpdateAction) -> CaseOperation {
         CaseOperation(.update(update))
     }
 

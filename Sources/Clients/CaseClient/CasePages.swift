@@ -6,7 +6,7 @@ import CaseAPI
 /// change during the iteration keep their position in the sort order.
 public struct CaseListing: AsyncSequence, Sendable {
     let client: CaseClient
-    let query: CaseFilter
+    let query: ListRequest
     let options: CaseCallOptions
 
     /// Starts at the query's page token, or at the beginning if it has none.
@@ -16,11 +16,11 @@ public struct CaseListing: AsyncSequence, Sendable {
     public struct Iterator: AsyncIteratorProtocol {
         private let client: CaseClient
         private let options: CaseCallOptions
-        private var query: CaseFilter
-        private var rows: ArraySlice<CaseDetails> = []
+        private var query: ListRequest
+        private var rows: ArraySlice<Case> = []
         private var isLast = false
 
-        init(_ client: CaseClient, _ query: CaseFilter, _ options: CaseCallOptions) {
+        init(_ client: CaseClient, _ query: ListRequest, _ options: CaseCallOptions) {
             self.client = client
             self.query = query
             self.options = options
@@ -29,7 +29,7 @@ public struct CaseListing: AsyncSequence, Sendable {
         /// The next case; nil at the end.
         public mutating func next(
             isolation actor: isolated (any Actor)? = #isolation
-        ) async throws(CaseClientError) -> CaseDetails? {
+        ) async throws(CaseClientError) -> Case? {
             while rows.isEmpty, !isLast {
                 let page = try await client.list(query, options: options)
                 rows = page.cases[...]
@@ -93,7 +93,7 @@ public struct CaseHistory: AsyncSequence, Sendable {
 extension CaseClient {
     /// All cases that a query finds.
     public func cases(
-        _ query: CaseFilter = CaseFilter(),
+        _ query: ListRequest = ListRequest(),
         options: CaseCallOptions = CaseCallOptions()
     ) -> CaseListing {
         CaseListing(client: self, query: query, options: options)

@@ -1,4 +1,4 @@
-import CaseModel
+import CaseAPI
 
 extension LinkKind? {
     /// The phrase shown before the linked case's ID: `follows`, `see also` or `goes on in`.

@@ -14,7 +14,7 @@ public enum RawContact: Sendable, Hashable {
     /// The maximum size in bytes. This is the limit for a mail; a chat or call has a lower one.
     public static let bytesMax = 36 << 20
 
-    var wire: PBSubmitRequest.Contact {
+    var wire: SubmitRequest.Contact {
         switch self {
         case .mail(let bytes): .mail(bytes)
         case .chat(let bytes): .chat(bytes)

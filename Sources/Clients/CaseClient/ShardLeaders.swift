@@ -7,11 +7,11 @@ protocol CaseBound {
     var caseID: String { get }
 }
 
-extension PBExecuteRequest: CaseBound {}
-extension PBGetRequest: CaseBound {}
-extension PBHistoryRequest: CaseBound {}
-extension PBVerifyRequest: CaseBound {}
-extension PBGetRawRequest: CaseBound {}
+extension ExecuteRequest: CaseBound {}
+extension GetRequest: CaseBound {}
+extension HistoryRequest: CaseBound {}
+extension VerifyRequest: CaseBound {}
+extension GetRawRequest: CaseBound {}
 
 extension CaseBound {
     /// The case's shard. Nil for an invalid ID, which is left to the server to report.

@@ -30,18 +30,18 @@ extension CaseClient {
         _ caseID: String,
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> Aged<CaseDetails> {
-        var request = PBGetRequest()
+    ) async throws(CaseClientError) -> Aged<Case> {
+        var request = GetRequest()
         request.caseID = try Self.checked(caseID)
         return try await stale(CasesMethods.get, request, ageMax, options)
     }
 
     /// Reads one page of a list. The page's age is that of its stalest shard.
     public func listStale(
-        _ query: CaseFilter = CaseFilter(),
+        _ query: ListRequest = ListRequest(),
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> Aged<CaseListPage> {
+    ) async throws(CaseClientError) -> Aged<ListResponse> {
         try await stale(CasesMethods.list, query, ageMax, options)
     }
 
@@ -54,8 +54,8 @@ extension CaseClient {
         wholeTexts: Bool = false,
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> Aged<CaseHistoryPage> {
-        var request = PBHistoryRequest()
+    ) async throws(CaseClientError) -> Aged<HistoryResponse> {
+        var request = HistoryRequest()
         request.caseID = try Self.checked(caseID)
         request.afterNumber = number
         request.pageSize = pageSize

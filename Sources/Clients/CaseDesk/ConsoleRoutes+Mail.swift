@@ -14,7 +14,7 @@ extension ConsoleRoutes {
                 )
                 let token = try await HTTP1Connection.withBody(
                     of: request,
-                    upTo: CaseClient.fileBytesMax
+                    upTo: Attachment.bytesMax
                 ) { body in
                     try await client.upload(
                         body.readableBytesView,

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import Foundation
 import HTTP1Transport
 import HTTPTypes
@@ -254,7 +255,7 @@ struct ConsoleRoutes: Sendable {
     /// customer or staff connection.
     private func identify(_ token: String) async throws -> Principal {
         try await HTTP1Connection.identify { (me: Principal) in
-            .init(me.role == .requester ? .customer : .staff, name: me.quotaName)
+            .init(me.role == .requester ? .customer : .staff, name: ContactURI.quotaName(me.name))
         } _: {
             try await client.me(options: CaseCallOptions(token: token))
         }
@@ -285,7 +286,7 @@ struct ConsoleRoutes: Sendable {
             return response
         } catch let error as CaseClientError {
             let isWrong = error.code == .unauthenticated || error.code == .invalidArgument
-            guard error.kind != CaseErrorKind.wrongStatus.rawValue else {
+            guard error.kind != ErrorKind.wrongStatus.rawValue else {
                 return html(SignInPage.closed(phrases(request)), status: .conflict)
             }
             guard isWrong else {

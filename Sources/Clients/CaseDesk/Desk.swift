@@ -94,7 +94,7 @@ enum DeskView: Hashable, Sendable {
     /// True if the view lists a colleague's cases.
     var isColleagues: Bool { if case .owner = self { true } else { false } }
 
-    var query: CaseFilter {
+    var query: ListRequest {
         .with {
             switch self {
             case .mine:
@@ -152,15 +152,15 @@ struct Desk: Sendable {
 
     /// A case that is open on the desk.
     struct Opened: Sendable {
-        var record: CaseDetails
+        var record: Case
         var entries: [CaseEntry]
         /// The customer's other cases, active ones first.
-        var others: [CaseDetails]
+        var others: [Case]
         /// True if the customer has more cases than `others` holds.
         var hasMoreOthers: Bool
         /// The colleagues who are also viewing the case.
         var readers: [String]
-        var replies: [StandardReply]
+        var replies: [SavedReply]
     }
 
     struct Content: Sendable {
@@ -172,14 +172,14 @@ struct Desk: Sendable {
         var isFirstPage: Bool
         var counts: [DeskView: UInt64]
         /// The queues of the user's teams. Each has its own view.
-        var queues: [QueueEntry]
-        var allQueues: [QueueEntry]
+        var queues: [Queue]
+        var allQueues: [Queue]
         var colleagues: [Principal]
-        var cases: [CaseDetails]
+        var cases: [Case]
         /// The token of the list's next page. Empty on the last page.
         var nextPage: String
         /// The progress of a search that has not scanned all cases yet.
-        var reach: CaseListReach?
+        var reach: ListReach?
         var opened: Opened?
 
         func name(of principal: String) -> String {
@@ -225,7 +225,7 @@ struct Desk: Sendable {
         onlyCase: Bool = false
     ) async throws -> Content {
         let counted: [DeskView] = session.me.role == .supervisor ? [.mine, .help] : [.mine]
-        let query = DeskQuery.with {
+        let query = DeskRequest.with {
             if !onlyCase {
                 ($0.lists, $0.counts) = (lists(of: view, from: place), counted.map(\.query))
             }
@@ -237,7 +237,7 @@ struct Desk: Sendable {
             $0.customersCases = Self.othersShown + 1
         }
         let page = try await client.desk(query, options: options)
-        let list = page.lists.first ?? CaseListPage()
+        let list = page.lists.first ?? ListResponse()
         var counts = Dictionary(uniqueKeysWithValues: zip(counted, page.counts))
         for line in page.waiting { counts[.queue(line.queue)] = line.count }
         return Content(
@@ -257,7 +257,7 @@ struct Desk: Sendable {
 
     /// Returns the filters that select a view's cases. "My cases" also includes ended cases that
     /// have an unread customer comment.
-    private func lists(of view: DeskView, from place: String) -> [CaseFilter] {
+    private func lists(of view: DeskView, from place: String) -> [ListRequest] {
         let list = view.query.with {
             $0.pageSize = view.order == .stage ? Self.ownRows : Self.listRows
             $0.pageToken = place
@@ -269,7 +269,7 @@ struct Desk: Sendable {
         return [list, unread]
     }
 
-    private func opened(_ record: CaseDetails, in page: DeskContents) -> Opened {
+    private func opened(_ record: Case, in page: DeskResponse) -> Opened {
         let others = page.customersCases.cases.filter { $0.id != record.id }
         return Opened(
             record: record,
@@ -283,7 +283,7 @@ struct Desk: Sendable {
     }
 
     /// The latest entries of a case.
-    func entries(of record: CaseDetails, whole: Bool = false) async throws -> [CaseEntry] {
+    func entries(of record: Case, whole: Bool = false) async throws -> [CaseEntry] {
         let shown = min(record.entryCount, whole ? Self.entriesMax : Self.entriesShown)
         var entries: [CaseEntry] = []
         for try await entry in client.entries(
@@ -296,8 +296,8 @@ struct Desk: Sendable {
 
 }
 
-extension CaseFilter {
-    func with(_ change: (inout CaseFilter) -> Void) -> CaseFilter {
+extension ListRequest {
+    func with(_ change: (inout ListRequest) -> Void) -> ListRequest {
         var query = self
         change(&query)
         return query

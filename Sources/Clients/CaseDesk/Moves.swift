@@ -4,7 +4,7 @@ import Foundation
 /// A button for a case action other than writing a message, with a small form if the action needs
 /// input.
 ///
-/// The cluster reports the available actions of each case (`CaseDetails.actions`). This type
+/// The cluster reports the available actions of each case (`Case.actions`). This type
 /// defines only their appearance.
 struct Move: Sendable {
     enum Field: String, Sendable {
@@ -68,7 +68,7 @@ extension CaseOperation {
                     if let name = form.given("name") { $0.requesterName = name }
                     if let address = form.given("address") { $0.requesterAddress = address }
                     if let phone = form.given("phone") { $0.requesterPhone = phone }
-                    $0.priority = CasePriority(label: form["priority"])
+                    $0.priority = Priority(label: form["priority"])
                 }
             )
         case "escalate":

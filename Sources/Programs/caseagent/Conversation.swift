@@ -21,7 +21,7 @@ struct Conversation {
     /// All past and present owners of the case.
     private(set) var owners: Set<String> = []
 
-    init(of record: CaseDetails, _ client: CaseClient) async throws {
+    init(of record: Case, _ client: CaseClient) async throws {
         title = record.title
         for try await entry in client.entries(of: record.id) {
             if entry.kind == .assignment, entry.field == "owner" { owners.insert(entry.to) }

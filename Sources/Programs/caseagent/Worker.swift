@@ -5,7 +5,7 @@ import Primitives
 
 /// Processes the agent's cases, one at a time.
 ///
-/// Each case lists the actions that the agent may perform (`CaseDetails.actions`). If the queue
+/// Each case lists the actions that the agent may perform (`Case.actions`). If the queue
 /// allows it, the agent takes a new case and replies. Otherwise it writes a draft for a person to
 /// send.
 struct Worker {
@@ -45,7 +45,7 @@ struct Worker {
         _ = try await changes.next()
         try await client.setPresence(.available)
         Self.say("\(me.name) serves \(me.queues.joined(separator: ", ")) with \(texts.count) texts")
-        let unanswered = CaseFilter.with {
+        let unanswered = ListRequest.with {
             $0.statuses = [.new, .assigned, .open]
             $0.order = .created
         }
@@ -66,7 +66,7 @@ struct Worker {
     func end() async throws {
         let me = try await client.me()
         try await client.setPresence(.offline)
-        let mine = CaseFilter.with {
+        let mine = ListRequest.with {
             $0.owner = me.name
             $0.statuses = [.assigned, .open, .parked, .pending]
             $0.order = .created
@@ -114,7 +114,7 @@ struct Worker {
 
     /// Handles a case that this AI agent already owns. This is needed if the customer wrote again,
     /// or if the process stopped between taking the case and replying.
-    private func goOn(_ record: CaseDetails) async throws {
+    private func goOn(_ record: Case) async throws {
         guard record.status == .open else { return }
         guard record.firstResponseAt == 0 else {
             return try await handOver(record, because: "The customer wrote again.")
@@ -128,14 +128,14 @@ struct Worker {
         }
     }
 
-    private func take(_ record: CaseDetails, _ answer: String) async throws {
+    private func take(_ record: Case, _ answer: String) async throws {
         try await whole {
             try await client.execute(.assignToMe, on: record.id, expecting: record.version)
             try await send(answer, on: record)
         }
     }
 
-    private func send(_ answer: String, on record: CaseDetails) async throws {
+    private func send(_ answer: String, on record: Case) async throws {
         try await whole {
             do {
                 try await client.execute(.requestInfo(answer), on: record.id)
@@ -148,7 +148,7 @@ struct Worker {
     }
 
     /// Saves a draft, unless a new message has arrived since the case was read.
-    private func suggest(_ answer: String, on read: CaseDetails) async throws {
+    private func suggest(_ answer: String, on read: Case) async throws {
         var record = read
         for _ in 0..<Self.triesMax {
             do {
@@ -175,7 +175,7 @@ struct Worker {
         }
     }
 
-    private func handOver(_ record: CaseDetails, because reason: String) async throws {
+    private func handOver(_ record: Case, because reason: String) async throws {
         let summary = try await Conversation(of: record, client).summary
         try await whole {
             try await client.execute(
@@ -195,7 +195,7 @@ struct Worker {
 
     private func handOverTheSilent(_ me: Principal) async throws {
         let now = Int64(Date().timeIntervalSince1970 * 1_000)
-        let pending = CaseFilter.with {
+        let pending = ListRequest.with {
             $0.owner = me.name
             $0.statuses = [.pending]
             $0.order = .created

@@ -21,9 +21,9 @@ struct BrowserWorkload: Workload {
         self.teams = teams
         let names = (0..<teams).map { "\(stage.queue)-\($0)" }
         for name in names {
-            try await stage.clients[0].put(TeamEntry.with { $0.name = name })
+            try await stage.clients[0].put(Team.with { $0.name = name })
             try await stage.clients[0].put(
-                QueueEntry.with {
+                Queue.with {
                     $0.name = name
                     $0.team = name
                 }
@@ -43,7 +43,7 @@ struct BrowserWorkload: Workload {
             let owner = stage.agents[index % stage.agents.count]
             let title = "bench \(stage.run) case \(index)"
             let receipt = try await stage.client(index).create(
-                CaseDraft.with {
+                CreateRequest.with {
                     $0.title = title
                     $0.message = "A case to watch."
                     $0.requester = .init(

@@ -76,7 +76,7 @@ struct OwnedCase: Sendable {
             let owner = stage.agents[index % stage.agents.count]
             let title = "bench \(stage.run) case \(index)"
             let receipt = try await stage.client(index).create(
-                CaseDraft.with {
+                CreateRequest.with {
                     $0.title = title
                     $0.message = "A case to load."
                     $0.requester = .init(

@@ -36,7 +36,7 @@ struct DeskWorkload: Workload {
         let queues = (0..<Self.queueCount).map { "\(stage.queue)-\($0)" }
         for queue in queues {
             try await stage.clients[0].put(
-                QueueEntry.with {
+                Queue.with {
                     $0.name = queue
                     $0.team = stage.queue
                 }
@@ -74,7 +74,7 @@ struct DeskWorkload: Workload {
         let client = stage.client(index)
         let title = "bench \(stage.run) case \(index)"
         let id = try await client.create(
-            CaseDraft.with {
+            CreateRequest.with {
                 $0.title = title
                 $0.message = "A case to find."
                 $0.requester = .init(
@@ -141,22 +141,22 @@ struct DeskWorkload: Workload {
             let agents = workload.stage.agents
             let call = agents[Int.random(in: agents.indices, using: &random)].call
             let waiting = workload.queues.map { queue in
-                CaseFilter.with {
+                ListRequest.with {
                     $0.queue = queue
                     $0.statuses = [.new, .escalated]
                     $0.order = .queue
                 }
             }
-            let mine = CaseFilter.with {
+            let mine = ListRequest.with {
                 $0.owner = "me"
                 $0.statuses = [.assigned, .open, .parked, .pending]
                 $0.order = .changedDescending
             }
-            let all = CaseFilter.with {
+            let all = ListRequest.with {
                 $0.statuses = [.new, .escalated]
                 $0.order = .queue
             }
-            let solved = CaseFilter.with {
+            let solved = ListRequest.with {
                 $0.owner = "me"
                 $0.statuses = [.resolved, .closed]
                 $0.order = .changedDescending

@@ -53,7 +53,7 @@ struct LifecycleWorkload: Workload {
             let agent = agent
             do throws(CaseClientError) {
                 let opening = nextMarker()
-                let new = CaseDraft.with {
+                let new = CreateRequest.with {
                     $0.title = "bench \(stage.run) life \(index)/\(sequence)"
                     $0.message = opening.text(bytes: payloadBytes)
                     $0.queue = stage.queue

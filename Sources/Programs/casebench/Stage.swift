@@ -36,9 +36,9 @@ struct Stage: Sendable {
             try await client.setSetting(rate, to: "1000000")
         }
         let team = "bench-\(run)"
-        try await client.put(TeamEntry.with { $0.name = team })
+        try await client.put(Team.with { $0.name = team })
         try await client.put(
-            QueueEntry.with {
+            Queue.with {
                 $0.name = team
                 $0.team = team
             }
@@ -89,7 +89,7 @@ struct Stage: Sendable {
                 while true {
                     do {
                         _ = try await client.list(
-                            CaseFilter.with { $0.pageSize = 1 },
+                            ListRequest.with { $0.pageSize = 1 },
                             options: actor.call
                         )
                         break

@@ -42,7 +42,7 @@ struct Auditor: Sendable {
     func run(
         _ journals: [Journal],
         reader: @escaping @Sendable (String) -> Stage.Actor,
-        also: @escaping @Sendable (CaseDetails, inout Audit) -> Void = { _, _ in }
+        also: @escaping @Sendable (Case, inout Audit) -> Void = { _, _ in }
     ) async throws -> Audit {
         var byCase: [String: [Journal.Line]] = [:]
         for journal in journals {

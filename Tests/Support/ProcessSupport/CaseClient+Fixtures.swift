@@ -4,7 +4,7 @@ extension CaseClient {
     /// Adds a principal and returns its token. Staff join the default team, AI agents the default queue.
     package func add(
         _ name: String,
-        _ role: PrincipalRole,
+        _ role: Role,
         _ adjust: (inout Principal) -> Void = { _ in }
     ) async throws -> String {
         var principal = Principal()
@@ -23,7 +23,7 @@ extension CaseClient {
 
     /// Stops the coordinator from automatically offering the default queue's cases to agents.
     package func assignByHand() async throws {
-        var queue = QueueEntry()
+        var queue = Queue()
         queue.name = "default"
         queue.team = "default"
         // Require a skill that no agent has, so that no case is offered automatically.
@@ -32,9 +32,9 @@ extension CaseClient {
     }
 }
 
-extension CaseDraft {
+extension CreateRequest {
     /// Returns a draft with the fields that an authenticated requester must provide.
-    package static func saying(_ message: String, title: String = "a case") -> CaseDraft {
+    package static func saying(_ message: String, title: String = "a case") -> CreateRequest {
         .with {
             $0.title = title
             $0.message = message
@@ -42,7 +42,7 @@ extension CaseDraft {
     }
 
     /// A case that staff enter for a customer.
-    package static func entered(_ message: String, asOwner: Bool = false) -> CaseDraft {
+    package static func entered(_ message: String, asOwner: Bool = false) -> CreateRequest {
         var draft = saying(message, title: message)
         draft.requester = .init(name: "Anna")
         draft.asOwner = asOwner
@@ -50,10 +50,10 @@ extension CaseDraft {
     }
 }
 
-extension CaseFilter {
+extension ListRequest {
     /// A filter that matches cases of every status and uses the maximum page size.
-    package static let everything = CaseFilter.with {
-        $0.statuses = CaseState.allCases
+    package static let everything = ListRequest.with {
+        $0.statuses = CaseStatus.allCases
         $0.pageSize = 500
     }
 }
@@ -64,7 +64,7 @@ package struct NodeRoles: Sendable {
     package let leaderOfFewest: UInt64
     package let coordinator: UInt64
 
-    package init(_ status: ClusterStatus, nodes: [UInt64]) {
+    package init(_ status: StatusResponse, nodes: [UInt64]) {
         let coordinator = max(1, status.coordinator)
         // Break ties so that the coordinator is not chosen as `leaderOfFewest`.
         func rank(_ id: UInt64) -> (Int, Int) {

@@ -3,7 +3,7 @@
 import Primitives
 
 /// The states of a cluster that was restored from a backup or recovered from one disk.
-public enum PBRestoreStage: UInt8, ProtoEnumeration {
+public enum RestoreStage: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// People can work, but no mailbox is read, no timer fires and no mail leaves.
@@ -71,7 +71,7 @@ public struct BackupTarget: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "location", 2: "endpoint", 3: "region", 4: "access_key"] }
 }
 
-public struct PBCreateBackupRequest: Hashable, Sendable, CallMessage {
+public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     public var target: BackupTarget = .init()
     /// The secret of the S3 access key.
     public var secret: String = ""
@@ -100,7 +100,7 @@ public struct PBCreateBackupRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "secret", 3: "key", 4: "keep"] }
 }
 
-public struct PBBackupRequest: Hashable, Sendable, CallMessage {
+public struct BackupRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -203,7 +203,7 @@ public struct BackupProblem: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "reason"] }
 }
 
-public struct PBBackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var target: BackupTarget?
         internal var encrypted: Bool = false
@@ -350,7 +350,7 @@ public struct PBBackupStatus: Hashable, Sendable, CallMessage, CustomReflectable
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before"] }
 }
 
-public struct PBOpenRequest: Hashable, Sendable, CallMessage {
+public struct OpenRequest: Hashable, Sendable, CallMessage {
     /// If true, the call returns its report but changes nothing.
     public var dryRun: Bool = false
     /// If true, sends the mails that were still unsent in the restored data. By default they are
@@ -372,9 +372,9 @@ public struct PBOpenRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "dry_run", 2: "send_waiting"] }
 }
 
-public struct PBOpenResponse: Hashable, Sendable, CallMessage {
+public struct OpenResponse: Hashable, Sendable, CallMessage {
     /// The cluster's restore stage after the call.
-    public var stage: PBRestoreStage?
+    public var stage: RestoreStage?
     /// The point in time that was restored. Changes from this time on may be missing. 0 if the cluster
     /// was never restored.
     public var restoredTo: Int64 = 0
@@ -413,9 +413,9 @@ public struct PBOpenResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Backups`.
 package enum BackupsMethods {
-    package static let create = ProtocolMethod<PBCreateBackupRequest, PBBackupStatus>(path: "/casecluster.v1.Backups/Create")
-    package static let status = ProtocolMethod<PBBackupRequest, PBBackupStatus>(path: "/casecluster.v1.Backups/Status")
-    package static let verify = ProtocolMethod<PBBackupRequest, PBBackupStatus>(path: "/casecluster.v1.Backups/Verify")
-    package static let stop = ProtocolMethod<PBBackupRequest, PBBackupStatus>(path: "/casecluster.v1.Backups/Stop")
-    package static let open = ProtocolMethod<PBOpenRequest, PBOpenResponse>(path: "/casecluster.v1.Backups/Open")
+    package static let create = ProtocolMethod<CreateBackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Create")
+    package static let status = ProtocolMethod<BackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Status")
+    package static let verify = ProtocolMethod<BackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Verify")
+    package static let stop = ProtocolMethod<BackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Stop")
+    package static let open = ProtocolMethod<OpenRequest, OpenResponse>(path: "/casecluster.v1.Backups/Open")
 }

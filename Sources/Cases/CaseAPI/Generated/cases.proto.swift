@@ -3,7 +3,7 @@
 import Primitives
 
 /// A dimension that statistics can be grouped by.
-public enum PBFigurePart: UInt8, ProtoEnumeration {
+public enum StatisticsDimension: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The case's queue.
@@ -26,7 +26,7 @@ public enum PBFigurePart: UInt8, ProtoEnumeration {
 }
 
 /// The sort order of a case list.
-public enum PBListOrder: UInt8, ProtoEnumeration {
+public enum ListOrder: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// Newest first.
@@ -55,19 +55,19 @@ public enum PBListOrder: UInt8, ProtoEnumeration {
 }
 
 /// A new case.
-public struct PBCreateRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var idempotencyKey: String = ""
         internal var title: String = ""
         internal var requester: Requester?
-        internal var channel: Channel?
+        internal var channel: CaseChannel?
         internal var channelInfo: [NamedValue] = []
         internal var message: String = ""
         internal var queue: String = ""
         internal var priority: Priority?
         internal var tags: [String] = []
         internal var fields: [NamedValue] = []
-        internal var links: [PBCaseLink] = []
+        internal var links: [CaseLink] = []
         internal var asOwner: Bool = false
         internal var files: [String] = []
         internal var send: Bool = false
@@ -130,7 +130,7 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage, CustomReflectabl
         _modify { Box.makeUnique(&box); yield &box.value.requester }
     }
     /// The channel of the first contact. Defaults to API.
-    public var channel: Channel? {
+    public var channel: CaseChannel? {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
     }
@@ -166,7 +166,7 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage, CustomReflectabl
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
     /// Links to cases that the new case follows up or is related to.
-    public var links: [PBCaseLink] {
+    public var links: [CaseLink] {
         get { box.value.links }
         _modify { Box.makeUnique(&box); yield &box.value.links }
     }
@@ -203,110 +203,110 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage, CustomReflectabl
 }
 
 /// One action on a case.
-public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
+public struct ExecuteRequest: Hashable, Sendable, CallMessage {
     public enum Action: Hashable, Sendable {
         /// Reply to the customer.
         ///
         /// If the case waits in a queue, you become its owner, even above your case limit. The email also
         /// goes to everyone on the customer's Cc list.
-        case comment(PBTextAction)
+        case comment(TextAction)
         /// As a supervisor, answer a waiting case and leave it in its queue.
         ///
         /// Withdrawn in cluster version 5.
-        case answerWithoutTaking(PBTextAction)
+        case answerWithoutTaking(TextAction)
         /// Write an internal note, which only staff can read.
-        case note(PBTextAction)
+        case note(TextAction)
         /// As an AI agent, suggest an answer.
         ///
         /// Staff see it beside the answer field until the next draft or answer. The customer never sees
         /// it.
-        case draft(PBTextAction)
+        case draft(TextAction)
         /// Ask the customer a question; the case waits for the answer.
-        case requestInfo(PBQuestionAction)
+        case requestInfo(QuestionAction)
         /// Email a message and its attachments to a third party.
         ///
         /// The email is kept as an internal note. Replies come back into the case; the customer sees neither.
-        case forward(PBForwardAction)
+        case forward(ForwardAction)
         /// As the customer, rate a case that has ended. Works once.
         case submitSurvey(Survey)
         /// Offer a waiting case to an agent.
-        case assign(PBAgentAction)
+        case assign(AgentAction)
         /// Start work on a case that was offered to you.
-        case accept(PBEmptyAction)
+        case accept(EmptyAction)
         /// Give back a case that was offered to you.
-        case decline(PBReasonAction)
+        case decline(ReasonAction)
         /// Assign a case to yourself and start work on it.
         ///
         /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
-        case assignToMe(PBTakeAction)
+        case assignToMe(TakeAction)
         /// Escalate a case to a queue, a team or a supervisor.
-        case escalate(PBEscalateAction)
+        case escalate(EscalateAction)
         /// Transfer a case to another queue, with the status new.
         ///
         /// `take-back` can undo the transfer within ten minutes, unless work on the case has begun.
-        case transferToQueue(PBQueueAction)
+        case transferToQueue(QueueAction)
         /// Transfer your case to another agent.
-        case transferToAgent(PBAgentAction)
+        case transferToAgent(AgentAction)
         /// As a supervisor, assign a case to any agent, even above their case limit.
-        case reassign(PBAgentAction)
+        case reassign(AgentAction)
         /// Undo your transfer of a case to another queue.
         ///
         /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
         /// begun.
-        case takeBack(PBEmptyAction)
+        case takeBack(EmptyAction)
         /// As a supervisor, dismiss a case's supervisor alert.
-        case helped(PBEmptyAction)
+        case helped(EmptyAction)
         /// Put a case on hold for an internal reason.
-        case park(PBParkAction)
+        case park(ParkAction)
         /// Wait for a third party.
-        case waitForExternal(PBExternalWait)
+        case waitForExternal(ExternalWait)
         /// Resume work on a parked or pending case.
-        case resume(PBEmptyAction)
+        case resume(EmptyAction)
         /// Resolve a case; the customer can object during the reopen window.
-        case proposeSolution(PBSolutionAction)
+        case proposeSolution(SolutionAction)
         /// As the customer, accept the solution; the case closes.
         ///
         /// An optional text is kept as the customer's comment.
-        case acceptSolution(PBTextAction)
+        case acceptSolution(TextAction)
         /// As the customer, reject the solution; the case opens again.
-        case rejectSolution(PBReasonAction)
+        case rejectSolution(ReasonAction)
         /// Resolve a case whose last message needs no reply, such as a thank-you.
         ///
         /// This works if the customer wrote after a solution and staff have not replied since, and on a
         /// follow-up case without a reply. Nothing is sent. The reopen window starts again.
-        case thanks(PBEmptyAction)
+        case thanks(EmptyAction)
         /// Mark the customer's comment on an accepted solution as read.
-        case markRead(PBEmptyAction)
+        case markRead(EmptyAction)
         /// Reopen a resolved case.
-        case reopen(PBReasonAction)
+        case reopen(ReasonAction)
         /// Close a case. Staff must give close notes; customers need none.
-        case close(PBTextAction)
+        case close(TextAction)
         /// As the customer, close a resolved case and remove it from your page.
-        case withdraw(PBEmptyAction)
+        case withdraw(EmptyAction)
         /// Move a case to the trash.
         ///
         /// Only supervisors see the trash. They can restore the case for 30 days, after which it is
         /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
         /// may delete any case.
-        case delete(PBReasonAction)
+        case delete(ReasonAction)
         /// As a supervisor, restore a case from the trash.
         ///
         /// If its owner has left meanwhile, the case waits in its queue.
-        case restore(PBEmptyAction)
+        case restore(EmptyAction)
         /// As a supervisor, permanently erase a case's contents and customer data.
         ///
         /// The audit trail and the statistics are kept. Running nodes erase the contents within a
         /// minute; a node that is down does so when it returns. If a message was split off into another
         /// case, erase that case too. The reason is kept: leave names out.
-        case erase(PBReasonAction)
+        case erase(ReasonAction)
         /// Change a case's fields; the others keep their values.
-        case update(PBUpdateAction)
+        case update(UpdateAction)
         /// Add a tag.
-        case addTag(PBTextAction)
+        case addTag(TextAction)
         /// Remove a tag.
-        case removeTag(PBTextAction)
+        case removeTag(TextAction)
         /// Link a case to another one.
-        case link(PBCaseLink)
+        case link(CaseLink)
         /// Set the role of another sender in a case.
         ///
         /// Email from a `customer` (the customer at another address) or a `participant` can change the
@@ -317,7 +317,7 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         /// Create a new, linked case from one incoming message.
         ///
         /// The message's sender becomes the new case's customer. The result refers to the new case.
-        case split(PBSplitAction)
+        case split(SplitAction)
         /// As a reviewer, rate a case and add remarks. The customer sees neither.
         case review(Review)
     }
@@ -453,7 +453,7 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
 }
 
 /// An action without arguments.
-public struct PBEmptyAction: Hashable, Sendable, CallMessage {
+public struct EmptyAction: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -464,7 +464,7 @@ public struct PBEmptyAction: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies a message from which to create a separate case.
-public struct PBSplitAction: Hashable, Sendable, CallMessage {
+public struct SplitAction: Hashable, Sendable, CallMessage {
     /// The message's number in the case's history.
     public var entry: UInt64 = 0
 
@@ -482,7 +482,7 @@ public struct PBSplitAction: Hashable, Sendable, CallMessage {
 }
 
 /// The arguments for taking a case.
-public struct PBTakeAction: Hashable, Sendable, CallMessage {
+public struct TakeAction: Hashable, Sendable, CallMessage {
     /// The current owner to take the case from: an AI agent or an unavailable person. Empty for a case
     /// that waits in a queue.
     public var from: String = ""
@@ -501,7 +501,7 @@ public struct PBTakeAction: Hashable, Sendable, CallMessage {
 }
 
 /// An action with a text argument.
-public struct PBTextAction: Hashable, Sendable, CallMessage {
+public struct TextAction: Hashable, Sendable, CallMessage {
     /// The text.
     public var text: String = ""
 
@@ -519,7 +519,7 @@ public struct PBTextAction: Hashable, Sendable, CallMessage {
 }
 
 /// A question to the requester.
-public struct PBQuestionAction: Hashable, Sendable, CallMessage {
+public struct QuestionAction: Hashable, Sendable, CallMessage {
     /// The question.
     public var text: String = ""
     /// Exempts this case from the queue's rule that resolves cases whose customer does not reply. That
@@ -542,7 +542,7 @@ public struct PBQuestionAction: Hashable, Sendable, CallMessage {
 }
 
 /// An action that takes a reason.
-public struct PBReasonAction: Hashable, Sendable, CallMessage {
+public struct ReasonAction: Hashable, Sendable, CallMessage {
     /// The reason.
     public var reason: String = ""
 
@@ -560,7 +560,7 @@ public struct PBReasonAction: Hashable, Sendable, CallMessage {
 }
 
 /// An action that targets an agent.
-public struct PBAgentAction: Hashable, Sendable, CallMessage {
+public struct AgentAction: Hashable, Sendable, CallMessage {
     /// The agent's name in the directory. Required.
     public var agent: String = ""
     /// The reason. May be empty.
@@ -582,7 +582,7 @@ public struct PBAgentAction: Hashable, Sendable, CallMessage {
 }
 
 /// An action that targets a queue.
-public struct PBQueueAction: Hashable, Sendable, CallMessage {
+public struct QueueAction: Hashable, Sendable, CallMessage {
     /// The queue's name in the directory. Required.
     public var queue: String = ""
     /// The reason. May be empty.
@@ -604,7 +604,7 @@ public struct PBQueueAction: Hashable, Sendable, CallMessage {
 }
 
 /// The arguments for escalating a case.
-public struct PBEscalateAction: Hashable, Sendable, CallMessage {
+public struct EscalateAction: Hashable, Sendable, CallMessage {
     /// The reason. Required.
     public var reason: String = ""
     /// The target of the escalation. Required.
@@ -630,7 +630,7 @@ public struct PBEscalateAction: Hashable, Sendable, CallMessage {
 }
 
 /// The arguments for putting a case on hold.
-public struct PBParkAction: Hashable, Sendable, CallMessage {
+public struct ParkAction: Hashable, Sendable, CallMessage {
     /// The reason. Required.
     public var reason: String = ""
     /// The time at which the case resumes by itself.
@@ -652,7 +652,7 @@ public struct PBParkAction: Hashable, Sendable, CallMessage {
 }
 
 /// Proposes a solution.
-public struct PBSolutionAction: Hashable, Sendable, CallMessage {
+public struct SolutionAction: Hashable, Sendable, CallMessage {
     /// The resolution note, for staff. Optional.
     public var note: String = ""
     /// The message to the customer. It is required if the customer has had no reply yet, in writing or
@@ -675,7 +675,7 @@ public struct PBSolutionAction: Hashable, Sendable, CallMessage {
 }
 
 /// Changes to a case's fields. Absent fields stay unchanged.
-public struct PBUpdateAction: Hashable, Sendable, CallMessage {
+public struct UpdateAction: Hashable, Sendable, CallMessage {
     /// The title.
     public var title: String?
     /// The requester's name.
@@ -713,7 +713,7 @@ public struct PBUpdateAction: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies a case.
-public struct PBGetRequest: Hashable, Sendable, CallMessage {
+public struct GetRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
     public var caseID: String = ""
 
@@ -731,7 +731,7 @@ public struct PBGetRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The filter and sort order of a case list.
-public struct PBListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var statuses: [CaseStatus] = []
         internal var queue: String = ""
@@ -739,7 +739,7 @@ public struct PBListRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         internal var owner: String = ""
         internal var requester: String = ""
         internal var tag: String = ""
-        internal var order: PBListOrder?
+        internal var order: ListOrder?
         internal var pageSize: UInt32 = 0
         internal var pageToken: String = ""
         internal var priorities: [Priority] = []
@@ -831,7 +831,7 @@ public struct PBListRequest: Hashable, Sendable, CallMessage, CustomReflectable 
     }
     /// The sort order. Defaults to newest first, or to active cases first if `words` or `requester` is
     /// set.
-    public var order: PBListOrder? {
+    public var order: ListOrder? {
         get { box.value.order }
         _modify { Box.makeUnique(&box); yield &box.value.order }
     }
@@ -899,9 +899,9 @@ public struct PBListRequest: Hashable, Sendable, CallMessage, CustomReflectable 
 }
 
 /// A request to count cases.
-public struct PBCountRequest: Hashable, Sendable, CallMessage {
+public struct CountRequest: Hashable, Sendable, CallMessage {
     /// 1 to 50 list requests. Their sort orders, page sizes and page tokens are ignored.
-    public var lists: [PBListRequest] = []
+    public var lists: [ListRequest] = []
 
     public init() {}
 
@@ -917,7 +917,7 @@ public struct PBCountRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The numbers of matching cases.
-public struct PBCountResponse: Hashable, Sendable, CallMessage {
+public struct CountResponse: Hashable, Sendable, CallMessage {
     /// One count per list, in request order.
     public var counts: [UInt64] = []
 
@@ -935,7 +935,7 @@ public struct PBCountResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for the mails that await delivery.
-public struct PBMailsRequest: Hashable, Sendable, CallMessage {
+public struct MailsRequest: Hashable, Sendable, CallMessage {
     /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
     public var limit: UInt32 = 0
 
@@ -953,9 +953,9 @@ public struct PBMailsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Mails to customers that have not been delivered yet.
-public struct PBMailsResponse: Hashable, Sendable, CallMessage {
+public struct MailsResponse: Hashable, Sendable, CallMessage {
     /// The mails that have waited longest, oldest first.
-    public var mails: [PBDelivery] = []
+    public var mails: [PendingDelivery] = []
     /// The total number of waiting mails.
     public var count: UInt64 = 0
 
@@ -975,7 +975,7 @@ public struct PBMailsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Selects the mails to retry immediately.
-public struct PBRetryMailsRequest: Hashable, Sendable, CallMessage {
+public struct RetryMailsRequest: Hashable, Sendable, CallMessage {
     /// Retries only the mails of this case. Empty selects all cases.
     public var caseID: String = ""
 
@@ -993,7 +993,7 @@ public struct PBRetryMailsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of a request to retry mails.
-public struct PBRetryMailsResponse: Hashable, Sendable, CallMessage {
+public struct RetryMailsResponse: Hashable, Sendable, CallMessage {
     /// The number of mails being retried. They are sent as fast as the relay's rate limit allows.
     public var count: UInt64 = 0
 
@@ -1011,7 +1011,7 @@ public struct PBRetryMailsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// The other staff who are viewing a case.
-public struct PBLookersResponse: Hashable, Sendable, CallMessage {
+public struct LookersResponse: Hashable, Sendable, CallMessage {
     /// The viewers' names in the directory.
     public var names: [String] = []
 
@@ -1029,12 +1029,12 @@ public struct PBLookersResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for statistics.
-public struct PBFiguresRequest: Hashable, Sendable, CallMessage {
+public struct FiguresRequest: Hashable, Sendable, CallMessage {
     /// The number of recent days, including today, in the cluster's time zone: 1 to 366. 0 selects the
     /// default of 1.
     public var days: UInt32 = 0
     /// The dimensions to group each day by. The result is limited to 10,000 rows.
-    public var by: [PBFigurePart] = []
+    public var by: [StatisticsDimension] = []
 
     public init() {}
 
@@ -1052,13 +1052,13 @@ public struct PBFiguresRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The statistics of one day, or of one group within that day if grouping was requested.
-public struct PBFigures: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var day: String = ""
         internal var queue: String = ""
         internal var team: String = ""
         internal var agent: String = ""
-        internal var channel: Channel?
+        internal var channel: CaseChannel?
         internal var created: UInt64 = 0
         internal var resolved: UInt64 = 0
         internal var closed: UInt64 = 0
@@ -1066,8 +1066,8 @@ public struct PBFigures: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var solvedAtOnce: UInt64 = 0
         internal var surveys: UInt64 = 0
         internal var ratings: UInt64 = 0
-        internal var firstAnswer: PBDurations = .init()
-        internal var solution: PBDurations = .init()
+        internal var firstAnswer: Durations = .init()
+        internal var solution: Durations = .init()
         internal var promised: UInt64 = 0
         internal var inTime: UInt64 = 0
         internal var waiting: UInt64 = 0
@@ -1113,8 +1113,8 @@ public struct PBFigures: Hashable, Sendable, CallMessage, CustomReflectable {
             self.solvedAtOnce = try reader.plain(10)
             self.surveys = try reader.plain(11)
             self.ratings = try reader.plain(12)
-            if let value: PBDurations = try reader.optional(13) { self.firstAnswer = value }
-            if let value: PBDurations = try reader.optional(14) { self.solution = value }
+            if let value: Durations = try reader.optional(13) { self.firstAnswer = value }
+            if let value: Durations = try reader.optional(14) { self.solution = value }
             self.promised = try reader.plain(15)
             self.inTime = try reader.plain(16)
             self.waiting = try reader.plain(17)
@@ -1147,7 +1147,7 @@ public struct PBFigures: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.agent }
     }
     /// Set if the statistics are grouped by channel.
-    public var channel: Channel? {
+    public var channel: CaseChannel? {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
     }
@@ -1189,12 +1189,12 @@ public struct PBFigures: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.ratings }
     }
     /// The time from case creation to the first reply by human staff. Counted on the day of the reply.
-    public var firstAnswer: PBDurations {
+    public var firstAnswer: Durations {
         get { box.value.firstAnswer }
         _modify { Box.makeUnique(&box); yield &box.value.firstAnswer }
     }
     /// The time from case creation to each solution. Counted on the day of the solution.
-    public var solution: PBDurations {
+    public var solution: Durations {
         get { box.value.solution }
         _modify { Box.makeUnique(&box); yield &box.value.solution }
     }
@@ -1245,7 +1245,7 @@ public struct PBFigures: Hashable, Sendable, CallMessage, CustomReflectable {
 }
 
 /// A summary of durations. The average is exact, and the percentiles are accurate to 3%.
-public struct PBDurations: Hashable, Sendable, CallMessage {
+public struct Durations: Hashable, Sendable, CallMessage {
     /// The number of durations.
     public var count: UInt64 = 0
     /// The average, in milliseconds.
@@ -1275,9 +1275,9 @@ public struct PBDurations: Hashable, Sendable, CallMessage {
 }
 
 /// The requested statistics.
-public struct PBFiguresResponse: Hashable, Sendable, CallMessage {
+public struct FiguresResponse: Hashable, Sendable, CallMessage {
     /// The rows, sorted by day and then by group. Rows without data are omitted.
-    public var rows: [PBFigures] = []
+    public var rows: [Statistics] = []
 
     public init() {}
 
@@ -1293,14 +1293,14 @@ public struct PBFiguresResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A page of cases.
-public struct PBListResponse: Hashable, Sendable, CallMessage {
+public struct ListResponse: Hashable, Sendable, CallMessage {
     /// At most page_size cases.
-    public var cases: [PBCase] = []
+    public var cases: [Case] = []
     /// The token for the next page. Empty at the end of the list.
     public var nextPageToken: String = ""
     /// How far back the search has scanned. Set only if the sort order puts active cases first, and
     /// absent on the last page.
-    public var reach: PBListReach?
+    public var reach: ListReach?
 
     public init() {}
 
@@ -1320,7 +1320,7 @@ public struct PBListResponse: Hashable, Sendable, CallMessage {
 }
 
 /// How far a search got. A search scans active cases and then ended cases, each newest first.
-public struct PBListReach: Hashable, Sendable, CallMessage {
+public struct ListReach: Hashable, Sendable, CallMessage {
     /// True if all active cases and some of the ended cases have been scanned.
     public var ended: Bool = false
     /// The search has scanned all cases created at or after this time. If `ended` is true, it has
@@ -1343,7 +1343,7 @@ public struct PBListReach: Hashable, Sendable, CallMessage {
 }
 
 /// A request for a page of a case's history.
-public struct PBHistoryRequest: Hashable, Sendable, CallMessage {
+public struct HistoryRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
     public var caseID: String = ""
     /// Returns only entries with a higher number.
@@ -1374,9 +1374,9 @@ public struct PBHistoryRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of a history.
-public struct PBHistoryResponse: Hashable, Sendable, CallMessage {
+public struct HistoryResponse: Hashable, Sendable, CallMessage {
     /// The entries, sorted by number.
-    public var entries: [PBEntry] = []
+    public var entries: [CaseEntry] = []
     /// True if more entries follow.
     public var more: Bool = false
 
@@ -1396,7 +1396,7 @@ public struct PBHistoryResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies the case to verify.
-public struct PBVerifyRequest: Hashable, Sendable, CallMessage {
+public struct VerifyRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
     public var caseID: String = ""
 
@@ -1414,7 +1414,7 @@ public struct PBVerifyRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of verifying an audit chain.
-public struct PBVerifyResponse: Hashable, Sendable, CallMessage {
+public struct VerifyResponse: Hashable, Sendable, CallMessage {
     /// True if the chain is intact.
     public var valid: Bool = false
     /// The number of chain links checked.
@@ -1449,7 +1449,7 @@ public struct PBVerifyResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies a raw message.
-public struct PBGetRawRequest: Hashable, Sendable, CallMessage {
+public struct GetRawRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
     public var caseID: String = ""
     /// An entry's number. Required.
@@ -1471,7 +1471,7 @@ public struct PBGetRawRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A raw message.
-public struct PBGetRawResponse: Hashable, Sendable, CallMessage {
+public struct GetRawResponse: Hashable, Sendable, CallMessage {
     /// The message as received, at most 4 MiB.
     public var raw: [UInt8] = []
 
@@ -1489,7 +1489,7 @@ public struct PBGetRawResponse: Hashable, Sendable, CallMessage {
 }
 
 /// The starting position and filter of a watch.
-public struct PBWatchRequest: Hashable, Sendable, CallMessage {
+public struct WatchRequest: Hashable, Sendable, CallMessage {
     /// The token of an earlier event. If empty, the watch starts with the next change.
     public var resumeToken: String = ""
     /// Starts at the oldest retained change. Requires an empty resume token.
@@ -1498,7 +1498,7 @@ public struct PBWatchRequest: Hashable, Sendable, CallMessage {
     public var caseID: String = ""
     /// Watches only the cases that match this filter. A case that stops matching is reported as
     /// `gone`. The filter must not set a sort order, paging, a tag, search words or a time.
-    public var list: PBListRequest?
+    public var list: ListRequest?
     /// The batching interval in milliseconds, at most 1,000. Batched changes have no resume tokens; a
     /// heartbeat after each batch carries one for the whole batch. With 0, each change is sent
     /// immediately with its own token.
@@ -1531,7 +1531,7 @@ public struct PBWatchRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A change to a case that the caller may see, or could see before the change.
-public struct PBWatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var resumeToken: String = ""
         internal var caseID: String = ""
@@ -1546,7 +1546,7 @@ public struct PBWatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var queue: String = ""
         internal var team: String = ""
         internal var needsYourHelp: Bool = false
-        internal var before: PBWatchPlace?
+        internal var before: WatchPlace?
         internal var problems: [Problem] = []
 
         internal init() {}
@@ -1660,7 +1660,7 @@ public struct PBWatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The case's previous status and assignment, if they changed. Empty if the case did not exist or
     /// was not visible to the caller. Staff only.
-    public var before: PBWatchPlace? {
+    public var before: WatchPlace? {
         get { box.value.before }
         _modify { Box.makeUnique(&box); yield &box.value.before }
     }
@@ -1685,7 +1685,7 @@ public struct PBWatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
 }
 
 /// A case's status and assignment before a change.
-public struct PBWatchPlace: Hashable, Sendable, CallMessage {
+public struct WatchPlace: Hashable, Sendable, CallMessage {
     /// The previous status.
     public var status: CaseStatus?
     /// The previous owner. Empty if there was none.
@@ -1719,12 +1719,12 @@ public struct PBWatchPlace: Hashable, Sendable, CallMessage {
 }
 
 /// Selects the data to read for one page of the agents' web UI.
-public struct PBDeskRequest: Hashable, Sendable, CallMessage {
+public struct DeskRequest: Hashable, Sendable, CallMessage {
     /// The case lists to read, at most 2.
-    public var lists: [PBListRequest] = []
+    public var lists: [ListRequest] = []
     /// The case lists to count, at most 10. If this field is not empty, the response also counts the
     /// cases waiting in the caller's queues.
-    public var counts: [PBListRequest] = []
+    public var counts: [ListRequest] = []
     /// If true, the response lists the people in the directory.
     public var principals: Bool = false
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
@@ -1760,18 +1760,18 @@ public struct PBDeskRequest: Hashable, Sendable, CallMessage {
 
 /// The data for one page of the agents' web UI. If the response would exceed the message size limit,
 /// fields 5 to 10 are omitted. The client must then read them with separate calls.
-public struct PBDeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var counts: [UInt64] = []
-        internal var waiting: [PBQueueCount] = []
-        internal var opened: PBCase?
+        internal var waiting: [QueueCount] = []
+        internal var opened: Case?
         internal var viewers: [String] = []
-        internal var lists: [PBListResponse] = []
-        internal var history: PBHistoryResponse = .init()
-        internal var customersCases: PBListResponse = .init()
-        internal var queues: PBListQueuesResponse?
-        internal var principals: PBListPrincipalsResponse = .init()
-        internal var replies: PBListRepliesResponse = .init()
+        internal var lists: [ListResponse] = []
+        internal var history: HistoryResponse = .init()
+        internal var customersCases: ListResponse = .init()
+        internal var queues: ListQueuesResponse?
+        internal var principals: ListPrincipalsResponse = .init()
+        internal var replies: ListRepliesResponse = .init()
 
         internal init() {}
 
@@ -1794,11 +1794,11 @@ public struct PBDeskResponse: Hashable, Sendable, CallMessage, CustomReflectable
             self.opened = try reader.optional(3)
             self.viewers = try reader.repeated(4)
             self.lists = try reader.repeated(5)
-            if let value: PBHistoryResponse = try reader.optional(6) { self.history = value }
-            if let value: PBListResponse = try reader.optional(7) { self.customersCases = value }
+            if let value: HistoryResponse = try reader.optional(6) { self.history = value }
+            if let value: ListResponse = try reader.optional(7) { self.customersCases = value }
             self.queues = try reader.optional(8)
-            if let value: PBListPrincipalsResponse = try reader.optional(9) { self.principals = value }
-            if let value: PBListRepliesResponse = try reader.optional(10) { self.replies = value }
+            if let value: ListPrincipalsResponse = try reader.optional(9) { self.principals = value }
+            if let value: ListRepliesResponse = try reader.optional(10) { self.replies = value }
         }
     }
 
@@ -1811,12 +1811,12 @@ public struct PBDeskResponse: Hashable, Sendable, CallMessage, CustomReflectable
     }
     /// The number of waiting cases in each queue of the caller's teams, for at most 40 queues. A
     /// supervisor gets the queues of all teams.
-    public var waiting: [PBQueueCount] {
+    public var waiting: [QueueCount] {
         get { box.value.waiting }
         _modify { Box.makeUnique(&box); yield &box.value.waiting }
     }
     /// The case named in the request's `case_id`.
-    public var opened: PBCase? {
+    public var opened: Case? {
         get { box.value.opened }
         _modify { Box.makeUnique(&box); yield &box.value.opened }
     }
@@ -1826,32 +1826,32 @@ public struct PBDeskResponse: Hashable, Sendable, CallMessage, CustomReflectable
         _modify { Box.makeUnique(&box); yield &box.value.viewers }
     }
     /// One result for each of the request's `lists`, in the same order.
-    public var lists: [PBListResponse] {
+    public var lists: [ListResponse] {
         get { box.value.lists }
         _modify { Box.makeUnique(&box); yield &box.value.lists }
     }
     /// The first page of the requested entries.
-    public var history: PBHistoryResponse {
+    public var history: HistoryResponse {
         get { box.value.history }
         _modify { Box.makeUnique(&box); yield &box.value.history }
     }
     /// The cases that have the same customer as `opened`, active cases first.
-    public var customersCases: PBListResponse {
+    public var customersCases: ListResponse {
         get { box.value.customersCases }
         _modify { Box.makeUnique(&box); yield &box.value.customersCases }
     }
     /// The first page of all queues.
-    public var queues: PBListQueuesResponse? {
+    public var queues: ListQueuesResponse? {
         get { box.value.queues }
         _modify { Box.makeUnique(&box); yield &box.value.queues }
     }
     /// The first page of people, if requested.
-    public var principals: PBListPrincipalsResponse {
+    public var principals: ListPrincipalsResponse {
         get { box.value.principals }
         _modify { Box.makeUnique(&box); yield &box.value.principals }
     }
     /// The first page of canned replies. Set only if the request has a `case_id`.
-    public var replies: PBListRepliesResponse {
+    public var replies: ListRepliesResponse {
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }
     }
@@ -1871,7 +1871,7 @@ public struct PBDeskResponse: Hashable, Sendable, CallMessage, CustomReflectable
 }
 
 /// The number of cases that wait in a queue.
-public struct PBQueueCount: Hashable, Sendable, CallMessage {
+public struct QueueCount: Hashable, Sendable, CallMessage {
     /// The queue's name.
     public var queue: String = ""
     /// The number of new and escalated cases in the queue.
@@ -1893,7 +1893,7 @@ public struct PBQueueCount: Hashable, Sendable, CallMessage {
 }
 
 /// A mail to a third party.
-public struct PBForwardAction: Hashable, Sendable, CallMessage {
+public struct ForwardAction: Hashable, Sendable, CallMessage {
     /// The third party's mail address. Required.
     public var to: String = ""
     /// Your own text, above the forwarded message. Required.
@@ -1919,7 +1919,7 @@ public struct PBForwardAction: Hashable, Sendable, CallMessage {
 }
 
 /// A file to attach.
-public struct PBUploadRequest: Hashable, Sendable, CallMessage {
+public struct UploadRequest: Hashable, Sendable, CallMessage {
     /// The case that gets the file; empty for a case that is yet to be created.
     public var caseID: String = ""
     /// If the case does not exist yet, the idempotency key that `Create` will use. The key determines
@@ -1950,7 +1950,7 @@ public struct PBUploadRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A stored file.
-public struct PBUploadResponse: Hashable, Sendable, CallMessage {
+public struct UploadResponse: Hashable, Sendable, CallMessage {
     /// The token to pass in a command's `files` field to attach the file. Only the uploader can use
     /// it.
     public var token: String = ""
@@ -1969,7 +1969,7 @@ public struct PBUploadResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for one chunk of a file.
-public struct PBGetFileRequest: Hashable, Sendable, CallMessage {
+public struct GetFileRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
     public var caseID: String = ""
     /// The entry's number. Required.
@@ -1999,7 +1999,7 @@ public struct PBGetFileRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A chunk of a file.
-public struct PBGetFileResponse: Hashable, Sendable, CallMessage {
+public struct GetFileResponse: Hashable, Sendable, CallMessage {
     /// The file's name, size and digest. The media type comes from the sender and is not verified.
     public var file: Attachment?
     /// The chunk's bytes.
@@ -2031,20 +2031,20 @@ public struct PBGetFileResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Cases`.
 package enum CasesMethods {
-    package static let create = ProtocolMethod<PBCreateRequest, PBReceipt>(path: "/casecluster.v1.Cases/Create")
-    package static let execute = ProtocolMethod<PBExecuteRequest, PBReceipt>(path: "/casecluster.v1.Cases/Execute")
-    package static let get = ProtocolMethod<PBGetRequest, PBCase>(path: "/casecluster.v1.Cases/Get")
-    package static let list = ProtocolMethod<PBListRequest, PBListResponse>(path: "/casecluster.v1.Cases/List")
-    package static let count = ProtocolMethod<PBCountRequest, PBCountResponse>(path: "/casecluster.v1.Cases/Count")
-    package static let desk = ProtocolMethod<PBDeskRequest, PBDeskResponse>(path: "/casecluster.v1.Cases/Desk")
-    package static let figures = ProtocolMethod<PBFiguresRequest, PBFiguresResponse>(path: "/casecluster.v1.Cases/Figures")
-    package static let history = ProtocolMethod<PBHistoryRequest, PBHistoryResponse>(path: "/casecluster.v1.Cases/History")
-    package static let look = ProtocolMethod<PBGetRequest, PBLookersResponse>(path: "/casecluster.v1.Cases/Look")
-    package static let verify = ProtocolMethod<PBVerifyRequest, PBVerifyResponse>(path: "/casecluster.v1.Cases/Verify")
-    package static let getRaw = ProtocolMethod<PBGetRawRequest, PBGetRawResponse>(path: "/casecluster.v1.Cases/GetRaw")
-    package static let upload = ProtocolMethod<PBUploadRequest, PBUploadResponse>(path: "/casecluster.v1.Cases/Upload")
-    package static let getFile = ProtocolMethod<PBGetFileRequest, PBGetFileResponse>(path: "/casecluster.v1.Cases/GetFile")
-    package static let mails = ProtocolMethod<PBMailsRequest, PBMailsResponse>(path: "/casecluster.v1.Cases/Mails")
-    package static let retryMails = ProtocolMethod<PBRetryMailsRequest, PBRetryMailsResponse>(path: "/casecluster.v1.Cases/RetryMails")
-    package static let watch = ProtocolMethod<PBWatchRequest, PBWatchEvent>(path: "/casecluster.v1.Cases/Watch")
+    package static let create = ProtocolMethod<CreateRequest, Receipt>(path: "/casecluster.v1.Cases/Create")
+    package static let execute = ProtocolMethod<ExecuteRequest, Receipt>(path: "/casecluster.v1.Cases/Execute")
+    package static let get = ProtocolMethod<GetRequest, Case>(path: "/casecluster.v1.Cases/Get")
+    package static let list = ProtocolMethod<ListRequest, ListResponse>(path: "/casecluster.v1.Cases/List")
+    package static let count = ProtocolMethod<CountRequest, CountResponse>(path: "/casecluster.v1.Cases/Count")
+    package static let desk = ProtocolMethod<DeskRequest, DeskResponse>(path: "/casecluster.v1.Cases/Desk")
+    package static let figures = ProtocolMethod<FiguresRequest, FiguresResponse>(path: "/casecluster.v1.Cases/Figures")
+    package static let history = ProtocolMethod<HistoryRequest, HistoryResponse>(path: "/casecluster.v1.Cases/History")
+    package static let look = ProtocolMethod<GetRequest, LookersResponse>(path: "/casecluster.v1.Cases/Look")
+    package static let verify = ProtocolMethod<VerifyRequest, VerifyResponse>(path: "/casecluster.v1.Cases/Verify")
+    package static let getRaw = ProtocolMethod<GetRawRequest, GetRawResponse>(path: "/casecluster.v1.Cases/GetRaw")
+    package static let upload = ProtocolMethod<UploadRequest, UploadResponse>(path: "/casecluster.v1.Cases/Upload")
+    package static let getFile = ProtocolMethod<GetFileRequest, GetFileResponse>(path: "/casecluster.v1.Cases/GetFile")
+    package static let mails = ProtocolMethod<MailsRequest, MailsResponse>(path: "/casecluster.v1.Cases/Mails")
+    package static let retryMails = ProtocolMethod<RetryMailsRequest, RetryMailsResponse>(path: "/casecluster.v1.Cases/RetryMails")
+    package static let watch = ProtocolMethod<WatchRequest, WatchEvent>(path: "/casecluster.v1.Cases/Watch")
 }

@@ -3,7 +3,7 @@
 import Primitives
 
 /// A node's role in a replication group.
-public enum PBReplicaRole: UInt8, ProtoEnumeration {
+public enum ReplicaRole: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The node has no replica.
@@ -23,7 +23,7 @@ public enum PBReplicaRole: UInt8, ProtoEnumeration {
 }
 
 /// A request for the cluster's status. It has no options yet.
-public struct PBStatusRequest: Hashable, Sendable, CallMessage {
+public struct StatusRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -34,7 +34,7 @@ public struct PBStatusRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A node.
-public struct PBNodeStatus: Hashable, Sendable, CallMessage {
+public struct NodeStatus: Hashable, Sendable, CallMessage {
     /// The node's ID.
     public var nodeID: UInt64 = 0
     /// The address that clients connect to.
@@ -72,7 +72,7 @@ public struct PBNodeStatus: Hashable, Sendable, CallMessage {
 }
 
 /// One replication group on the responding node.
-public struct PBGroupStatus: Hashable, Sendable, CallMessage {
+public struct GroupStatus: Hashable, Sendable, CallMessage {
     /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
     public var group: UInt32 = 0
     /// The leader's node ID, or 0 if unknown.
@@ -135,15 +135,15 @@ public struct PBGroupStatus: Hashable, Sendable, CallMessage {
 }
 
 /// A node's view of the cluster.
-public struct PBStatusResponse: Hashable, Sendable, CallMessage {
+public struct StatusResponse: Hashable, Sendable, CallMessage {
     /// The cluster's ID, as 32 hexadecimal digits.
     public var clusterID: String = ""
     /// The responding node.
     public var nodeID: UInt64 = 0
     /// All members.
-    public var nodes: [PBNodeStatus] = []
+    public var nodes: [NodeStatus] = []
     /// All groups.
-    public var groups: [PBGroupStatus] = []
+    public var groups: [GroupStatus] = []
     /// The node that runs the coordinator, or 0 if unknown.
     public var coordinator: UInt64 = 0
     /// The cluster's incarnation number, which increases with every restore from backup.
@@ -159,11 +159,11 @@ public struct PBStatusResponse: Hashable, Sendable, CallMessage {
     /// Milliseconds since the node started.
     public var uptimeMs: UInt64 = 0
     /// Set while an admin needs to confirm or reject a jump of this node's clock.
-    public var clockStep: PBClockStep?
+    public var clockStep: ClockJump?
     /// The version of formats and rules that the cluster follows.
     public var clusterVersion: UInt32 = 0
     /// Set after a restore from backup, until the cluster has resumed normal operation.
-    public var restoreStage: PBRestoreStage?
+    public var restoreStage: RestoreStage?
     /// The current problems, at most 32. Empty if all is well.
     public var problems: [Problem] = []
 
@@ -211,7 +211,7 @@ public struct PBStatusResponse: Hashable, Sendable, CallMessage {
 /// A forward jump of the clock in a single-node cluster: more than one day while the node was
 /// running, or more than 30 days while it was stopped. Cluster time ignores the jump until an admin
 /// confirms it (JudgeClock) or the clock is corrected.
-public struct PBClockStep: Hashable, Sendable, CallMessage {
+public struct ClockJump: Hashable, Sendable, CallMessage {
     /// The current cluster time.
     public var time: Int64 = 0
     /// How far the machine's clock is ahead of cluster time, in milliseconds.
@@ -237,7 +237,7 @@ public struct PBClockStep: Hashable, Sendable, CallMessage {
 }
 
 /// An admin's decision about a clock jump.
-public struct PBJudgeClockRequest: Hashable, Sendable, CallMessage {
+public struct JudgeClockRequest: Hashable, Sendable, CallMessage {
     /// True to confirm that the machine's clock is correct, false to reject the jump.
     public var right: Bool = false
     /// The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
@@ -260,7 +260,7 @@ public struct PBJudgeClockRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of a decision about a clock jump.
-public struct PBJudgeClockResponse: Hashable, Sendable, CallMessage {
+public struct JudgeClockResponse: Hashable, Sendable, CallMessage {
     /// The cluster time after the decision.
     public var time: Int64 = 0
 
@@ -278,7 +278,7 @@ public struct PBJudgeClockResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for all settings. It has no options yet.
-public struct PBGetSettingsRequest: Hashable, Sendable, CallMessage {
+public struct GetSettingsRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -289,7 +289,7 @@ public struct PBGetSettingsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// One setting.
-public struct PBSetting: Hashable, Sendable, CallMessage {
+public struct Setting: Hashable, Sendable, CallMessage {
     /// The setting's name, for example reopen-window.
     public var name: String = ""
     /// The setting's value, for example 7d.
@@ -319,9 +319,9 @@ public struct PBSetting: Hashable, Sendable, CallMessage {
 }
 
 /// All settings.
-public struct PBGetSettingsResponse: Hashable, Sendable, CallMessage {
+public struct GetSettingsResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var settings: [PBSetting] = []
+    public var settings: [Setting] = []
 
     public init() {}
 
@@ -337,7 +337,7 @@ public struct PBGetSettingsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to change one setting.
-public struct PBSetSettingRequest: Hashable, Sendable, CallMessage {
+public struct SetSettingRequest: Hashable, Sendable, CallMessage {
     /// See CreateRequest in cases.proto.
     public var idempotencyKey: String = ""
     /// The setting's name. Required.
@@ -363,9 +363,9 @@ public struct PBSetSettingRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The setting after the change.
-public struct PBSetSettingResponse: Hashable, Sendable, CallMessage {
+public struct SetSettingResponse: Hashable, Sendable, CallMessage {
     /// The setting.
-    public var setting: PBSetting = .init()
+    public var setting: Setting = .init()
 
     public init() {}
 
@@ -374,14 +374,14 @@ public struct PBSetSettingResponse: Hashable, Sendable, CallMessage {
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBSetting = try reader.optional(1) { self.setting = value }
+        if let value: Setting = try reader.optional(1) { self.setting = value }
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "setting"] }
 }
 
 /// Selects the replicas to checksum.
-public struct PBChecksumsRequest: Hashable, Sendable, CallMessage {
+public struct ChecksumsRequest: Hashable, Sendable, CallMessage {
     /// The shards to checksum. Empty selects all.
     public var shards: [UInt32] = []
 
@@ -399,7 +399,7 @@ public struct PBChecksumsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The checksum of one replica.
-public struct PBShardChecksum: Hashable, Sendable, CallMessage {
+public struct ShardChecksum: Hashable, Sendable, CallMessage {
     /// The shard.
     public var shard: UInt32 = 0
     /// Everything up to this index has been applied.
@@ -425,11 +425,11 @@ public struct PBShardChecksum: Hashable, Sendable, CallMessage {
 }
 
 /// The checksums of this node's replicas.
-public struct PBChecksumsResponse: Hashable, Sendable, CallMessage {
+public struct ChecksumsResponse: Hashable, Sendable, CallMessage {
     /// The responding node.
     public var nodeID: UInt64 = 0
     /// One checksum per shard.
-    public var shards: [PBShardChecksum] = []
+    public var shards: [ShardChecksum] = []
 
     public init() {}
 
@@ -447,7 +447,7 @@ public struct PBChecksumsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to add a node.
-public struct PBAddNodeRequest: Hashable, Sendable, CallMessage {
+public struct AddNodeRequest: Hashable, Sendable, CallMessage {
     /// The new node's ID, which must never have been used in this cluster. Required.
     public var nodeID: UInt64 = 0
     /// The host:port that other nodes will connect to. Required.
@@ -474,11 +474,11 @@ public struct PBAddNodeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The information that the new node needs to join.
-public struct PBAddNodeResponse: Hashable, Sendable, CallMessage {
+public struct AddNodeResponse: Hashable, Sendable, CallMessage {
     /// The cluster's ID, as 32 hexadecimal digits.
     public var clusterID: String = ""
     /// All members, including the new node.
-    public var nodes: [PBNodeStatus] = []
+    public var nodes: [NodeStatus] = []
 
     public init() {}
 
@@ -496,7 +496,7 @@ public struct PBAddNodeResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to change a node's peer address.
-public struct PBSetNodeRequest: Hashable, Sendable, CallMessage {
+public struct SetNodeRequest: Hashable, Sendable, CallMessage {
     /// The node's ID. Required.
     public var nodeID: UInt64 = 0
     /// The host:port that other nodes connect to. Required.
@@ -518,9 +518,9 @@ public struct PBSetNodeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The node after the change.
-public struct PBSetNodeResponse: Hashable, Sendable, CallMessage {
+public struct SetNodeResponse: Hashable, Sendable, CallMessage {
     /// The node.
-    public var node: PBNodeStatus = .init()
+    public var node: NodeStatus = .init()
 
     public init() {}
 
@@ -529,14 +529,14 @@ public struct PBSetNodeResponse: Hashable, Sendable, CallMessage {
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBNodeStatus = try reader.optional(1) { self.node = value }
+        if let value: NodeStatus = try reader.optional(1) { self.node = value }
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node"] }
 }
 
 /// A request to undo the addition of a node.
-public struct PBRemoveNodeRequest: Hashable, Sendable, CallMessage {
+public struct RemoveNodeRequest: Hashable, Sendable, CallMessage {
     /// The node's ID, which can never be reused. Required.
     public var nodeID: UInt64 = 0
 
@@ -554,9 +554,9 @@ public struct PBRemoveNodeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The remaining members.
-public struct PBRemoveNodeResponse: Hashable, Sendable, CallMessage {
+public struct RemoveNodeResponse: Hashable, Sendable, CallMessage {
     /// All members.
-    public var nodes: [PBNodeStatus] = []
+    public var nodes: [NodeStatus] = []
 
     public init() {}
 
@@ -572,7 +572,7 @@ public struct PBRemoveNodeResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to drain a node, or to end its drain.
-public struct PBDrainNodeRequest: Hashable, Sendable, CallMessage {
+public struct DrainNodeRequest: Hashable, Sendable, CallMessage {
     /// The node's ID. Required.
     public var nodeID: UInt64 = 0
     /// True to end the drain.
@@ -594,7 +594,7 @@ public struct PBDrainNodeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The progress of a drain.
-public struct PBDrainNodeResponse: Hashable, Sendable, CallMessage {
+public struct DrainNodeResponse: Hashable, Sendable, CallMessage {
     /// The number of Raft groups that would have no leader or no quorum if the node stopped now. The
     /// drained node can be stopped once this is 0.
     public var groupsNeeding: UInt32 = 0
@@ -613,7 +613,7 @@ public struct PBDrainNodeResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies the node whose progress is requested.
-public struct PBNodeProgressRequest: Hashable, Sendable, CallMessage {
+public struct NodeProgressRequest: Hashable, Sendable, CallMessage {
     /// The node's ID. Required.
     public var nodeID: UInt64 = 0
 
@@ -631,13 +631,13 @@ public struct PBNodeProgressRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A node's progress in one group.
-public struct PBGroupProgress: Hashable, Sendable, CallMessage {
+public struct GroupProgress: Hashable, Sendable, CallMessage {
     /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
     public var group: UInt32 = 0
     /// The node's current role. Unspecified if the group's leader could not be reached.
-    public var role: PBReplicaRole?
+    public var role: ReplicaRole?
     /// The node's target role.
-    public var wanted: PBReplicaRole?
+    public var wanted: ReplicaRole?
     /// The number of committed entries that the node is not known to have.
     public var lag: UInt64 = 0
     /// True if the node responds and lags so little that it would not delay commits as a voter.
@@ -665,11 +665,11 @@ public struct PBGroupProgress: Hashable, Sendable, CallMessage {
 }
 
 /// A node's progress in catching up on its replicas.
-public struct PBNodeProgressResponse: Hashable, Sendable, CallMessage {
+public struct NodeProgressResponse: Hashable, Sendable, CallMessage {
     /// True if the responding node is receiving messages from this node.
     public var alive: Bool = false
     /// The progress per group. Omits groups in which the node neither has nor should have a replica.
-    public var groups: [PBGroupProgress] = []
+    public var groups: [GroupProgress] = []
     /// True if the node has its target role in every group, and any node that it replaces has been
     /// removed.
     public var done: Bool = false
@@ -702,7 +702,7 @@ public struct PBNodeProgressResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to list nightly runs.
-public struct PBNightsRequest: Hashable, Sendable, CallMessage {
+public struct NightsRequest: Hashable, Sendable, CallMessage {
     /// The number of runs, from 1 to 100. 0 selects the default of 10.
     public var count: UInt32 = 0
 
@@ -720,7 +720,7 @@ public struct PBNightsRequest: Hashable, Sendable, CallMessage {
 }
 
 /// One nightly archiving run.
-public struct PBNight: Hashable, Sendable, CallMessage {
+public struct Night: Hashable, Sendable, CallMessage {
     /// The run's number, starting at 1.
     public var number: UInt64 = 0
     /// Cases closed before this time are archived.
@@ -755,9 +755,9 @@ public struct PBNight: Hashable, Sendable, CallMessage {
 }
 
 /// A list of nightly runs.
-public struct PBNightsResponse: Hashable, Sendable, CallMessage {
+public struct NightsResponse: Hashable, Sendable, CallMessage {
     /// The runs, newest first.
-    public var nights: [PBNight] = []
+    public var nights: [Night] = []
 
     public init() {}
 
@@ -773,7 +773,7 @@ public struct PBNightsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for a node's metrics. It has no options yet.
-public struct PBLoadRequest: Hashable, Sendable, CallMessage {
+public struct LoadRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -784,7 +784,7 @@ public struct PBLoadRequest: Hashable, Sendable, CallMessage {
 }
 
 /// One replica on the responding node.
-public struct PBGroupLoad: Hashable, Sendable, CallMessage {
+public struct GroupLoad: Hashable, Sendable, CallMessage {
     /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
     public var group: UInt32 = 0
     /// The leader's node ID, or 0 if unknown.
@@ -798,7 +798,7 @@ public struct PBGroupLoad: Hashable, Sendable, CallMessage {
     /// The last applied index.
     public var appliedIndex: UInt64 = 0
     /// The replication lag of each other member. Set only on the leader.
-    public var lags: [PBMemberLag] = []
+    public var lags: [MemberLag] = []
     /// The size of the replica's SQLite file plus its write-ahead log, in bytes.
     public var storeBytes: UInt64 = 0
     /// Milliseconds since the last message from the leader. 0 on the leader itself, and -1 if no
@@ -835,7 +835,7 @@ public struct PBGroupLoad: Hashable, Sendable, CallMessage {
 }
 
 /// How far a member is behind its leader.
-public struct PBMemberLag: Hashable, Sendable, CallMessage {
+public struct MemberLag: Hashable, Sendable, CallMessage {
     /// The member.
     public var nodeID: UInt64 = 0
     /// The number of entries in the leader's log that the member is not known to have.
@@ -857,7 +857,7 @@ public struct PBMemberLag: Hashable, Sendable, CallMessage {
 }
 
 /// The metrics of one node. Counters are cumulative since the node started.
-public struct PBLoadResponse: Hashable, Sendable, CallMessage {
+public struct LoadResponse: Hashable, Sendable, CallMessage {
     /// The responding node.
     public var nodeID: UInt64 = 0
     /// The node's monotonic clock in nanoseconds, for computing rates.
@@ -893,7 +893,7 @@ public struct PBLoadResponse: Hashable, Sendable, CallMessage {
     /// Processor time in milliseconds.
     public var processorMs: UInt64 = 0
     /// The node's replicas, one per group.
-    public var groups: [PBGroupLoad] = []
+    public var groups: [GroupLoad] = []
 
     public init() {}
 
@@ -943,7 +943,7 @@ public struct PBLoadResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Raises the cluster's version.
-public struct PBUpgradeRequest: Hashable, Sendable, CallMessage {
+public struct UpgradeRequest: Hashable, Sendable, CallMessage {
     /// The idempotency key, at most 1,000 bytes.
     public var idempotencyKey: String = ""
     /// The new cluster version. It must not be lower than the current one.
@@ -965,7 +965,7 @@ public struct PBUpgradeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Confirms that the version was raised.
-public struct PBUpgradeResponse: Hashable, Sendable, CallMessage {
+public struct UpgradeResponse: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -977,17 +977,17 @@ public struct PBUpgradeResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Cluster`.
 package enum ClusterMethods {
-    package static let status = ProtocolMethod<PBStatusRequest, PBStatusResponse>(path: "/casecluster.v1.Cluster/Status")
-    package static let getSettings = ProtocolMethod<PBGetSettingsRequest, PBGetSettingsResponse>(path: "/casecluster.v1.Cluster/GetSettings")
-    package static let setSetting = ProtocolMethod<PBSetSettingRequest, PBSetSettingResponse>(path: "/casecluster.v1.Cluster/SetSetting")
-    package static let nights = ProtocolMethod<PBNightsRequest, PBNightsResponse>(path: "/casecluster.v1.Cluster/Nights")
-    package static let checksums = ProtocolMethod<PBChecksumsRequest, PBChecksumsResponse>(path: "/casecluster.v1.Cluster/Checksums")
-    package static let addNode = ProtocolMethod<PBAddNodeRequest, PBAddNodeResponse>(path: "/casecluster.v1.Cluster/AddNode")
-    package static let setNode = ProtocolMethod<PBSetNodeRequest, PBSetNodeResponse>(path: "/casecluster.v1.Cluster/SetNode")
-    package static let removeNode = ProtocolMethod<PBRemoveNodeRequest, PBRemoveNodeResponse>(path: "/casecluster.v1.Cluster/RemoveNode")
-    package static let drainNode = ProtocolMethod<PBDrainNodeRequest, PBDrainNodeResponse>(path: "/casecluster.v1.Cluster/DrainNode")
-    package static let nodeProgress = ProtocolMethod<PBNodeProgressRequest, PBNodeProgressResponse>(path: "/casecluster.v1.Cluster/NodeProgress")
-    package static let load = ProtocolMethod<PBLoadRequest, PBLoadResponse>(path: "/casecluster.v1.Cluster/Load")
-    package static let judgeClock = ProtocolMethod<PBJudgeClockRequest, PBJudgeClockResponse>(path: "/casecluster.v1.Cluster/JudgeClock")
-    package static let upgrade = ProtocolMethod<PBUpgradeRequest, PBUpgradeResponse>(path: "/casecluster.v1.Cluster/Upgrade")
+    package static let status = ProtocolMethod<StatusRequest, StatusResponse>(path: "/casecluster.v1.Cluster/Status")
+    package static let getSettings = ProtocolMethod<GetSettingsRequest, GetSettingsResponse>(path: "/casecluster.v1.Cluster/GetSettings")
+    package static let setSetting = ProtocolMethod<SetSettingRequest, SetSettingResponse>(path: "/casecluster.v1.Cluster/SetSetting")
+    package static let nights = ProtocolMethod<NightsRequest, NightsResponse>(path: "/casecluster.v1.Cluster/Nights")
+    package static let checksums = ProtocolMethod<ChecksumsRequest, ChecksumsResponse>(path: "/casecluster.v1.Cluster/Checksums")
+    package static let addNode = ProtocolMethod<AddNodeRequest, AddNodeResponse>(path: "/casecluster.v1.Cluster/AddNode")
+    package static let setNode = ProtocolMethod<SetNodeRequest, SetNodeResponse>(path: "/casecluster.v1.Cluster/SetNode")
+    package static let removeNode = ProtocolMethod<RemoveNodeRequest, RemoveNodeResponse>(path: "/casecluster.v1.Cluster/RemoveNode")
+    package static let drainNode = ProtocolMethod<DrainNodeRequest, DrainNodeResponse>(path: "/casecluster.v1.Cluster/DrainNode")
+    package static let nodeProgress = ProtocolMethod<NodeProgressRequest, NodeProgressResponse>(path: "/casecluster.v1.Cluster/NodeProgress")
+    package static let load = ProtocolMethod<LoadRequest, LoadResponse>(path: "/casecluster.v1.Cluster/Load")
+    package static let judgeClock = ProtocolMethod<JudgeClockRequest, JudgeClockResponse>(path: "/casecluster.v1.Cluster/JudgeClock")
+    package static let upgrade = ProtocolMethod<UpgradeRequest, UpgradeResponse>(path: "/casecluster.v1.Cluster/Upgrade")
 }

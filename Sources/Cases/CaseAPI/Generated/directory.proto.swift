@@ -79,7 +79,7 @@ public enum TokenKind: UInt8, ProtoEnumeration {
 }
 
 /// A person or program that can perform actions.
-public struct PBPrincipal: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
         internal var role: Role?
@@ -97,7 +97,7 @@ public struct PBPrincipal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var takesCases: Bool = false
         internal var switchedBy: String = ""
         internal var switchedAt: Int64 = 0
-        internal var restoreStage: PBRestoreStage?
+        internal var restoreStage: RestoreStage?
         internal var problems: [Problem] = []
 
         internal init() {}
@@ -235,7 +235,7 @@ public struct PBPrincipal: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// Set while the cluster has been restored from a backup but not yet opened for normal use. Only
     /// the `Me` call sets this field.
-    public var restoreStage: PBRestoreStage? {
+    public var restoreStage: RestoreStage? {
         get { box.value.restoreStage }
         _modify { Box.makeUnique(&box); yield &box.value.restoreStage }
     }
@@ -261,7 +261,7 @@ public struct PBPrincipal: Hashable, Sendable, CallMessage, CustomReflectable {
 }
 
 /// No options yet.
-public struct PBMeRequest: Hashable, Sendable, CallMessage {
+public struct MeRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -272,11 +272,11 @@ public struct PBMeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Adds or replaces a principal.
-public struct PBPutPrincipalRequest: Hashable, Sendable, CallMessage {
+public struct PutPrincipalRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The complete principal. Required.
-    public var principal: PBPrincipal = .init()
+    public var principal: Principal = .init()
     /// If true, an existing name is refused with `exists`. Otherwise the existing entry is replaced
     /// entirely.
     public var onlyNew: Bool = false
@@ -295,7 +295,7 @@ public struct PBPutPrincipalRequest: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        if let value: PBPrincipal = try reader.optional(2) { self.principal = value }
+        if let value: Principal = try reader.optional(2) { self.principal = value }
         self.onlyNew = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
     }
@@ -304,7 +304,7 @@ public struct PBPutPrincipalRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Reports that the caller is active.
-public struct PBHereRequest: Hashable, Sendable, CallMessage {
+public struct HereRequest: Hashable, Sendable, CallMessage {
     /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
     /// taken from the caller for being absent, even if they close the web UI.
     public var caseID: String = ""
@@ -323,7 +323,7 @@ public struct PBHereRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Acknowledges the report.
-public struct PBHereResponse: Hashable, Sendable, CallMessage {
+public struct HereResponse: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -334,7 +334,7 @@ public struct PBHereResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to set a principal's presence.
-public struct PBSetPresenceRequest: Hashable, Sendable, CallMessage {
+public struct SetPresenceRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The principal's name. "me" or empty means the caller.
@@ -360,7 +360,7 @@ public struct PBSetPresenceRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A request for a page of directory changes.
-public struct PBChangesRequest: Hashable, Sendable, CallMessage {
+public struct ChangesRequest: Hashable, Sendable, CallMessage {
     /// Returns only changes with a lower number. 0 starts at the latest change.
     public var below: UInt64 = 0
     /// The maximum number of changes, from 1 to 500. 0 selects the default of 100.
@@ -382,9 +382,9 @@ public struct PBChangesRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of directory changes, newest first.
-public struct PBChangesResponse: Hashable, Sendable, CallMessage {
+public struct ChangesResponse: Hashable, Sendable, CallMessage {
     /// The changes. Empty if there are no more.
-    public var changes: [PBDirectoryChange] = []
+    public var changes: [DirectoryChange] = []
 
     public init() {}
 
@@ -400,7 +400,7 @@ public struct PBChangesResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A change of the directory or the settings.
-public struct PBDirectoryChange: Hashable, Sendable, CallMessage {
+public struct DirectoryChange: Hashable, Sendable, CallMessage {
     /// A consecutive number, starting at 1. The last 20,000 changes are kept.
     public var number: UInt64 = 0
     /// The time of the change.
@@ -416,7 +416,7 @@ public struct PBDirectoryChange: Hashable, Sendable, CallMessage {
     /// The name of the changed entry. Empty for settings and for customer data.
     public var name: String = ""
     /// The fields that changed. Customer data is omitted.
-    public var fields: [PBFieldChange] = []
+    public var fields: [FieldChange] = []
     /// True if the change removed the entry.
     public var removed: Bool = false
 
@@ -450,7 +450,7 @@ public struct PBDirectoryChange: Hashable, Sendable, CallMessage {
 }
 
 /// One value that was changed.
-public struct PBFieldChange: Hashable, Sendable, CallMessage {
+public struct FieldChange: Hashable, Sendable, CallMessage {
     /// The name of the protocol field or setting.
     public var name: String = ""
     /// The old value. Empty if there was none.
@@ -476,7 +476,7 @@ public struct PBFieldChange: Hashable, Sendable, CallMessage {
 }
 
 /// No options.
-public struct PBVerifyChangesRequest: Hashable, Sendable, CallMessage {
+public struct VerifyChangesRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -487,7 +487,7 @@ public struct PBVerifyChangesRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of verifying the directory's audit chain.
-public struct PBVerifyChangesResponse: Hashable, Sendable, CallMessage {
+public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
     /// The number of changes in the chain.
     public var count: UInt64 = 0
     /// The hash of the last change. Keep it to verify later that no earlier change was altered.
@@ -513,7 +513,7 @@ public struct PBVerifyChangesResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies the entry to restore.
-public struct PBRestoreRequest: Hashable, Sendable, CallMessage {
+public struct RestoreRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The kind of entry: "team", "queue" or "principal". Required.
@@ -539,7 +539,7 @@ public struct PBRestoreRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Identifies a directory entry by name.
-public struct PBNameRequest: Hashable, Sendable, CallMessage {
+public struct NameRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// A principal's, team's or queue's name, or a token's id. Required.
@@ -561,7 +561,7 @@ public struct PBNameRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of a directory change.
-public struct PBDirectoryReceipt: Hashable, Sendable, CallMessage {
+public struct DirectoryReceipt: Hashable, Sendable, CallMessage {
     /// The directory's version after the change.
     public var directoryVersion: UInt64 = 0
 
@@ -579,7 +579,7 @@ public struct PBDirectoryReceipt: Hashable, Sendable, CallMessage {
 }
 
 /// A request for a page of directory entries.
-public struct PBListDirectoryRequest: Hashable, Sendable, CallMessage {
+public struct ListDirectoryRequest: Hashable, Sendable, CallMessage {
     /// Returns only names that sort after this one. Empty for the first page.
     public var after: String = ""
     /// The page size, from 1 to 500. 0 selects the default of 100.
@@ -601,9 +601,9 @@ public struct PBListDirectoryRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of principals.
-public struct PBListPrincipalsResponse: Hashable, Sendable, CallMessage {
+public struct ListPrincipalsResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var principals: [PBPrincipal] = []
+    public var principals: [Principal] = []
     /// True if more pages follow.
     public var more: Bool = false
     /// The directory version at which the page was read.
@@ -627,7 +627,7 @@ public struct PBListPrincipalsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A team.
-public struct PBTeam: Hashable, Sendable, CallMessage {
+public struct Team: Hashable, Sendable, CallMessage {
     /// A unique name. Required.
     public var name: String = ""
     /// The display name.
@@ -649,11 +649,11 @@ public struct PBTeam: Hashable, Sendable, CallMessage {
 }
 
 /// Adds or replaces a team.
-public struct PBPutTeamRequest: Hashable, Sendable, CallMessage {
+public struct PutTeamRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The complete team. Required.
-    public var team: PBTeam = .init()
+    public var team: Team = .init()
     /// See PutPrincipalRequest.
     public var onlyNew: Bool = false
     /// See PutPrincipalRequest.
@@ -670,7 +670,7 @@ public struct PBPutTeamRequest: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        if let value: PBTeam = try reader.optional(2) { self.team = value }
+        if let value: Team = try reader.optional(2) { self.team = value }
         self.onlyNew = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
     }
@@ -679,9 +679,9 @@ public struct PBPutTeamRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of teams.
-public struct PBListTeamsResponse: Hashable, Sendable, CallMessage {
+public struct ListTeamsResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var teams: [PBTeam] = []
+    public var teams: [Team] = []
     /// True if more pages follow.
     public var more: Bool = false
     /// The directory version at which the page was read.
@@ -705,7 +705,7 @@ public struct PBListTeamsResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A queue.
-public struct PBQueue: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
         internal var team: String = ""
@@ -947,7 +947,7 @@ public struct PBQueue: Hashable, Sendable, CallMessage, CustomReflectable {
 }
 
 /// A text that staff send often.
-public struct PBReply: Hashable, Sendable, CallMessage {
+public struct SavedReply: Hashable, Sendable, CallMessage {
     /// A unique name, at most 256 bytes. Required.
     public var name: String = ""
     /// The text, at most 8,192 bytes. The placeholders `{customer}` and `{agent}` are replaced with
@@ -970,11 +970,11 @@ public struct PBReply: Hashable, Sendable, CallMessage {
 }
 
 /// Adds or replaces a canned reply.
-public struct PBPutReplyRequest: Hashable, Sendable, CallMessage {
+public struct PutReplyRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The complete reply. An empty text removes the reply. Required.
-    public var reply: PBReply = .init()
+    public var reply: SavedReply = .init()
 
     public init() {}
 
@@ -985,16 +985,16 @@ public struct PBPutReplyRequest: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        if let value: PBReply = try reader.optional(2) { self.reply = value }
+        if let value: SavedReply = try reader.optional(2) { self.reply = value }
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply"] }
 }
 
 /// A page of canned replies.
-public struct PBListRepliesResponse: Hashable, Sendable, CallMessage {
+public struct ListRepliesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var replies: [PBReply] = []
+    public var replies: [SavedReply] = []
     /// True if more pages follow.
     public var more: Bool = false
     /// The directory version at which the page was read.
@@ -1018,7 +1018,7 @@ public struct PBListRepliesResponse: Hashable, Sendable, CallMessage {
 }
 
 /// No options yet.
-public struct PBBoardRequest: Hashable, Sendable, CallMessage {
+public struct BoardRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -1029,11 +1029,11 @@ public struct PBBoardRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The coordinator's view of the agents' case loads and the waiting cases.
-public struct PBBoardResponse: Hashable, Sendable, CallMessage {
+public struct BoardResponse: Hashable, Sendable, CallMessage {
     /// All principals who may own cases, sorted by name.
-    public var agents: [PBBoardAgent] = []
+    public var agents: [BoardAgent] = []
     /// The waiting cases, grouped by queue. Queues without waiting cases are omitted.
-    public var lines: [PBBoardLine] = []
+    public var lines: [BoardLine] = []
 
     public init() {}
 
@@ -1051,7 +1051,7 @@ public struct PBBoardResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A principal who may own cases.
-public struct PBBoardAgent: Hashable, Sendable, CallMessage {
+public struct BoardAgent: Hashable, Sendable, CallMessage {
     /// The agent's name in the directory.
     public var name: String = ""
     /// Whether the agent is present and accepts new cases.
@@ -1081,7 +1081,7 @@ public struct PBBoardAgent: Hashable, Sendable, CallMessage {
 }
 
 /// A group of waiting cases that share a queue and the same eligible agents.
-public struct PBBoardLine: Hashable, Sendable, CallMessage {
+public struct BoardLine: Hashable, Sendable, CallMessage {
     /// The queue.
     public var queue: String = ""
     /// The team whose agents can take the cases. Empty if the cases wait for a supervisor.
@@ -1115,11 +1115,11 @@ public struct PBBoardLine: Hashable, Sendable, CallMessage {
 }
 
 /// Adds or replaces a queue.
-public struct PBPutQueueRequest: Hashable, Sendable, CallMessage {
+public struct PutQueueRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
     /// The complete queue. Required.
-    public var queue: PBQueue = .init()
+    public var queue: Queue = .init()
     /// See PutPrincipalRequest.
     public var onlyNew: Bool = false
     /// See PutPrincipalRequest.
@@ -1136,7 +1136,7 @@ public struct PBPutQueueRequest: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        if let value: PBQueue = try reader.optional(2) { self.queue = value }
+        if let value: Queue = try reader.optional(2) { self.queue = value }
         self.onlyNew = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
     }
@@ -1145,9 +1145,9 @@ public struct PBPutQueueRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A page of queues.
-public struct PBListQueuesResponse: Hashable, Sendable, CallMessage {
+public struct ListQueuesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
-    public var queues: [PBQueue] = []
+    public var queues: [Queue] = []
     /// True if more pages follow.
     public var more: Bool = false
     /// The directory version at which the page was read.
@@ -1171,7 +1171,7 @@ public struct PBListQueuesResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to issue a token.
-public struct PBIssueTokenRequest: Hashable, Sendable, CallMessage {
+public struct IssueTokenRequest: Hashable, Sendable, CallMessage {
     /// See CreateRequest. A repeated call returns the same token ID, but no secret.
     public var idempotencyKey: String = ""
     /// The token's owner. Required.
@@ -1202,7 +1202,7 @@ public struct PBIssueTokenRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A new token.
-public struct PBIssueTokenResponse: Hashable, Sendable, CallMessage {
+public struct IssueTokenResponse: Hashable, Sendable, CallMessage {
     /// The ID that identifies the token in lists.
     public var tokenID: String = ""
     /// The secret that the client sends. It is returned only once, because only its hash is stored.
@@ -1228,7 +1228,7 @@ public struct PBIssueTokenResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to start a session.
-public struct PBSignInRequest: Hashable, Sendable, CallMessage {
+public struct SignInRequest: Hashable, Sendable, CallMessage {
     /// A retry with the same key returns the same session, so a lost response does not waste a
     /// one-time sign-in token. Use at least 16 random bytes: anyone who has the used token and guesses
     /// this key can obtain the session.
@@ -1248,7 +1248,7 @@ public struct PBSignInRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A session.
-public struct PBSignInResponse: Hashable, Sendable, CallMessage {
+public struct SignInResponse: Hashable, Sendable, CallMessage {
     /// The session's token: the client sends it from now on.
     public var secret: String = ""
     /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
@@ -1271,7 +1271,7 @@ public struct PBSignInResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request to end the caller's session.
-public struct PBSignOutRequest: Hashable, Sendable, CallMessage {
+public struct SignOutRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
 
@@ -1289,7 +1289,7 @@ public struct PBSignOutRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A token, without its secret.
-public struct PBToken: Hashable, Sendable, CallMessage {
+public struct Token: Hashable, Sendable, CallMessage {
     /// The token's ID.
     public var tokenID: String = ""
     /// The token's owner.
@@ -1327,9 +1327,9 @@ public struct PBToken: Hashable, Sendable, CallMessage {
 }
 
 /// A page of tokens.
-public struct PBListTokensResponse: Hashable, Sendable, CallMessage {
+public struct ListTokensResponse: Hashable, Sendable, CallMessage {
     /// Sorted by id.
-    public var tokens: [PBToken] = []
+    public var tokens: [Token] = []
     /// True if more pages follow.
     public var more: Bool = false
     /// The directory version at which the page was read.
@@ -1354,27 +1354,27 @@ public struct PBListTokensResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Directory`.
 package enum DirectoryMethods {
-    package static let putPrincipal = ProtocolMethod<PBPutPrincipalRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutPrincipal")
-    package static let removePrincipal = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RemovePrincipal")
-    package static let listPrincipals = ProtocolMethod<PBListDirectoryRequest, PBListPrincipalsResponse>(path: "/casecluster.v1.Directory/ListPrincipals")
-    package static let setPresence = ProtocolMethod<PBSetPresenceRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/SetPresence")
-    package static let here = ProtocolMethod<PBHereRequest, PBHereResponse>(path: "/casecluster.v1.Directory/Here")
-    package static let me = ProtocolMethod<PBMeRequest, PBPrincipal>(path: "/casecluster.v1.Directory/Me")
-    package static let putTeam = ProtocolMethod<PBPutTeamRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutTeam")
-    package static let removeTeam = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveTeam")
-    package static let listTeams = ProtocolMethod<PBListDirectoryRequest, PBListTeamsResponse>(path: "/casecluster.v1.Directory/ListTeams")
-    package static let putQueue = ProtocolMethod<PBPutQueueRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutQueue")
-    package static let removeQueue = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveQueue")
-    package static let listQueues = ProtocolMethod<PBListDirectoryRequest, PBListQueuesResponse>(path: "/casecluster.v1.Directory/ListQueues")
-    package static let issueToken = ProtocolMethod<PBIssueTokenRequest, PBIssueTokenResponse>(path: "/casecluster.v1.Directory/IssueToken")
-    package static let putReply = ProtocolMethod<PBPutReplyRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/PutReply")
-    package static let listReplies = ProtocolMethod<PBListDirectoryRequest, PBListRepliesResponse>(path: "/casecluster.v1.Directory/ListReplies")
-    package static let board = ProtocolMethod<PBBoardRequest, PBBoardResponse>(path: "/casecluster.v1.Directory/Board")
-    package static let revokeToken = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
-    package static let signIn = ProtocolMethod<PBSignInRequest, PBSignInResponse>(path: "/casecluster.v1.Directory/SignIn")
-    package static let signOut = ProtocolMethod<PBSignOutRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/SignOut")
-    package static let listTokens = ProtocolMethod<PBListDirectoryRequest, PBListTokensResponse>(path: "/casecluster.v1.Directory/ListTokens")
-    package static let changes = ProtocolMethod<PBChangesRequest, PBChangesResponse>(path: "/casecluster.v1.Directory/Changes")
-    package static let verifyChanges = ProtocolMethod<PBVerifyChangesRequest, PBVerifyChangesResponse>(path: "/casecluster.v1.Directory/VerifyChanges")
-    package static let restore = ProtocolMethod<PBRestoreRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Directory/Restore")
+    package static let putPrincipal = ProtocolMethod<PutPrincipalRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutPrincipal")
+    package static let removePrincipal = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemovePrincipal")
+    package static let listPrincipals = ProtocolMethod<ListDirectoryRequest, ListPrincipalsResponse>(path: "/casecluster.v1.Directory/ListPrincipals")
+    package static let setPresence = ProtocolMethod<SetPresenceRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPresence")
+    package static let here = ProtocolMethod<HereRequest, HereResponse>(path: "/casecluster.v1.Directory/Here")
+    package static let me = ProtocolMethod<MeRequest, Principal>(path: "/casecluster.v1.Directory/Me")
+    package static let putTeam = ProtocolMethod<PutTeamRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutTeam")
+    package static let removeTeam = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveTeam")
+    package static let listTeams = ProtocolMethod<ListDirectoryRequest, ListTeamsResponse>(path: "/casecluster.v1.Directory/ListTeams")
+    package static let putQueue = ProtocolMethod<PutQueueRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutQueue")
+    package static let removeQueue = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveQueue")
+    package static let listQueues = ProtocolMethod<ListDirectoryRequest, ListQueuesResponse>(path: "/casecluster.v1.Directory/ListQueues")
+    package static let issueToken = ProtocolMethod<IssueTokenRequest, IssueTokenResponse>(path: "/casecluster.v1.Directory/IssueToken")
+    package static let putReply = ProtocolMethod<PutReplyRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutReply")
+    package static let listReplies = ProtocolMethod<ListDirectoryRequest, ListRepliesResponse>(path: "/casecluster.v1.Directory/ListReplies")
+    package static let board = ProtocolMethod<BoardRequest, BoardResponse>(path: "/casecluster.v1.Directory/Board")
+    package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
+    package static let signIn = ProtocolMethod<SignInRequest, SignInResponse>(path: "/casecluster.v1.Directory/SignIn")
+    package static let signOut = ProtocolMethod<SignOutRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SignOut")
+    package static let listTokens = ProtocolMethod<ListDirectoryRequest, ListTokensResponse>(path: "/casecluster.v1.Directory/ListTokens")
+    package static let changes = ProtocolMethod<ChangesRequest, ChangesResponse>(path: "/casecluster.v1.Directory/Changes")
+    package static let verifyChanges = ProtocolMethod<VerifyChangesRequest, VerifyChangesResponse>(path: "/casecluster.v1.Directory/VerifyChanges")
+    package static let restore = ProtocolMethod<RestoreRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/Restore")
 }

@@ -3,7 +3,7 @@
 import Primitives
 
 /// The outcome of submitting a mail, chat or call.
-public enum PBSubmitOutcome: UInt8, ProtoEnumeration {
+public enum SubmitOutcome: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// A case was created.
@@ -31,7 +31,7 @@ public enum PBSubmitOutcome: UInt8, ProtoEnumeration {
 }
 
 /// One incoming mail, chat or call, as raw bytes.
-public struct PBSubmitRequest: Hashable, Sendable, CallMessage {
+public struct SubmitRequest: Hashable, Sendable, CallMessage {
     public enum Contact: Hashable, Sendable {
         /// An RFC 5322 message of at most 36 MiB. If the message exceeds 4 MiB, its largest attachments
         /// are stored separately.
@@ -74,12 +74,12 @@ public struct PBSubmitRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of submitting a mail, chat or call.
-public struct PBSubmitResponse: Hashable, Sendable, CallMessage {
+public struct SubmitResponse: Hashable, Sendable, CallMessage {
     /// The case that the mail, chat or call belongs to. Empty if there is none.
     public var caseID: String = ""
     /// The outcome. A duplicate reports the original outcome, except that ATTACHED is reported as
     /// COMMENTED.
-    public var outcome: PBSubmitOutcome?
+    public var outcome: SubmitOutcome?
     /// True if the same message was accepted earlier, so this request changed nothing.
     public var duplicate: Bool = false
     /// The key that identifies the mail, chat or call, such as its Message-ID.
@@ -109,7 +109,7 @@ public struct PBSubmitResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Asks for refused mails.
-public struct PBRefusedRequest: Hashable, Sendable, CallMessage {
+public struct RefusedRequest: Hashable, Sendable, CallMessage {
     /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
     public var limit: UInt32 = 0
 
@@ -127,7 +127,7 @@ public struct PBRefusedRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A refused mail, for which no case was created.
-public struct PBRefusedMail: Hashable, Sendable, CallMessage {
+public struct RefusedMail: Hashable, Sendable, CallMessage {
     /// The arrival time, in milliseconds since 1970.
     public var at: Int64 = 0
     /// The address of the sending mail system. May be empty.
@@ -153,9 +153,9 @@ public struct PBRefusedMail: Hashable, Sendable, CallMessage {
 }
 
 /// Refused mails.
-public struct PBRefusedResponse: Hashable, Sendable, CallMessage {
+public struct RefusedResponse: Hashable, Sendable, CallMessage {
     /// The mails, newest first.
-    public var mails: [PBRefusedMail] = []
+    public var mails: [RefusedMail] = []
 
     public init() {}
 
@@ -172,6 +172,6 @@ public struct PBRefusedResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Intake`.
 package enum IntakeMethods {
-    package static let submit = ProtocolMethod<PBSubmitRequest, PBSubmitResponse>(path: "/casecluster.v1.Intake/Submit")
-    package static let refused = ProtocolMethod<PBRefusedRequest, PBRefusedResponse>(path: "/casecluster.v1.Intake/Refused")
+    package static let submit = ProtocolMethod<SubmitRequest, SubmitResponse>(path: "/casecluster.v1.Intake/Submit")
+    package static let refused = ProtocolMethod<RefusedRequest, RefusedResponse>(path: "/casecluster.v1.Intake/Refused")
 }

@@ -3,7 +3,7 @@
 import Primitives
 
 /// A connected mailbox.
-public struct PBMailbox: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var address: String = ""
         internal var queue: String = ""
@@ -17,7 +17,7 @@ public struct PBMailbox: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var smtpUser: String = ""
         internal var usesRelay: Bool = false
         internal var imports: String = ""
-        internal var inbox: PBInboxCounts = .init()
+        internal var inbox: InboxCounts = .init()
 
         internal init() {}
 
@@ -50,7 +50,7 @@ public struct PBMailbox: Hashable, Sendable, CallMessage, CustomReflectable {
             self.smtpUser = try reader.plain(10)
             self.usesRelay = try reader.plain(11)
             self.imports = try reader.plain(12)
-            if let value: PBInboxCounts = try reader.optional(13) { self.inbox = value }
+            if let value: InboxCounts = try reader.optional(13) { self.inbox = value }
         }
     }
 
@@ -126,7 +126,7 @@ public struct PBMailbox: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The emails that were in the inbox at the first connection. All zero if none was left out.
     /// Output only.
-    public var inbox: PBInboxCounts {
+    public var inbox: InboxCounts {
         get { box.value.inbox }
         _modify { Box.makeUnique(&box); yield &box.value.inbox }
     }
@@ -146,7 +146,7 @@ public struct PBMailbox: Hashable, Sendable, CallMessage, CustomReflectable {
 }
 
 /// The number of emails that each value of `Mailbox.imports` selects.
-public struct PBInboxCounts: Hashable, Sendable, CallMessage {
+public struct InboxCounts: Hashable, Sendable, CallMessage {
     /// All emails in the inbox.
     public var all: UInt32 = 0
     /// The unread ones.
@@ -172,7 +172,7 @@ public struct PBInboxCounts: Hashable, Sendable, CallMessage {
 }
 
 /// The admin's choice about the emails that were in an inbox when it was connected.
-public struct PBImportMailboxRequest: Hashable, Sendable, CallMessage {
+public struct ImportMailboxRequest: Hashable, Sendable, CallMessage {
     /// The mailbox. Required.
     public var address: String = ""
     /// See `Mailbox.imports`. Required.
@@ -194,7 +194,7 @@ public struct PBImportMailboxRequest: Hashable, Sendable, CallMessage {
 }
 
 /// An OAuth 2 provider, and the application that the admin registered there.
-public struct PBMailProvider: Hashable, Sendable, CallMessage {
+public struct MailProvider: Hashable, Sendable, CallMessage {
     /// The provider's name. Required. `google` and `microsoft` are predefined and need only a client
     /// ID and secret.
     public var name: String = ""
@@ -237,7 +237,7 @@ public struct PBMailProvider: Hashable, Sendable, CallMessage {
 }
 
 /// Has no fields.
-public struct PBListMailboxesRequest: Hashable, Sendable, CallMessage {
+public struct ListMailboxesRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
@@ -248,11 +248,11 @@ public struct PBListMailboxesRequest: Hashable, Sendable, CallMessage {
 }
 
 /// All mailboxes and providers.
-public struct PBListMailboxesResponse: Hashable, Sendable, CallMessage {
+public struct ListMailboxesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by address; at most 50.
-    public var mailboxes: [PBMailbox] = []
+    public var mailboxes: [Mailbox] = []
     /// Sorted by name.
-    public var providers: [PBMailProvider] = []
+    public var providers: [MailProvider] = []
 
     public init() {}
 
@@ -270,9 +270,9 @@ public struct PBListMailboxesResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A mailbox to connect.
-public struct PBPutMailboxRequest: Hashable, Sendable, CallMessage {
+public struct PutMailboxRequest: Hashable, Sendable, CallMessage {
     /// The mailbox's settings. Required.
-    public var mailbox: PBMailbox = .init()
+    public var mailbox: Mailbox = .init()
     /// The mailbox's password. Required unless the mailbox uses an OAuth provider.
     public var password: String = ""
     /// The URL to which the OAuth provider redirects the browser after sign-in. Used only with OAuth.
@@ -290,7 +290,7 @@ public struct PBPutMailboxRequest: Hashable, Sendable, CallMessage {
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBMailbox = try reader.optional(1) { self.mailbox = value }
+        if let value: Mailbox = try reader.optional(1) { self.mailbox = value }
         self.password = try reader.plain(2)
         self.redirectUri = try reader.plain(3)
         self.smtpPassword = try reader.plain(4)
@@ -300,11 +300,11 @@ public struct PBPutMailboxRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The result of connecting a mailbox. It says whether an OAuth sign-in is still needed.
-public struct PBPutMailboxResponse: Hashable, Sendable, CallMessage {
+public struct PutMailboxResponse: Hashable, Sendable, CallMessage {
     /// The address at which the admin signs in; empty once the mailbox is connected.
     public var authorizeURL: String = ""
     /// The emails in the inbox, if the mailbox was connected for the first time.
-    public var inbox: PBInboxCounts = .init()
+    public var inbox: InboxCounts = .init()
 
     public init() {}
 
@@ -315,14 +315,14 @@ public struct PBPutMailboxResponse: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.authorizeURL = try reader.plain(1)
-        if let value: PBInboxCounts = try reader.optional(2) { self.inbox = value }
+        if let value: InboxCounts = try reader.optional(2) { self.inbox = value }
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "authorize_url", 2: "inbox"] }
 }
 
 /// The parameters that the provider added to the redirect address.
-public struct PBAuthorizeRequest: Hashable, Sendable, CallMessage {
+public struct AuthorizeRequest: Hashable, Sendable, CallMessage {
     /// The authorization code.
     public var code: String = ""
     /// The OAuth `state` parameter. It is valid for 15 minutes after the `Put` call.
@@ -344,9 +344,9 @@ public struct PBAuthorizeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A provider to store.
-public struct PBPutProviderRequest: Hashable, Sendable, CallMessage {
+public struct PutProviderRequest: Hashable, Sendable, CallMessage {
     /// The provider's settings. Required.
-    public var provider: PBMailProvider = .init()
+    public var provider: MailProvider = .init()
     /// The application's secret.
     public var clientSecret: String = ""
 
@@ -358,7 +358,7 @@ public struct PBPutProviderRequest: Hashable, Sendable, CallMessage {
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBMailProvider = try reader.optional(1) { self.provider = value }
+        if let value: MailProvider = try reader.optional(1) { self.provider = value }
         self.clientSecret = try reader.plain(2)
     }
 
@@ -366,7 +366,7 @@ public struct PBPutProviderRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A request to send a test mail from a mailbox to itself. The mail creates a case when it arrives.
-public struct PBTestMailboxRequest: Hashable, Sendable, CallMessage {
+public struct TestMailboxRequest: Hashable, Sendable, CallMessage {
     /// The mailbox. Required.
     public var address: String = ""
     /// The address to use as the customer of the resulting case. An agent's reply is sent there.
@@ -393,9 +393,9 @@ public struct PBTestMailboxRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The progress of a test mail.
-public struct PBTestMailboxResponse: Hashable, Sendable, CallMessage {
+public struct TestMailboxResponse: Hashable, Sendable, CallMessage {
     /// The steps that have succeeded, in order.
-    public var steps: [PBTestStep] = []
+    public var steps: [TestStep] = []
     /// Why the next step failed; empty if none did.
     public var problem: String = ""
     /// The test has ended.
@@ -419,7 +419,7 @@ public struct PBTestMailboxResponse: Hashable, Sendable, CallMessage {
 }
 
 /// One step of a test mail.
-public struct PBTestStep: Hashable, Sendable, CallMessage {
+public struct TestStep: Hashable, Sendable, CallMessage {
     /// The step's name: `signed-in`, `sent`, `arrived`, `tags`, `no-tags` or `case`.
     public var name: String = ""
     /// Time since the test began.
@@ -442,11 +442,11 @@ public struct PBTestStep: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Mailboxes`.
 package enum MailboxesMethods {
-    package static let list = ProtocolMethod<PBListMailboxesRequest, PBListMailboxesResponse>(path: "/casecluster.v1.Mailboxes/List")
-    package static let put = ProtocolMethod<PBPutMailboxRequest, PBPutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Put")
-    package static let authorize = ProtocolMethod<PBAuthorizeRequest, PBPutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Authorize")
-    package static let chooseImports = ProtocolMethod<PBImportMailboxRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/ChooseImports")
-    package static let remove = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/Remove")
-    package static let putProvider = ProtocolMethod<PBPutProviderRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/PutProvider")
-    package static let test = ProtocolMethod<PBTestMailboxRequest, PBTestMailboxResponse>(path: "/casecluster.v1.Mailboxes/Test")
+    package static let list = ProtocolMethod<ListMailboxesRequest, ListMailboxesResponse>(path: "/casecluster.v1.Mailboxes/List")
+    package static let put = ProtocolMethod<PutMailboxRequest, PutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Put")
+    package static let authorize = ProtocolMethod<AuthorizeRequest, PutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Authorize")
+    package static let chooseImports = ProtocolMethod<ImportMailboxRequest, DirectoryReceipt>(path: "/casecluster.v1.Mailboxes/ChooseImports")
+    package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Mailboxes/Remove")
+    package static let putProvider = ProtocolMethod<PutProviderRequest, DirectoryReceipt>(path: "/casecluster.v1.Mailboxes/PutProvider")
+    package static let test = ProtocolMethod<TestMailboxRequest, TestMailboxResponse>(path: "/casecluster.v1.Mailboxes/Test")
 }

@@ -104,7 +104,7 @@ public enum Priority: UInt8, ProtoEnumeration {
 }
 
 /// The channel through which a customer's message arrived.
-public enum Channel: UInt8, ProtoEnumeration {
+public enum CaseChannel: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// E-mail.
@@ -194,7 +194,7 @@ public enum HelpReason: UInt8, ProtoEnumeration {
 }
 
 /// The kind of a history entry.
-public enum PBEntryKind: UInt8, ProtoEnumeration {
+public enum EntryKind: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
     /// The case was created. The text is the first message.
@@ -325,7 +325,7 @@ public struct Requester: Hashable, Sendable, ProtoMessage {
 }
 
 /// A link to another case.
-public struct PBCaseLink: Hashable, Sendable, CallMessage {
+public struct CaseLink: Hashable, Sendable, CallMessage {
     /// The relation between the cases.
     public var kind: LinkKind?
     /// The other case's id, 13 characters.
@@ -438,7 +438,7 @@ public enum EscalationTarget: Hashable, Sendable, ProtoMessage {
 }
 
 /// The external party that a pending case waits for.
-public struct PBExternalWait: Hashable, Sendable, CallMessage {
+public struct ExternalWait: Hashable, Sendable, CallMessage {
     /// Identifies the external party, by address if one is known.
     public var party: String = ""
     /// The reason for waiting. Shown to staff only.
@@ -563,14 +563,14 @@ public struct Review: Hashable, Sendable, ProtoMessage {
 }
 
 /// One case, without its history.
-public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var id: String = ""
         internal var version: UInt64 = 0
         internal var status: CaseStatus?
         internal var title: String = ""
         internal var requester: Requester = .init()
-        internal var channel: Channel?
+        internal var channel: CaseChannel?
         internal var channelInfo: [NamedValue] = []
         internal var createdAt: Int64 = 0
         internal var updatedAt: Int64 = 0
@@ -580,10 +580,10 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var priority: Priority?
         internal var tags: [String] = []
         internal var fields: [NamedValue] = []
-        internal var links: [PBCaseLink] = []
+        internal var links: [CaseLink] = []
         internal var escalation: Escalation?
         internal var parkedReason: String = ""
-        internal var externalWait: PBExternalWait?
+        internal var externalWait: ExternalWait?
         internal var resolvedAt: Int64 = 0
         internal var dueAt: Int64 = 0
         internal var closedAt: Int64 = 0
@@ -592,8 +592,8 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var survey: Survey?
         internal var entryCount: UInt64 = 0
         internal var firstResponseAt: Int64 = 0
-        internal var deliveries: [PBDelivery] = []
-        internal var lastMessage: PBLastMessage?
+        internal var deliveries: [PendingDelivery] = []
+        internal var lastMessage: LastMessage?
         internal var actions: [String] = []
         internal var answersTo: String = ""
         internal var noWay: Bool = false
@@ -603,8 +603,8 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var solutionDue: Int64 = 0
         internal var queuedAt: Int64 = 0
         internal var turn: UInt32 = 0
-        internal var helpCalls: [PBHelpCall] = []
-        internal var draft: PBDraft?
+        internal var helpCalls: [SupervisorAlert] = []
+        internal var draft: Draft?
         internal var isOutline: Bool = false
         internal var noAnswer: Bool = false
         internal var silenceSolves: Bool = false
@@ -745,7 +745,7 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.requester }
     }
     /// The channel of the first contact.
-    public var channel: Channel? {
+    public var channel: CaseChannel? {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
     }
@@ -795,7 +795,7 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
     /// Links to other cases, in creation order.
-    public var links: [PBCaseLink] {
+    public var links: [CaseLink] {
         get { box.value.links }
         _modify { Box.makeUnique(&box); yield &box.value.links }
     }
@@ -810,7 +810,7 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.parkedReason }
     }
     /// The external party that the case waits for, if any. Staff only.
-    public var externalWait: PBExternalWait? {
+    public var externalWait: ExternalWait? {
         get { box.value.externalWait }
         _modify { Box.makeUnique(&box); yield &box.value.externalWait }
     }
@@ -857,12 +857,12 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.firstResponseAt }
     }
     /// The replies that await mail delivery. Returned only by Get. Staff only.
-    public var deliveries: [PBDelivery] {
+    public var deliveries: [PendingDelivery] {
         get { box.value.deliveries }
         _modify { Box.makeUnique(&box); yield &box.value.deliveries }
     }
     /// The last public message. Staff only.
-    public var lastMessage: PBLastMessage? {
+    public var lastMessage: LastMessage? {
         get { box.value.lastMessage }
         _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
     }
@@ -921,13 +921,13 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The active alerts to supervisors, oldest first. An alert ends when the awaited reply or
     /// solution is sent, or when a supervisor dismisses it. Staff only.
-    public var helpCalls: [PBHelpCall] {
+    public var helpCalls: [SupervisorAlert] {
         get { box.value.helpCalls }
         _modify { Box.makeUnique(&box); yield &box.value.helpCalls }
     }
     /// An AI agent's latest draft, if any. It is cleared when a reply is sent. Returned only by Get.
     /// Staff only.
-    public var draft: PBDraft? {
+    public var draft: Draft? {
         get { box.value.draft }
         _modify { Box.makeUnique(&box); yield &box.value.draft }
     }
@@ -988,7 +988,7 @@ public struct PBCase: Hashable, Sendable, CallMessage, CustomReflectable {
 }
 
 /// An automatic alert that asks supervisors to help with a case.
-public struct PBHelpCall: Hashable, Sendable, CallMessage {
+public struct SupervisorAlert: Hashable, Sendable, CallMessage {
     /// The reason for the alert.
     public var reason: HelpReason?
     /// The time at which the alert was raised.
@@ -1010,7 +1010,7 @@ public struct PBHelpCall: Hashable, Sendable, CallMessage {
 }
 
 /// An AI agent's draft of an answer.
-public struct PBDraft: Hashable, Sendable, CallMessage {
+public struct Draft: Hashable, Sendable, CallMessage {
     /// The suggested reply.
     public var text: String = ""
     /// The principal who wrote the draft.
@@ -1036,7 +1036,7 @@ public struct PBDraft: Hashable, Sendable, CallMessage {
 }
 
 /// The last public message of a case.
-public struct PBLastMessage: Hashable, Sendable, CallMessage {
+public struct LastMessage: Hashable, Sendable, CallMessage {
     /// The start of the message, as one line of at most 160 bytes.
     public var text: String = ""
     /// The author, usually as a principal name. A third party appears by mail address, and staff in a
@@ -1071,7 +1071,7 @@ public struct PBLastMessage: Hashable, Sendable, CallMessage {
 }
 
 /// A mail to the customer that has not been delivered yet.
-public struct PBDelivery: Hashable, Sendable, CallMessage {
+public struct PendingDelivery: Hashable, Sendable, CallMessage {
     /// The number of the history entry being mailed.
     public var number: UInt64 = 0
     /// The number of delivery attempts so far.
@@ -1163,11 +1163,11 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
 }
 
 /// One item of a case's history.
-public struct PBEntry: Hashable, Sendable, CallMessage, CustomReflectable {
+public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var number: UInt64 = 0
         internal var version: UInt64 = 0
-        internal var kind: PBEntryKind?
+        internal var kind: EntryKind?
         internal var at: Int64 = 0
         internal var actor: String = ""
         internal var role: Role?
@@ -1182,7 +1182,7 @@ public struct PBEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var hasRaw: Bool = false
         internal var actorName: String = ""
         internal var linkSentTo: String = ""
-        internal var chat: [PBChatLine] = []
+        internal var chat: [ChatLine] = []
         internal var html: String = ""
         internal var arrivedAt: Int64 = 0
 
@@ -1249,7 +1249,7 @@ public struct PBEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
     /// The kind of entry.
-    public var kind: PBEntryKind? {
+    public var kind: EntryKind? {
         get { box.value.kind }
         _modify { Box.makeUnique(&box); yield &box.value.kind }
     }
@@ -1327,7 +1327,7 @@ public struct PBEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.linkSentTo }
     }
     /// The individual lines of a chat. `text` holds the same chat as a transcript.
-    public var chat: [PBChatLine] {
+    public var chat: [ChatLine] {
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
@@ -1358,7 +1358,7 @@ public struct PBEntry: Hashable, Sendable, CallMessage, CustomReflectable {
 }
 
 /// A line of a chat.
-public struct PBChatLine: Hashable, Sendable, CallMessage {
+public struct ChatLine: Hashable, Sendable, CallMessage {
     /// The time of the line.
     public var at: Int64 = 0
     /// The speaker's name in the chat.
@@ -1388,7 +1388,7 @@ public struct PBChatLine: Hashable, Sendable, CallMessage {
 }
 
 /// The result of an accepted command.
-public struct PBReceipt: Hashable, Sendable, CallMessage {
+public struct Receipt: Hashable, Sendable, CallMessage {
     /// The case.
     public var caseID: String = ""
     /// The case's version after the command.
@@ -1427,7 +1427,7 @@ public struct PBReceipt: Hashable, Sendable, CallMessage {
 
 /// Details of a failed call. The server sends them in the gRPC trailer `casecluster-error-bin`, in
 /// addition to grpc-status and grpc-message.
-public struct PBErrorDetail: Hashable, Sendable, CallMessage {
+public struct ErrorDetail: Hashable, Sendable, CallMessage {
     /// A stable error identifier, such as wrong-status, stale-version, key-reused or not-leader.
     public var kind: String = ""
     /// The field or action that the error refers to, or empty.

@@ -139,7 +139,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Changes settings atomically. An empty value restores the default.
     case setSettings([NamedValue])
     /// Adds or replaces a team.
-    case putTeam(Team)
+    case putTeam(TeamRecord)
     /// Removes a team that nothing refers to.
     case removeTeam(TeamID)
     /// Adds or replaces a queue.
@@ -185,12 +185,12 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Reports the highest cluster version that a member supports.
     case reportVersion(NodeID, known: ClusterVersion)
     /// Adds or replaces a mailbox, and adds the mailbox's address to its queue.
-    case putMailbox(Mailbox, queue: QueueID)
+    case putMailbox(MailboxRecord, queue: QueueID)
     case removeMailbox(String)
     /// Stores a mailbox's renewed token, error or test result. Has no effect if the mailbox has
     /// changed since the node read it as `old`.
-    case updateMailbox(old: Mailbox, new: Mailbox)
-    case putProvider(MailProvider)
+    case updateMailbox(old: MailboxRecord, new: MailboxRecord)
+    case putProvider(MailProviderRecord)
     /// Drains a node for maintenance, which moves leadership and clients away from it, or ends the
     /// drain. Only one node is drained at a time.
     case drainMember(NodeID, isDrained: Bool)

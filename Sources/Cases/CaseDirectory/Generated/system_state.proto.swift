@@ -11,7 +11,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case member(MemberRecord)
     case shard(ShardPlacement)
     case settings(ClusterSettings)
-    case team(Team)
+    case team(TeamRecord)
     case queue(WorkQueue)
     case principal(DirectoryEntry)
     case presence(PresenceRecord)
@@ -23,9 +23,9 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case formerName(PrincipalID)
     case reply(CannedReply)
     /// A directory change. It is kept only in the store, not in the in-memory state.
-    case change(DirectoryChange)
-    case mailbox(Mailbox)
-    case provider(MailProvider)
+    case change(DirectoryChangeRecord)
+    case mailbox(MailboxRecord)
+    case provider(MailProviderRecord)
     case backup(BackupRecord)
     case restoration(Restoration)
 
@@ -216,7 +216,7 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         directoryVersion: UInt64 = 0,
         mapVersion: UInt64 = 0,
         changes: UInt64 = 0,
-        lastChange: SHA256Digest = DirectoryChange.root
+        lastChange: SHA256Digest = DirectoryChangeRecord.root
     ) {
         self.now = now
         self.epoch = epoch
@@ -444,7 +444,7 @@ package struct ShardPlacement: Hashable, Sendable, ProtoMessage {
 }
 
 /// A group of people who handle cases together.
-package struct Team: Hashable, Sendable, ProtoMessage {
+package struct TeamRecord: Hashable, Sendable, ProtoMessage {
     /// The name that identifies the team in commands.
     package var id: TeamID
     /// The display name. May be empty.
@@ -1032,7 +1032,7 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
 /// The records are kept only on disk. The in-memory state holds their count and the last hash
 /// (`SystemMeta`). A record about a customer omits the name and contents, so that the customer's
 /// data can be erased.
-package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
+package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
     /// The kind of entry that was changed. The numbers are those of its row in `SystemRecord`.
     package enum Subject: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
@@ -1084,7 +1084,7 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
     package var role: Role
     /// The author's network address.
     package var origin: String
-    package var subject: DirectoryChange.Subject
+    package var subject: DirectoryChangeRecord.Subject
     /// The name of the changed entry. Empty for settings and for customer data.
     package var name: String
     /// True if the change removed the entry.
@@ -1102,7 +1102,7 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
         by: PrincipalID,
         role: Role,
         origin: String = "",
-        subject: DirectoryChange.Subject,
+        subject: DirectoryChangeRecord.Subject,
         name: String = "",
         isRemoval: Bool = false,
         before: [UInt8]? = nil,
@@ -1570,7 +1570,7 @@ package struct SettingValues: Hashable, Sendable, ProtoMessage {
 
 /// A connected mailbox. Its mail goes to the queue that lists its address as a recipient. See
 /// `v1.Mailbox` for the fields.
-package struct Mailbox: Hashable, Sendable, ProtoMessage, CustomReflectable {
+package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var address: String
         internal var imap: String
@@ -1949,7 +1949,7 @@ package struct BegunMail: Hashable, Sendable, ProtoMessage {
 }
 
 /// An OAuth provider; `v1.MailProvider` explains the fields.
-package struct MailProvider: Hashable, Sendable, ProtoMessage {
+package struct MailProviderRecord: Hashable, Sendable, ProtoMessage {
     package var name: String
     package var authorizeURL: String
     package var tokenURL: String

@@ -30,7 +30,7 @@ extension DirectoryItem {
 /// The constants of one kind of ``DirectoryItem``.
 package struct DirectoryKind: Sendable {
     /// Identifies the kind in the audit log and in the keys of stored rows.
-    let subject: DirectoryChange.Subject
+    let subject: DirectoryChangeRecord.Subject
     /// The field that a refusal names if an item is missing or in use.
     let nameField: String
     /// The field that a refusal names if there would be more than `countMax` items.
@@ -50,13 +50,13 @@ enum DirectoryEdit {
     init?(_ command: SystemCommand) {
         switch command {
         case .putTeam(let team): self = .put(team)
-        case .removeTeam(let id): self = .remove(Team.self, id.rawValue)
+        case .removeTeam(let id): self = .remove(TeamRecord.self, id.rawValue)
         case .putQueue(let queue): self = .put(queue)
         case .removeQueue(let id): self = .remove(WorkQueue.self, id.rawValue)
         case .putPrincipal(let entry): self = .put(entry)
         case .removePrincipal(let id): self = .remove(DirectoryEntry.self, id.rawValue)
         case .putMailbox(let mailbox, _): self = .put(mailbox)
-        case .removeMailbox(let address): self = .remove(Mailbox.self, address)
+        case .removeMailbox(let address): self = .remove(MailboxRecord.self, address)
         case .putProvider(let provider): self = .put(provider)
         case .putReply(let reply): self = .put(reply)
         default: return nil

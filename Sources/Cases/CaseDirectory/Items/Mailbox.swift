@@ -1,7 +1,7 @@
 import CaseModel
 import Primitives
 
-extension Mailbox: DirectoryItem {
+extension MailboxRecord: DirectoryItem {
     package static let kind = DirectoryKind(
         subject: .mailbox,
         nameField: "address",
@@ -24,7 +24,7 @@ extension Mailbox: DirectoryItem {
     }
 }
 
-extension MailProvider: DirectoryItem {
+extension MailProviderRecord: DirectoryItem {
     package static let kind = DirectoryKind(
         subject: .provider,
         nameField: "name",
@@ -50,7 +50,7 @@ extension MailProvider: DirectoryItem {
     /// application. A release may safely change this list, because applying log entries never reads
     /// it.
     static let predefined = [
-        MailProvider(
+        MailProviderRecord(
             name: "google",
             authorizeURL:
                 "https://accounts.google.com/o/oauth2/v2/auth?access_type=offline&prompt=consent",
@@ -59,7 +59,7 @@ extension MailProvider: DirectoryItem {
             imap: "imaps://imap.gmail.com",
             smtp: "smtps://smtp.gmail.com"
         ),
-        MailProvider(
+        MailProviderRecord(
             name: "microsoft",
             authorizeURL: "https://login.microsoftonline.com/common/oauth2/v2.0/authorize",
             tokenURL: "https://login.microsoftonline.com/common/oauth2/v2.0/token",
@@ -72,14 +72,15 @@ extension MailProvider: DirectoryItem {
 }
 
 extension SystemState {
-    package var mailboxes: [Mailbox] { mailboxTable.sorted }
+    package var mailboxes: [MailboxRecord] { mailboxTable.sorted }
 
-    package func mailbox(_ address: String) -> Mailbox? { mailboxTable[TextKey(address)] }
+    package func mailbox(_ address: String) -> MailboxRecord? { mailboxTable[TextKey(address)] }
 
     /// Stored and predefined providers, sorted by name.
-    package var mailProviders: [MailProvider] {
+    package var mailProviders: [MailProviderRecord] {
         (providerTable.sorted
-            + MailProvider.predefined.filter { providerTable[TextKey($0.name)] == nil }).sorted {
+            + MailProviderRecord.predefined.filter { providerTable[TextKey($0.name)] == nil })
+            .sorted {
                 $0.name < $1.name
             }
     }
@@ -89,7 +90,7 @@ extension SystemState {
         queueFacts(forRecipients: [address], channel: .email)?.id ?? settings.defaultQueue
     }
 
-    mutating func put(_ mailbox: Mailbox, for id: QueueID) throws(SystemRefusal) -> String {
+    mutating func put(_ mailbox: MailboxRecord, for id: QueueID) throws(SystemRefusal) -> String {
         guard let uri = ContactURI.mail(mailbox.address) else {
             throw .invalid(field: "address", reason: "is not a mail address")
         }
@@ -112,7 +113,10 @@ extension SystemState {
         return mailbox.address
     }
 
-    mutating func update(_ old: Mailbox, to new: Mailbox) throws(SystemRefusal) -> String {
+    mutating func update(
+        _ old: MailboxRecord,
+        to new: MailboxRecord
+    ) throws(SystemRefusal) -> String {
         var (old, new) = (old, new)
         // The reader changes `begun` for each email. That must not defeat other nodes' updates.
         if old.begun == new.begun, let begun = mailbox(new.address)?.begun {

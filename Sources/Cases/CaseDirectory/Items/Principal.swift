@@ -37,7 +37,7 @@ extension DirectoryEntry: DirectoryItem {
         }
         teams = try state.references(
             teams.map(\.rawValue),
-            to: Team.self,
+            to: TeamRecord.self,
             max: SystemLimits.teamsPerPrincipalMax,
             field: "principal.teams"
         ).map { TeamID($0) }

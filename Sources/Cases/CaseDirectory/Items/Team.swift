@@ -1,7 +1,7 @@
 import CaseModel
 import Primitives
 
-extension Team: DirectoryItem {
+extension TeamRecord: DirectoryItem {
     package static let kind = DirectoryKind(
         subject: .team,
         nameField: "team.id",

@@ -1,7 +1,7 @@
 import CaseModel
 import Primitives
 
-extension DirectoryChange {
+extension DirectoryChangeRecord {
     /// This change's hash, which the next change stores in `previous`. It equals the hash of the
     /// stored row, because a change always encodes to the same bytes.
     package var hash: SHA256Digest { SHA256Digest(hashing: encodedBytes) }
@@ -13,7 +13,7 @@ extension DirectoryChange {
     /// if the chain is intact. `count` and `head` are the newest change's number and hash, from
     /// `SystemState.lastChange`.
     package static func firstBroken(
-        in changes: [DirectoryChange],
+        in changes: [DirectoryChangeRecord],
         count: UInt64,
         head: SHA256Digest
     ) -> UInt64? {
@@ -29,7 +29,7 @@ extension DirectoryChange {
     }
 }
 
-extension DirectoryChange {
+extension DirectoryChangeRecord {
     /// The `RecordKind` of the stored rows that hold directory changes.
     package static let recordKind = RecordKind.change.rawValue
     package static func recordKey(_ number: UInt64) -> String {
@@ -59,7 +59,7 @@ extension DirectoryChange {
 
 /// A row as the audit log keeps it, such as a team or queue.
 struct AuditedRow {
-    let subject: DirectoryChange.Subject
+    let subject: DirectoryChangeRecord.Subject
     let name: String
     /// Nil if there is no such row.
     let record: SystemRecord?
@@ -112,7 +112,7 @@ extension SystemState {
         // after the change, because the change may turn a customer into staff or the reverse.
         let sides = [row.record, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }
         let isStaffs = sides.contains { $0 != nil }
-        let change = DirectoryChange(
+        let change = DirectoryChangeRecord(
             number: meta.changes + 1,
             at: meta.now,
             by: by,

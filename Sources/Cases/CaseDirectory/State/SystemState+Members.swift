@@ -23,7 +23,7 @@ extension SystemState {
         meta.epoch = Epoch(incarnation: founding.incarnation, term: .zero)
         place(founders: founding.members, of: identity)
         store(.settings(settings))
-        store(.team(Team(id: TeamID(Self.defaultID))))
+        store(.team(TeamRecord(id: TeamID(Self.defaultID))))
         store(.queue(WorkQueue(id: QueueID(Self.defaultID), team: TeamID(Self.defaultID))))
         store(.principal(DirectoryEntry(id: founding.admin, role: .admin)))
         store(.token(accessToken(token, role: .admin)))

@@ -35,7 +35,7 @@ extension SystemState {
     // MARK: Directory
 
     /// All teams, sorted by id.
-    package var teams: [Team] { teamTable.sorted }
+    package var teams: [TeamRecord] { teamTable.sorted }
     /// All queues, sorted by id.
     package var queues: [WorkQueue] { queueTable.sorted }
     /// All principals, sorted by id.
@@ -44,7 +44,7 @@ extension SystemState {
     package var owners: [DirectoryEntry] { principalTable.sorted { $0.role.mayOwn } }
     /// All tokens, including expired and revoked ones, sorted by id.
     package var tokens: [AccessToken] { tokenTable.sorted }
-    package func team(_ id: TeamID) -> Team? { teamTable[TextKey(id.rawValue)] }
+    package func team(_ id: TeamID) -> TeamRecord? { teamTable[TextKey(id.rawValue)] }
     package func queue(_ id: QueueID) -> WorkQueue? { queueTable[TextKey(id.rawValue)] }
     package func token(_ id: String) -> AccessToken? { tokenTable[TextKey(id)] }
 
@@ -173,14 +173,17 @@ extension SystemState {
     ///     channel.
     ///   - channel: determines how the recipients are parsed.
     /// - Returns: nil only before the cluster is bootstrapped.
-    package func queueFacts(forRecipients recipients: [String], channel: Channel) -> QueueFacts? {
+    package func queueFacts(forRecipients recipients: [String], channel: CaseChannel) -> QueueFacts?
+    {
         allQueueFacts(forRecipients: recipients, channel: channel).first
             ?? queueFacts(settings.defaultQueue)
     }
 
     /// Returns the queues of all matching recipients, in order and without duplicates.
-    package func allQueueFacts(forRecipients recipients: [String], channel: Channel) -> [QueueFacts]
-    {
+    package func allQueueFacts(
+        forRecipients recipients: [String],
+        channel: CaseChannel
+    ) -> [QueueFacts] {
         var found: [QueueFacts] = []
         for recipient in recipients {
             if let uri = ContactURI.recipient(recipient, on: channel),

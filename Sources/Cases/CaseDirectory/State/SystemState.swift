@@ -23,14 +23,14 @@ package struct SystemState: Sendable, Equatable {
     package internal(set) var restoration: Restoration?
 
     var memberTable = Table<NodeID, MemberRecord>()
-    var teamTable = Table<TextKey, Team>()
+    var teamTable = Table<TextKey, TeamRecord>()
     var queueTable = Table<TextKey, WorkQueue>()
     var principalTable = Table<TextKey, DirectoryEntry>()
     var presenceTable = Table<TextKey, PresenceRecord>()
     var tokenTable = Table<TextKey, AccessToken>()
     var noticeTable = Table<TextKey, OwnerNotice>()
-    var mailboxTable = Table<TextKey, Mailbox>()
-    var providerTable = Table<TextKey, MailProvider>()
+    var mailboxTable = Table<TextKey, MailboxRecord>()
+    var providerTable = Table<TextKey, MailProviderRecord>()
     var replyTable = Table<TextKey, CannedReply>()
     var results = ResultMemory()
     /// The ids of removed principals.

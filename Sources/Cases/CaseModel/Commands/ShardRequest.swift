@@ -115,7 +115,7 @@ package enum RefusedMailListing: Hashable, Sendable {
 }
 
 extension ShardRequest<RefusedMailListing> {
-    package static func refuseMail(key: String, _ mail: RefusedMail) -> Self {
+    package static func refuseMail(key: String, _ mail: RefusedMailRecord) -> Self {
         Self(counting: .refuseMail(key: key, mail)) { $0.count == 0 ? .duplicate : .added }
     }
 }

@@ -74,7 +74,7 @@ package enum ContactURI {
 
     /// Returns the URI of a recipient. Depending on the channel, `text` is a mail address, a phone
     /// number or a widget name.
-    package static func recipient(_ text: String, on channel: Channel) -> String? {
+    package static func recipient(_ text: String, on channel: CaseChannel) -> String? {
         switch channel {
         case .email: mail(stripped("mailto:", text).map { unpercented($0) ?? $0 } ?? text)
         case .call: phone(text)

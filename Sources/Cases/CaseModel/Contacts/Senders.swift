@@ -105,7 +105,7 @@ extension CaseCommand {
             channel: channel,
             firstMessage: first,
             queue: queue,
-            links: [CaseLink(kind: .relatedTo, other: record.id)]
+            links: [CaseLinkRecord(kind: .relatedTo, other: record.id)]
         )
         return CaseCommand(
             actor: Actor(

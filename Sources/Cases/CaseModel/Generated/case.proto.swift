@@ -61,7 +61,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var status: CaseStatus
         internal var title: String
         internal var requester: Requester
-        internal var channel: Channel
+        internal var channel: CaseChannel
         internal var channelInfo: [NamedValue]
         internal var createdAt: Timestamp
         internal var updatedAt: Timestamp
@@ -73,7 +73,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var priority: Priority
         internal var tags: [String]
         internal var fields: [NamedValue]
-        internal var links: [CaseLink]
+        internal var links: [CaseLinkRecord]
         internal var escalation: Escalation?
         internal var assignedFrom: CaseStatus?
         internal var declinedBy: PrincipalID?
@@ -90,7 +90,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var answeredSolution: AnsweredSolution?
         internal var isRejected: Bool
         internal var closesNotBefore: Timestamp?
-        internal var lastMessage: LastMessage?
+        internal var lastMessage: LastMessageRecord?
         internal var silence: Silence?
         internal var isForged: Bool
         internal var isUnanswered: Bool
@@ -134,7 +134,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             status: CaseStatus,
             title: String = "",
             requester: Requester,
-            channel: Channel,
+            channel: CaseChannel,
             channelInfo: [NamedValue] = [],
             createdAt: Timestamp,
             updatedAt: Timestamp,
@@ -146,7 +146,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             priority: Priority,
             tags: [String] = [],
             fields: [NamedValue] = [],
-            links: [CaseLink] = [],
+            links: [CaseLinkRecord] = [],
             escalation: Escalation? = nil,
             assignedFrom: CaseStatus? = nil,
             declinedBy: PrincipalID? = nil,
@@ -163,7 +163,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             answeredSolution: AnsweredSolution? = nil,
             isRejected: Bool = false,
             closesNotBefore: Timestamp? = nil,
-            lastMessage: LastMessage? = nil,
+            lastMessage: LastMessageRecord? = nil,
             silence: Silence? = nil,
             isForged: Bool = false,
             isUnanswered: Bool = false,
@@ -539,7 +539,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.requester }
     }
     /// The channel of the first contact.
-    package var channel: Channel {
+    package var channel: CaseChannel {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
     }
@@ -599,7 +599,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
     /// Links to other cases, in creation order.
-    package var links: [CaseLink] {
+    package var links: [CaseLinkRecord] {
         get { box.value.links }
         _modify { Box.makeUnique(&box); yield &box.value.links }
     }
@@ -694,7 +694,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.closesNotBefore }
     }
     /// The last public message. Staff only.
-    package var lastMessage: LastMessage? {
+    package var lastMessage: LastMessageRecord? {
         get { box.value.lastMessage }
         _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
     }
@@ -894,7 +894,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         status: CaseStatus,
         title: String = "",
         requester: Requester,
-        channel: Channel,
+        channel: CaseChannel,
         channelInfo: [NamedValue] = [],
         createdAt: Timestamp,
         updatedAt: Timestamp,
@@ -906,7 +906,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         priority: Priority,
         tags: [String] = [],
         fields: [NamedValue] = [],
-        links: [CaseLink] = [],
+        links: [CaseLinkRecord] = [],
         escalation: Escalation? = nil,
         assignedFrom: CaseStatus? = nil,
         declinedBy: PrincipalID? = nil,
@@ -923,7 +923,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         answeredSolution: AnsweredSolution? = nil,
         isRejected: Bool = false,
         closesNotBefore: Timestamp? = nil,
-        lastMessage: LastMessage? = nil,
+        lastMessage: LastMessageRecord? = nil,
         silence: Silence? = nil,
         isForged: Bool = false,
         isUnanswered: Bool = false,
@@ -1001,7 +1001,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
 }
 
 /// A link to another case.
-package struct CaseLink: Hashable, Sendable, ProtoMessage {
+package struct CaseLinkRecord: Hashable, Sendable, ProtoMessage {
     package var kind: LinkKind
     package var other: CaseID
     /// The number of the entry that was split off to create the other case, or 0.
@@ -1140,7 +1140,7 @@ package struct Deletion: Hashable, Sendable, ProtoMessage {
 }
 
 /// The last public message of a case. Lists display it to show whose turn it is.
-package struct LastMessage: Hashable, Sendable, ProtoMessage {
+package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
     /// The start of the message, as one line.
     package var text: String
     /// The author's principal ID. For a third party's mail, this is the plain mail address. For staff

@@ -448,7 +448,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// Removes a tag.
     case removeTag(String)
     /// Adds a link to another case.
-    case link(CaseLink)
+    case link(CaseLinkRecord)
     /// Attaches a contact that needs no reply, such as a recorded call or a chat.
     case attachInteraction(Interaction, text: String)
     /// Records the requester's feedback after the case has ended.
@@ -1185,14 +1185,14 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var title: String
         internal var requester: Requester
-        internal var channel: Channel
+        internal var channel: CaseChannel
         internal var channelInfo: [NamedValue]
         internal var firstMessage: CaseMessage
         internal var queue: QueueFacts
         internal var priority: Priority
         internal var tags: [String]
         internal var fields: [NamedValue]
-        internal var links: [CaseLink]
+        internal var links: [CaseLinkRecord]
         internal var asOwner: Bool
         internal var alsoFor: [QueueFacts]
         internal var acknowledgement: String
@@ -1202,14 +1202,14 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal init(
             title: String = "",
             requester: Requester,
-            channel: Channel,
+            channel: CaseChannel,
             channelInfo: [NamedValue] = [],
             firstMessage: CaseMessage,
             queue: QueueFacts,
             priority: Priority = .normal,
             tags: [String] = [],
             fields: [NamedValue] = [],
-            links: [CaseLink] = [],
+            links: [CaseLinkRecord] = [],
             asOwner: Bool = false,
             alsoFor: [QueueFacts] = [],
             acknowledgement: String = "",
@@ -1309,7 +1309,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }
     }
-    package var channel: Channel {
+    package var channel: CaseChannel {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
     }
@@ -1342,7 +1342,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
     /// Links to cases that the new case follows up or is related to.
-    package var links: [CaseLink] {
+    package var links: [CaseLinkRecord] {
         get { box.value.links }
         _modify { Box.makeUnique(&box); yield &box.value.links }
     }
@@ -1377,14 +1377,14 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package init(
         title: String = "",
         requester: Requester,
-        channel: Channel,
+        channel: CaseChannel,
         channelInfo: [NamedValue] = [],
         firstMessage: CaseMessage,
         queue: QueueFacts,
         priority: Priority = .normal,
         tags: [String] = [],
         fields: [NamedValue] = [],
-        links: [CaseLink] = [],
+        links: [CaseLinkRecord] = [],
         asOwner: Bool = false,
         alsoFor: [QueueFacts] = [],
         acknowledgement: String = "",
@@ -1524,7 +1524,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage {
 
 /// One communication event: an e-mail, a chat, a call.
 package struct Interaction: Hashable, Sendable, ProtoMessage {
-    package var channel: Channel
+    package var channel: CaseChannel
     /// The Message-ID, chat ID or call ID. It is unique within the channel, and may be empty for the
     /// `api` channel.
     package var externalKey: String
@@ -1547,7 +1547,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var arrivedAt: Timestamp
 
     package init(
-        channel: Channel,
+        channel: CaseChannel,
         externalKey: String = "",
         sentAt: Timestamp = .zero,
         info: [NamedValue] = [],

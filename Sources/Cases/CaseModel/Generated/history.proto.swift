@@ -498,7 +498,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     /// A tag was added or removed.
     case tagChanged(tag: String, added: Bool)
     /// A link was added.
-    case linked(CaseLink)
+    case linked(CaseLinkRecord)
     /// A mail, chat or call was attached to the case.
     case interactionAttached(Interaction, text: String)
     /// The requester submitted feedback.

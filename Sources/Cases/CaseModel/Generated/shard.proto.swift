@@ -110,7 +110,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// `perHour` such mails in this hour.
     case allowAutomatic(address: String, perHour: UInt32)
     /// Adds a mail that created no case to the list of refused mails. Returns 1 if its key is new.
-    case refuseMail(key: String, RefusedMail)
+    case refuseMail(key: String, RefusedMailRecord)
     /// Switches the shard to the format, rules and columns of this cluster version, starting at this
     /// entry. A lower version is ignored.
     case raiseVersion(ClusterVersion)
@@ -725,7 +725,7 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
 
 /// A mail that created no case, recorded for the mail administrator. The record may name a mail
 /// system, but must never name a person, because it is not deleted when a person's data is erased.
-package struct RefusedMail: Hashable, Sendable, ProtoMessage {
+package struct RefusedMailRecord: Hashable, Sendable, ProtoMessage {
     /// The sender's address. May be empty.
     package var from: String
     /// The reason for refusing the mail.

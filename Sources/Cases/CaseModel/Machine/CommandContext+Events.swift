@@ -192,7 +192,7 @@ extension CommandContext {
             return [.reviewed(review)]
         case .split(let entry, _):
             guard let newID else { throw .missing(field: "id") }
-            return [.linked(CaseLink(kind: .relatedTo, other: newID, entry: entry))]
+            return [.linked(CaseLinkRecord(kind: .relatedTo, other: newID, entry: entry))]
         case .followQueue(let team):
             guard team != record.team else { throw .alreadyDone(action: .followQueue) }
             return [.queueChanged(from: record.queue, to: QueueFacts(id: record.queue, team: team))]

@@ -132,7 +132,7 @@ enum ContentCheck {
         // Drop the text of the automatic acknowledgement here, because it is stored as a separate
         // history entry.
         checked.acknowledgement = ""
-        if new.title.isBlank { checked.title = LastMessage.firstLine(new.firstMessage.text) }
+        if new.title.isBlank { checked.title = LastMessageRecord.firstLine(new.firstMessage.text) }
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }
         checked.fields = new.fields.sorted { $0.name.precedesByBytes($1.name) }
         let repeated = zip(checked.fields, checked.fields.dropFirst())

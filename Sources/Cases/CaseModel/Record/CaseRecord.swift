@@ -1,6 +1,6 @@
 import Primitives
 
-extension LastMessage {
+extension LastMessageRecord {
     /// The maximum size of the preview text, enough for one line in a list.
     package static let textBytesMax = 160
 

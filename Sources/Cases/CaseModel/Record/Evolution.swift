@@ -193,7 +193,9 @@ extension CaseRecord {
         switch event {
         case .created(let new) where actor.role.isStaff:
             publicAfter = 1
-            isTitleInternal = title.hasSameBytes(as: LastMessage.firstLine(new.firstMessage.text))
+            isTitleInternal = title.hasSameBytes(
+                as: LastMessageRecord.firstLine(new.firstMessage.text)
+            )
             // The customer waits for a first response, unless the agent is talking to them.
             let isTalking = new.channel == .call || new.channel == .chat
             if actor.role.isPerson, !isTalking { waitsSince = at }
@@ -269,7 +271,7 @@ extension CaseRecord {
         case .call: from = PrincipalID("")
         case .email, .api, nil: break
         }
-        lastMessage = LastMessage(text, from: from, isCustomers: isCustomers, at: at)
+        lastMessage = LastMessageRecord(text, from: from, isCustomers: isCustomers, at: at)
     }
 
     /// Sets when a resolved case closes automatically. The customer's time to reopen the case

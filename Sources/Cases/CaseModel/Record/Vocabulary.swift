@@ -30,7 +30,7 @@ package enum CaseLimits {
     package static let rawBytesMax = 4 * 1_024 * 1_024
     /// The maximum total size in bytes of the files attached to one message. Most mail servers
     /// reject larger mails.
-    package static let fileBytesMax = 25 << 20
+    package static let fileBytesMax = Attachment.bytesMax
     /// The maximum number of uploaded files per message.
     package static let filesMax = 20
     /// The size of a file chunk in bytes. Each chunk is one log entry. Do not change this value,

@@ -48,7 +48,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var requesters: [PrincipalID]
         internal var priorities: [Priority]
         internal var needsHelpIn: QueueList?
-        internal var channel: Channel?
+        internal var channel: CaseChannel?
         internal var tag: String?
         internal var isUnread: Bool
         internal var words: CaseWords?
@@ -68,7 +68,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             requesters: [PrincipalID] = [],
             priorities: [Priority] = [],
             needsHelpIn: QueueList? = nil,
-            channel: Channel? = nil,
+            channel: CaseChannel? = nil,
             tag: String? = nil,
             isUnread: Bool = false,
             words: CaseWords? = nil,
@@ -208,7 +208,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.needsHelpIn }
     }
     /// Matches only cases whose first contact arrived through this channel.
-    package var channel: Channel? {
+    package var channel: CaseChannel? {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
     }
@@ -268,7 +268,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         requesters: [PrincipalID] = [],
         priorities: [Priority] = [],
         needsHelpIn: QueueList? = nil,
-        channel: Channel? = nil,
+        channel: CaseChannel? = nil,
         tag: String? = nil,
         isUnread: Bool = false,
         words: CaseWords? = nil,
@@ -636,14 +636,14 @@ package struct FigureGroup: Hashable, Sendable, ProtoMessage {
     /// Nil unless the query groups by agent. Empty for activity that involved no staff member.
     package var agent: PrincipalID?
     /// Nil unless the query groups by channel.
-    package var channel: Channel?
+    package var channel: CaseChannel?
 
     package init(
         period: Int,
         queue: QueueID? = nil,
         team: TeamID? = nil,
         agent: PrincipalID? = nil,
-        channel: Channel? = nil
+        channel: CaseChannel? = nil
     ) {
         self.period = period
         self.queue = queue

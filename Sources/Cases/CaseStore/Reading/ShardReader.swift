@@ -87,7 +87,8 @@ package struct ShardReader {
     }
 
     /// Returns the refused incoming mails with their times, newest first.
-    package func refusedMails(limit: Int) throws(StoreError) -> [(at: Timestamp, RefusedMail)] {
+    package func refusedMails(limit: Int) throws(StoreError) -> [(at: Timestamp, RefusedMailRecord)]
+    {
         try sql.all("SELECT at, mail FROM refused ORDER BY seq DESC LIMIT ?", Self.page(limit)) {
             ($0.instant(0), try $0.value(1))
         }

@@ -57,7 +57,7 @@ extension ShardReader {
         while try select.step() {
             let quarter = select.integer(0)
             let period = query.bounds.lastIndex { $0 <= quarter } ?? 0
-            guard let channel = Channel(rawValue: UInt8(clamping: select.integer(4))) else {
+            guard let channel = CaseChannel(rawValue: UInt8(clamping: select.integer(4))) else {
                 throw .corrupt(detail: "figures of an unknown channel")
             }
             let group = FigureGroup(

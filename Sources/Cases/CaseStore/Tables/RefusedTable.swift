@@ -15,7 +15,7 @@ struct RefusedTable {
     /// Records a refused incoming mail. Returns false if a mail with this `key` is already
     /// recorded.
     func add(
-        _ mail: RefusedMail,
+        _ mail: RefusedMailRecord,
         key: String,
         at now: Timestamp,
         index: LogIndex

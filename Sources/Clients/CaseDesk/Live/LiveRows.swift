@@ -23,24 +23,24 @@ final class LiveRows: Sendable {
         let version: UInt64
         /// The case, or nil if the user could no longer read it. In that event, a change after
         /// `version` must have removed their access.
-        let record: CaseDetails?
+        let record: Case?
         var rows: [Readers: ByteBuffer] = [:]
     }
 
     private let client: CaseClient
     private let cases = Mutex<[String: Known]>([:])
-    private let reads = SharedReads<String, CaseDetails?>(pause: .milliseconds(10))
+    private let reads = SharedReads<String, Case?>(pause: .milliseconds(10))
 
     init(_ client: CaseClient) { self.client = client }
 
     /// Starts reading a case, unless the event's version or a newer one is cached.
-    func read(_ event: WatchEvent, _ session: Session) -> Task<CaseDetails?, any Error>? {
+    func read(_ event: WatchEvent, _ session: Session) -> Task<Case?, any Error>? {
         let isKnown = cases.withLock { ($0[event.caseID]?.version ?? 0) >= event.version }
         guard !isKnown else { return nil }
         return reads.begin(event.caseID) { [self] in try await get(event.caseID, session) }
     }
 
-    private func get(_ caseID: String, _ session: Session) async throws -> CaseDetails? {
+    private func get(_ caseID: String, _ session: Session) async throws -> Case? {
         do throws(CaseClientError) {
             return try await client.get(caseID, options: CaseCallOptions(token: session.token))
         } catch {
@@ -53,11 +53,11 @@ final class LiveRows: Sendable {
     /// changed again since, because a later event will update the row.
     func row(
         of event: WatchEvent,
-        _ reading: Task<CaseDetails?, any Error>?,
+        _ reading: Task<Case?, any Error>?,
         _ session: Session
     ) async throws -> ByteBuffer? {
         if let reading {
-            let record: CaseDetails?
+            let record: Case?
             do {
                 record = try await reading.value
             } catch {
@@ -91,9 +91,9 @@ final class LiveRows: Sendable {
     }
 
     /// Returns the cached case, if any.
-    func record(_ caseID: String) -> CaseDetails? { cases.withLock { $0[caseID]?.record } }
+    func record(_ caseID: String) -> Case? { cases.withLock { $0[caseID]?.record } }
 
-    private func remember(_ record: CaseDetails?, _ event: WatchEvent) {
+    private func remember(_ record: Case?, _ event: WatchEvent) {
         let version = record?.version ?? event.version
         cases.withLock { cases in
             guard version > cases[event.caseID]?.version ?? 0 else { return }

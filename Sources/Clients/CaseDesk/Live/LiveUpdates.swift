@@ -65,7 +65,7 @@ struct LiveUpdates: Sendable {
             .makeAsyncIterator()
         var hasMissed = place.isEmpty
         var news: [WatchEvent] = []
-        var problems: [ClusterProblem]?
+        var problems: [Problem]?
         do {
             while let event = try await changes.next() {
                 guard event.heartbeat else {

@@ -11,7 +11,7 @@ struct ActionForms {
 
     let phrases: Phrases
     let content: Desk.Content
-    let record: CaseDetails
+    let record: Case
     let client: CaseClient
     let fault: DeskPage.Fault?
 
@@ -48,7 +48,7 @@ struct ActionForms {
     /// concurrent changes. A form that edits a property omits the version, so it succeeds even if
     /// the case has changed.
     static func frame(
-        _ record: CaseDetails,
+        _ record: Case,
         _ view: DeskView,
         _ client: CaseClient,
         hasVersion: Bool = true
@@ -73,7 +73,7 @@ struct ActionForms {
 
     /// The queues that the case can be transferred to. Queues whose team has no members are
     /// excluded.
-    private var queues: [QueueEntry] {
+    private var queues: [Queue] {
         let served = Set(content.colleagues.flatMap(\.teams))
         return content.allQueues.filter { $0.name != record.queue && served.contains($0.team) }
     }

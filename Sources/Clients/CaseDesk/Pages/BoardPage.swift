@@ -61,7 +61,7 @@ struct BoardPage {
     /// The number of days of statistics shown below the board.
     private static let days: UInt32 = 14
 
-    private func lastDays(_ days: [Figures]) -> HTML {
+    private func lastDays(_ days: [Statistics]) -> HTML {
         guard !days.isEmpty else { return .nothing }
         let highest = days.map(\.created).max() ?? 0
         let rows = days.reversed().map { day -> HTML in
@@ -86,7 +86,7 @@ struct BoardPage {
     }
 
     /// Formats the median in whole minutes, hours or days.
-    private func length(_ lengths: FigureDurations) -> String {
+    private func length(_ lengths: Durations) -> String {
         guard lengths.count > 0 else { return "" }
         let minutes = lengths.medianMs / 60_000
         switch minutes {
@@ -137,7 +137,7 @@ struct BoardPage {
 }
 
 extension Phrases {
-    func word(for presence: PrincipalPresence?) -> String {
+    func word(for presence: Presence?) -> String {
         switch presence {
         case .available: self.available
         case .away: self.away

@@ -11,7 +11,7 @@ struct CaseFacts {
     let moves: ActionForms
 
     private var phrases: Phrases { session.phrases }
-    private var record: CaseDetails { opened.record }
+    private var record: Case { opened.record }
 
     var html: HTML {
         let name = phrases.customer(of: record)
@@ -73,7 +73,7 @@ struct CaseFacts {
         let looks =
             record.priority == .urgent ? "late" : record.priority == .high ? "soon" : ""
         let value: HTML = #"<span class="\#(looks)">\#(phrases.word(for: record.priority))</span>"#
-        let choices = [CasePriority.urgent, .high, .normal, .low].map { priority -> HTML in
+        let choices = [Priority.urgent, .high, .normal, .low].map { priority -> HTML in
             let mark: HTML = priority == record.priority ? #" aria-current="true""# : .nothing
             return """
                 <button name="priority" value="\(priority.label)"\(mark)>\(phrases.word(for: priority))</button>

@@ -10,7 +10,7 @@ struct CasePane {
     let fault: DeskPage.Fault?
 
     private var phrases: Phrases { session.phrases }
-    private var record: CaseDetails { opened.record }
+    private var record: Case { opened.record }
 
     var html: HTML {
         let log = ConversationLog(

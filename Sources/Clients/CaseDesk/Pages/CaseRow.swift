@@ -4,7 +4,7 @@ import Foundation
 /// One case in a list. Pages and live updates use the same markup, so the script can replace a row
 /// with its update.
 struct CaseRow {
-    let record: CaseDetails
+    let record: Case
     let phrases: Phrases
     /// True if the signed-in user owns the case.
     let isOwners: Bool
@@ -20,7 +20,7 @@ struct CaseRow {
     /// defaults, because the browser's script sets both when it inserts the row.
     func html(in view: DeskView = .mine, isOpen: Bool = false) -> HTML {
         guard !record.isOutline else { return outline }
-        let last = record.lastMessage ?? CaseLastMessage()
+        let last = record.lastMessage ?? LastMessage()
         // The format of `from` depends on the author. A third party has a plain mail address. A
         // staff member in a chat has their chat name. A customer has their directory name or a URI
         // such as `mailto:ann@example.com`.
@@ -161,7 +161,7 @@ struct CaseRow {
     // MARK: The row's status line
 
     /// Renders the next service-level deadline for the case page.
-    static func promise(_ record: CaseDetails, _ phrases: Phrases, at now: Date) -> HTML {
+    static func promise(_ record: Case, _ phrases: Phrases, at now: Date) -> HTML {
         let promises = [
             (record.answerDue, phrases.answerBy), (record.solutionDue, phrases.solveBy),
         ]
@@ -178,7 +178,7 @@ struct CaseRow {
     }
 
     /// Shows why the case needs help, and since when.
-    static func help(_ record: CaseDetails, _ phrases: Phrases) -> HTML {
+    static func help(_ record: Case, _ phrases: Phrases) -> HTML {
         guard let call = record.helpCalls.first else { return .nothing }
         return """
             <span class="late">\(Icon.warning.html()) \(phrases.needsHelp): \(phrases.word(for: call.reason)) \
@@ -223,7 +223,7 @@ struct CaseRow {
     }
 }
 
-extension CaseDetails {
+extension Case {
     /// The time shown in lists: when the case ended, or otherwise its last update. For another
     /// team's case, this is the creation time.
     var shownAt: Int64 { closedAt > 0 ? closedAt : max(updatedAt, createdAt) }
@@ -233,10 +233,10 @@ extension Phrases {
     /// Returns the display text for the reason why a case needs a supervisor's help. `label` is
     /// that reason as stored in a history entry.
     func reason(ofHelp label: String) -> String {
-        CaseHelpReason.allCases.first { $0.label == label }.map(word) ?? label
+        HelpReason.allCases.first { $0.label == label }.map(word) ?? label
     }
 
-    func word(for reason: CaseHelpReason?) -> String {
+    func word(for reason: HelpReason?) -> String {
         switch reason {
         case .answerLate: self.answerLate
         case .solutionLate: self.solutionLate
@@ -246,7 +246,7 @@ extension Phrases {
     }
 
     /// The customer's name, falling back to address, phone number or principal.
-    func customer(of record: CaseDetails) -> String {
+    func customer(of record: Case) -> String {
         let requester = record.requester
         return [requester.name, requester.address, requester.phone, requester.principal.rawValue]
             .first { !$0.isEmpty } ?? self.customerLabel

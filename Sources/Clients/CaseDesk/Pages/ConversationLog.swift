@@ -1,16 +1,17 @@
 import CaseClient
+import CaseModel
 
 /// Renders a case's history as a conversation. Each message shows its author, on a background that
 /// depends on its `Side`. Events appear as grey lines.
 struct ConversationLog {
     let phrases: Phrases
-    let record: CaseDetails
+    let record: Case
     /// The customer's name.
     let customer: String
     /// Returns a colleague's display name, given their principal.
     let name: (String) -> String
     /// The help desk's queues, for their display names.
-    let queues: [QueueEntry]
+    let queues: [Queue]
     var senders: SenderButtons?
     /// The number of the entry that last changed the customer, or 0.
     var customerChangedAt: UInt64 = 0
@@ -58,7 +59,7 @@ struct ConversationLog {
 
     /// Renders links to related cases. Follow-up cases appear after the conversation, all others
     /// before it.
-    private func links(_ isThere: (CaseLinkKind?) -> Bool) -> [HTML] {
+    private func links(_ isThere: (LinkKind?) -> Bool) -> [HTML] {
         record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
             let words =
                 switch link.kind {
@@ -102,7 +103,7 @@ struct ConversationLog {
     }
 
     /// Renders one chat message.
-    private func said(_ line: CaseChatLine, isFormer: Bool) -> HTML {
+    private func said(_ line: ChatLine, isFormer: Bool) -> HTML {
         let isOurs = line.role != .requester
         let mark: HTML = line.role == .aiAgent ? "<span>\(phrases.program)</span>" : .nothing
         let author = isOurs || isFormer ? line.name : customer
@@ -231,7 +232,7 @@ struct ConversationLog {
         case (.comment, _) where entry.role == .intake && entry.from.isEmpty:
             return "\(phrases.acknowledged)"
         case (.status, "status"):
-            let action = CaseActionName(label: entry.action)
+            let action = ActionName(label: entry.action)
             return action.flatMap { phrases.step($0) }.map { by($0, entry.text) }
         case (.status, "help"):
             return "\(phrases.needsHelp): \(phrases.reason(ofHelp: entry.to))"
@@ -250,13 +251,13 @@ struct ConversationLog {
         // address that come with it.
         case (.field, "requester"): return nil
         case (.field, "sender"):
-            let kind = CaseSenderKind(label: entry.to)
+            let kind = SenderKind(label: entry.to)
             let words = phrases.words(for: kind, sender: entry.from, customer: customer)
             return by(kind == .participant ? "\(words)," : "\(entry.from): \(words),")
         case (.field, let field):
             // Skip links to other cases. They are shown separately, before and after the
             // conversation.
-            return CaseLinkKind(label: field) == nil ? by(change(entry)) : nil
+            return LinkKind(label: field) == nil ? by(change(entry)) : nil
         case (.erased, _): return by(phrases.erasedStep, entry.text)
         default: return nil
         }
@@ -265,7 +266,7 @@ struct ConversationLog {
     private func change(_ entry: CaseEntry) -> String {
         let title = phrases.title(ofField: entry.field)
         guard !entry.to.isEmpty else { return "\(title): \(phrases.without) \(entry.from)" }
-        let priority = entry.field == "priority" ? CasePriority(label: entry.to) : nil
+        let priority = entry.field == "priority" ? Priority(label: entry.to) : nil
         return "\(title): \(priority.map { phrases.word(for: $0) } ?? entry.to)"
     }
 }

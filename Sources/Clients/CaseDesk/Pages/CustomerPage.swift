@@ -9,7 +9,7 @@ struct CustomerDesk: Sendable {
     private var phrases: Phrases { session.phrases }
 
     func create(_ form: FormValues) async throws -> String {
-        let new = CaseDraft.with {
+        let new = CreateRequest.with {
             $0.title = form["title"]
             $0.message = form["text"]
             $0.files = form.files
@@ -38,7 +38,7 @@ struct CustomerDesk: Sendable {
 
     /// Lists the customer's cases with their dates: active cases first, then ended cases.
     func list(from place: String = "") async throws -> HTML {
-        let query = CaseFilter.with {
+        let query = ListRequest.with {
             $0.order = .liveFirst
             $0.pageToken = place
         }
@@ -112,7 +112,7 @@ struct CustomerDesk: Sendable {
     }
 
     /// Renders one chat message.
-    private func said(_ line: CaseChatLine) -> HTML {
+    private func said(_ line: ChatLine) -> HTML {
         let isMine = line.role == .requester
         let program = line.role == .aiAgent ? phrases.program : ""
         return self.line(
@@ -139,7 +139,7 @@ struct CustomerDesk: Sendable {
 
     /// The button that closes a live case, after a question, or that ends a resolved case and
     /// removes it from the customer's list.
-    private func ending(of record: CaseDetails) -> HTML {
+    private func ending(of record: Case) -> HTML {
         func form(_ action: String, _ content: HTML) -> HTML {
             #"<form method="post" action="/cases/\#(record.id)/\#(action)">\#(Frame.hidden("key", client.makeKey()))\#(content)</form>"#
         }
@@ -160,7 +160,7 @@ struct CustomerDesk: Sendable {
 
     /// The form for the case's status: a reply field while it is active, accept and reject buttons
     /// once it is solved, and a survey at the end.
-    private func answer(to record: CaseDetails) -> HTML {
+    private func answer(to record: Case) -> HTML {
         func form(_ action: String, _ content: HTML, isAsked: Bool = false) -> HTML {
             """
             <form class="composer\(isAsked ? " ask-you" : "")" method="post" action="/cases/\(record.id)/\(action)" data-live

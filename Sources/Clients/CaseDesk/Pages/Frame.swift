@@ -58,7 +58,7 @@ enum Frame {
     }
 
     /// Renders a case's status as an icon and a label.
-    static func status(_ status: CaseState?, _ phrases: Phrases) -> HTML {
+    static func status(_ status: CaseStatus?, _ phrases: Phrases) -> HTML {
         #"<span class="row status">\#(Icon.of(status).html())\#(phrases.word(for: status))</span>"#
     }
 

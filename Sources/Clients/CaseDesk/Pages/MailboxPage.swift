@@ -16,7 +16,7 @@ struct MailboxPage: Sendable {
     /// Connects the mailbox described in the form. Returns the OAuth provider's URL if the admin
     /// must sign in there.
     func connect(_ form: FormValues) async throws -> String? {
-        let mailbox = MailboxEntry.with {
+        let mailbox = Mailbox.with {
             ($0.address, $0.queue, $0.user) = (form["address"], form["queue"], form["user"])
             ($0.imap, $0.smtp, $0.provider) = (form["imap"], form["smtp"], form["provider"])
             ($0.smtpUser, $0.usesRelay) = (form["smtp-user"], !form["relay"].isEmpty)
@@ -31,7 +31,7 @@ struct MailboxPage: Sendable {
             )
             return nil
         }
-        let provider = MailProviderEntry.with {
+        let provider = MailProvider.with {
             ($0.name, $0.clientID, $0.scopes) = (mailbox.provider, form["client"], form["scopes"])
             ($0.authorizeURL, $0.tokenURL) = (form["authorize"], form["token"])
             ($0.imap, $0.smtp) = (mailbox.imap, mailbox.smtp)
@@ -45,7 +45,7 @@ struct MailboxPage: Sendable {
     func html(
         _ typed: FormValues = FormValues(),
         problem: String = "",
-        test: TestMailProgress? = nil
+        test: TestMailboxResponse? = nil
     ) async throws -> HTML {
         let (mailboxes, providers) = try await client.mailboxes(options: options)
         let settings = try await client.settings(options: options)
@@ -56,7 +56,7 @@ struct MailboxPage: Sendable {
             #"<option value="\#($0.name)"\#($0.name == typed.given("queue") ?? usual ? " selected" : "")>\#($0.title)</option>"#
                 as HTML
         }
-        let forms = (providers + [nil, MailProviderEntry()]).map {
+        let forms = (providers + [nil, MailProvider()]).map {
             form($0, queues, typed, hasRelay: hasRelay)
         }
         let title = phrases("Mailboxes", "Brevlådor")
@@ -78,7 +78,7 @@ struct MailboxPage: Sendable {
 
     /// Lists the latest emails that became no case.
     private func refusedSection() async throws -> HTML {
-        let mails: [RefusedContact]
+        let mails: [RefusedMail]
         do {
             mails = try await client.refusedMails(limit: Self.refusedShownMax, options: options)
         } catch {
@@ -95,7 +95,7 @@ struct MailboxPage: Sendable {
 
     /// Asks which of the emails from before the connection become cases. After an answer, only the
     /// wider choices remain, folded away.
-    private func backlog(of mailbox: MailboxEntry) -> HTML {
+    private func backlog(of mailbox: Mailbox) -> HTML {
         let inbox = mailbox.inbox
         guard inbox.all > 0 else { return .nothing }
         let choices = [
@@ -122,9 +122,9 @@ struct MailboxPage: Sendable {
     }
 
     private func section(
-        _ mailbox: MailboxEntry,
+        _ mailbox: Mailbox,
         _ typed: FormValues,
-        _ test: TestMailProgress?
+        _ test: TestMailboxResponse?
     ) -> HTML {
         let steps = test?.steps.map { step -> HTML in
             #"<li class="row">\#(Icon.check.html())\#(phrases(step.words.english, step.words.swedish)) <small>\#(String(Double(step.milliseconds / 100) / 10)) s</small></li>"#
@@ -146,7 +146,7 @@ struct MailboxPage: Sendable {
     /// Renders the form for connecting a mailbox. `provider` is an existing OAuth provider, an
     /// empty entry to add a provider, or nil to sign in with a password.
     private func form(
-        _ provider: MailProviderEntry?,
+        _ provider: MailProvider?,
         _ queues: [HTML],
         _ typed: FormValues,
         hasRelay: Bool

@@ -13,14 +13,14 @@ struct Navigation {
     /// The current page.
     let place: Place
     /// The queues that have their own view.
-    var queues: [QueueEntry] = []
+    var queues: [Queue] = []
     var counts: [DeskView: UInt64] = [:]
     var isPromising = false
     /// Newer problems than the session's, for a page that has just changed them.
-    var problems: [ClusterProblem]?
+    var problems: [Problem]?
 
     private var phrases: Phrases { session.phrases }
-    private var role: PrincipalRole? { session.me.role }
+    private var role: Role? { session.me.role }
 
     /// Renders the page body. `bar` is the title shown when the sidebar is hidden. `content` must
     /// be a single element.
@@ -193,7 +193,7 @@ struct Navigation {
     }
 }
 
-extension QueueEntry {
+extension Queue {
     /// The display name, or `name` if there is none.
     var title: String { displayName.isEmpty ? name : displayName }
 }
@@ -204,7 +204,7 @@ extension Principal {
 }
 
 extension Phrases {
-    func word(for role: PrincipalRole?) -> String {
+    func word(for role: Role?) -> String {
         if isSwedish { return role.swedish }
         switch role {
         case .aiAgent: return "AI agent"
@@ -212,11 +212,11 @@ extension Phrases {
         default: return role.label.prefix(1).uppercased() + role.label.dropFirst()
         }
     }
-    func word(for priority: CasePriority?) -> String {
+    func word(for priority: Priority?) -> String {
         let label = isSwedish ? priority.swedish : priority.label
         return label.prefix(1).uppercased() + label.dropFirst()
     }
-    func word(for status: CaseState?) -> String {
+    func word(for status: CaseStatus?) -> String {
         let label = isSwedish ? status.swedish : status.label
         return label.prefix(1).uppercased() + label.dropFirst()
     }
@@ -241,7 +241,7 @@ extension Icon {
         }
     }
 
-    static func of(_ status: CaseState?) -> Icon {
+    static func of(_ status: CaseStatus?) -> Icon {
         switch status {
         case .new: .new
         case .escalated: .escalated

@@ -13,7 +13,7 @@ struct NewCasePage: Sendable {
         let queues = try await client.queues(options: options)
         let team = queues.first { $0.name == form["queue"] }?.team
         let isOwn = team.map { session.hasView(ofTeam: $0) } ?? true
-        let new = CaseDraft.with {
+        let new = CreateRequest.with {
             $0.title = form["title"]
             $0.message = form["text"]
             $0.queue = form["queue"]

@@ -31,7 +31,7 @@ struct PeopleDesk: Sendable {
         case "queue": try await addQueue(name, title: title, address: form["address"])
         case "silence": try await changeSilence(form)
         case "agent":
-            let role = PrincipalRole(label: form["role"]) ?? .agent
+            let role = Role(label: form["role"]) ?? .agent
             try await addAgent(name, role, title: title, team: form.given("team"))
             people = [name]
         case "link": people = [form["name"]]
@@ -39,7 +39,7 @@ struct PeopleDesk: Sendable {
         case "samples": people = try await addSamples()
         case "end-token": return try await page(try await endToken(form["id"]))
         case "clock":
-            let seen = ClockStep.with { $0.aheadMs = Int64(form["ahead"]) ?? 0 }
+            let seen = ClockJump.with { $0.aheadMs = Int64(form["ahead"]) ?? 0 }
             let isRight = form["answer"] == "right"
             try await client.judgeClock(isRight: isRight, seen, options: options)
         default: break
@@ -82,7 +82,7 @@ struct PeopleDesk: Sendable {
 
     /// Returns the valid tokens that nodes have generated and saved in their data directories.
     /// Omits those of the signed-in admin.
-    private func tokensOnDisk() async throws -> [TokenEntry] {
+    private func tokensOnDisk() async throws -> [Token] {
         let now = Int64(session.now.timeIntervalSince1970 * 1_000)
         return try await client.tokens(options: options).filter {
             $0.kind == .node && !$0.revoked && $0.principal != session.me.name
@@ -97,7 +97,7 @@ struct PeopleDesk: Sendable {
 
     private func addQueue(_ name: String, title: String = "", address: String) async throws {
         let team = try await usualTeam()
-        let queue = QueueEntry.with {
+        let queue = Queue.with {
             $0.name = name
             $0.team = team
             $0.displayName = title
@@ -123,7 +123,7 @@ struct PeopleDesk: Sendable {
 
     private func addAgent(
         _ name: String,
-        _ role: PrincipalRole,
+        _ role: Role,
         title: String = "",
         team chosen: String? = nil
     ) async throws {
@@ -154,7 +154,7 @@ struct PeopleDesk: Sendable {
         else { return usual }
         if try await !client.teams(options: options).contains(where: { $0.name == Self.team }) {
             try await client.put(
-                TeamEntry.with { $0.name = Self.team },
+                Team.with { $0.name = Self.team },
                 if: .isNew,
                 options: options
             )
@@ -166,7 +166,7 @@ struct PeopleDesk: Sendable {
         return Self.team
     }
 
-    private func defaultTeam(of queues: [QueueEntry]) async throws -> String {
+    private func defaultTeam(of queues: [Queue]) async throws -> String {
         let setting = try await client.settings(options: options).first {
             $0.name == "default-queue"
         }
@@ -174,7 +174,7 @@ struct PeopleDesk: Sendable {
     }
 
     /// Renders the choice of a new person's team, or nothing if all queues belong to one team.
-    private func teamChoice(_ queues: [QueueEntry]) async throws -> HTML {
+    private func teamChoice(_ queues: [Queue]) async throws -> HTML {
         guard try await client.soleTeam(options: options) == nil else { return .nothing }
         let usual = try await defaultTeam(of: queues)
         let teams = Set(queues.map(\.team)).sorted().map {
@@ -189,7 +189,7 @@ struct PeopleDesk: Sendable {
             try await addQueue(Self.team, address: "")
         }
         for (name, title, role) in [
-            ("eva", "Eva Lind", PrincipalRole.agent), ("sam", "Sam Holm", .supervisor),
+            ("eva", "Eva Lind", Role.agent), ("sam", "Sam Holm", .supervisor),
         ] {
             guard try await client.principal(named: name, options: options) == nil else { continue }
             try await addAgent(name, role, title: title)
@@ -218,7 +218,7 @@ struct PeopleDesk: Sendable {
         let onDisk = try await tokensOnDisk()
         let status = try await client.clusterStatus(options: options)
         let teams = try await teamChoice(queues)
-        let roles = [PrincipalRole.agent, .supervisor, .aiAgent, .reviewer, .intake, .admin].map {
+        let roles = [Role.agent, .supervisor, .aiAgent, .reviewer, .intake, .admin].map {
             #"<option value="\#($0.label)">\#(phrases.word(for: $0))</option>"# as HTML
         }
         return Frame.page(
@@ -261,7 +261,7 @@ struct PeopleDesk: Sendable {
         return #"<section class="links" id="links"><p>\#(hint)</p>\#(rows)</section>"#
     }
 
-    private func offer(toEnd token: TokenEntry) -> HTML {
+    private func offer(toEnd token: Token) -> HTML {
         """
         <form method="post" action="/people/end-token" class="line">\(Frame.hidden("id", token.tokenID))
         <p>\(phrases.tokenOnDisk) <b>\(token.principal)</b> \(Frame.time(token.createdAt))</p>
@@ -277,7 +277,7 @@ struct PeopleDesk: Sendable {
 
     /// Renders the warning that the machine's clock has jumped ahead, with buttons to mark the
     /// clock as right or wrong. After an admin marks it as wrong, only the "right" button remains.
-    private func clock(_ step: ClockStep) -> HTML {
+    private func clock(_ step: ClockJump) -> HTML {
         """
         <section class="links" id="clock" role="alert"><h2>\(phrases.clockAhead)</h2>
         <p>\(phrases.clockShows) <b>\(Self.day(step.time + step.aheadMs))</b>. \(phrases.timeInForce) <b>\(Self.day(step.time))</b>.</p>
@@ -297,7 +297,7 @@ struct PeopleDesk: Sendable {
 
     /// The form that sets how a queue handles customers who do not reply. The browser saves unsent
     /// input per form URL, so the URL includes the queue name.
-    private func silence(_ queue: QueueEntry) -> HTML {
+    private func silence(_ queue: Queue) -> HTML {
         func field(_ name: String, _ title: String, _ value: String) -> HTML {
             #"<label>\#(title)<input name="\#(name)" value="\#(value)"></label>"#
         }

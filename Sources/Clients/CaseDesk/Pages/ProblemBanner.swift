@@ -4,7 +4,7 @@ import CaseClient
 enum ProblemBanner {
     /// Renders the banner. It is hidden, not absent, while all is well, so that a script can
     /// replace it.
-    static func html(_ problems: [ClusterProblem], _ session: Session) -> HTML {
+    static func html(_ problems: [Problem], _ session: Session) -> HTML {
         guard !problems.isEmpty else { return #"<aside id="problems" hidden></aside>"# }
         let phrases = session.phrases
         let rows = problems.map { problem -> HTML in
@@ -23,7 +23,7 @@ enum ProblemBanner {
     }
 
     /// Returns the admin's page on which the problem can be repaired, if there is one.
-    private static func page(for problem: ClusterProblem) -> String? {
+    private static func page(for problem: Problem) -> String? {
         switch problem.kind {
         case .mailbox: "/mailboxes"
         case .relay: problem.subject.isEmpty ? nil : "/mailboxes"

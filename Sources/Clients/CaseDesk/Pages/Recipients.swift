@@ -3,7 +3,7 @@ import CaseClient
 /// Shows all recipients of a reply, above the send button.
 struct Recipients {
     let phrases: Phrases
-    let record: CaseDetails
+    let record: Case
     let view: DeskView
     let client: CaseClient
     /// The submitted values, if the form is shown again after an error. They preserve the agent's

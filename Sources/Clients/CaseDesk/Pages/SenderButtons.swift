@@ -3,7 +3,7 @@ import CaseClient
 /// The buttons below a third-party mail, with which staff classify its sender.
 struct SenderButtons {
     let phrases: Phrases
-    let record: CaseDetails
+    let record: Case
     let view: DeskView
     let client: CaseClient
 
@@ -18,10 +18,10 @@ struct SenderButtons {
         }
         // The button that adds the sender to Cc shows their mail address, because display names can
         // be forged.
-        func words(for kind: CaseSenderKind) -> String {
+        func words(for kind: SenderKind) -> String {
             phrases.words(for: kind, sender: entry.from, customer: phrases.customer(of: record))
         }
-        func mark(_ kind: CaseSenderKind, _ title: String) -> HTML {
+        func mark(_ kind: SenderKind, _ title: String) -> HTML {
             guard record.actions.contains("mark-sender") else { return .nothing }
             return #"<button name="as" value="\#(kind.label)">\#(title)</button>"#
         }
@@ -31,7 +31,7 @@ struct SenderButtons {
         }) {
             choices = "<small>\(words(for: sender.kind))</small>\(mark(.other, phrases.undo))"
         } else {
-            let marks = [CaseSenderKind.customer, .participant, .machine].map {
+            let marks = [SenderKind.customer, .participant, .machine].map {
                 mark($0, words(for: $0))
             }
             let split: HTML =

@@ -1,9 +1,10 @@
 import CaseClient
+import CaseModel
 
 extension Phrases {
     /// A short label for an action, shown before "by Eva Lind". Nil if another line of the history
     /// describes the action better.
-    func step(_ action: CaseActionName) -> String? {
+    func step(_ action: ActionName) -> String? {
         let words: (String, String)? =
             switch action {
             case .accept: ("Accepted", "Accepterat")
@@ -32,7 +33,7 @@ extension Phrases {
     }
 
     /// Describes a sender's role in a case.
-    func words(for kind: CaseSenderKind?, sender: String, customer: String) -> String {
+    func words(for kind: SenderKind?, sender: String, customer: String) -> String {
         switch kind {
         case .customer: self.isCustomerToo.replacing("{name}", with: customer)
         case .participant: self.belongsToThis.replacing("{name}", with: sender)

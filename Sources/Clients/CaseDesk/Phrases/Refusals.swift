@@ -4,7 +4,7 @@ extension Phrases {
     /// Returns a message for the user, based on the error's kind. The error's own message is meant
     /// for programs and logs.
     func refusal(_ error: CaseClientError) -> String {
-        guard let kind = CaseErrorKind(rawValue: error.kind) else { return self.failed }
+        guard let kind = ErrorKind(rawValue: error.kind) else { return self.failed }
         let isMissing = kind == .invalidRequest && error.message.hasSuffix("is required")
         let words = Self.words(for: isMissing ? .missing : kind)
         let text = isSwedish ? words.1 : words.0
@@ -14,7 +14,7 @@ extension Phrases {
     }
 
     /// Returns the message in English and in Swedish.
-    static func words(for kind: CaseErrorKind) -> (String, String) {
+    static func words(for kind: ErrorKind) -> (String, String) {
         switch kind {
         case .alreadyDone:
             (

@@ -3,7 +3,7 @@
 import Primitives
 
 /// Identifies the sender and the receiver. It is validated before any other field.
-package struct PBPeerHello: Hashable, Sendable, CallMessage {
+package struct PeerHello: Hashable, Sendable, CallMessage {
     /// The cluster's ID, 16 bytes.
     package var clusterID: [UInt8] = []
     /// The sending node. Over TLS, its certificate must name this node.
@@ -37,9 +37,9 @@ package struct PBPeerHello: Hashable, Sendable, CallMessage {
 }
 
 /// One frame of a Link stream.
-package struct PBPeerFrame: Hashable, Sendable, CallMessage {
+package struct PeerFrame: Hashable, Sendable, CallMessage {
     /// Set only in the first frame.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
     /// Concatenated messages for any groups. Each consists of the group number and the message length
     /// (both LEB128), followed by the message in the canonical form of Protocol/Specs/peer.md.
     package var messages: [UInt8] = []
@@ -52,7 +52,7 @@ package struct PBPeerFrame: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
         self.messages = try reader.plain(2)
     }
 
@@ -60,9 +60,9 @@ package struct PBPeerFrame: Hashable, Sendable, CallMessage {
 }
 
 /// One frame of a snapshot transfer.
-package struct PBSnapshotFrame: Hashable, Sendable, CallMessage {
+package struct SnapshotFrame: Hashable, Sendable, CallMessage {
     /// Set only in the first frame.
-    package var head: PBSnapshotHead = .init()
+    package var head: SnapshotHead = .init()
     /// The chunk's offset in the file. Chunks are contiguous.
     package var offset: UInt64 = 0
     /// At most 256 KiB.
@@ -80,7 +80,7 @@ package struct PBSnapshotFrame: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBSnapshotHead = try reader.optional(1) { self.head = value }
+        if let value: SnapshotHead = try reader.optional(1) { self.head = value }
         self.offset = try reader.plain(2)
         self.data = try reader.plain(3)
         self.checksum = try reader.plain(4)
@@ -90,9 +90,9 @@ package struct PBSnapshotFrame: Hashable, Sendable, CallMessage {
 }
 
 /// Describes the snapshot that follows.
-package struct PBSnapshotHead: Hashable, Sendable, CallMessage {
+package struct SnapshotHead: Hashable, Sendable, CallMessage {
     /// Identifies the sender.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
     /// The Raft group's number: 0 for the system group, otherwise the shard number plus 1.
     package var group: UInt32 = 0
     /// The Raft snapshot message, in its canonical encoding.
@@ -110,7 +110,7 @@ package struct PBSnapshotHead: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
         self.group = try reader.plain(2)
         self.message = try reader.plain(3)
         self.size = try reader.plain(4)
@@ -120,7 +120,7 @@ package struct PBSnapshotHead: Hashable, Sendable, CallMessage {
 }
 
 /// Confirms that the receiver has the file and has passed it to its replica.
-package struct PBSnapshotReceipt: Hashable, Sendable, CallMessage {
+package struct SnapshotReceipt: Hashable, Sendable, CallMessage {
     package init() {}
 
     package func writeFields(to writer: inout ProtoWriter) {
@@ -131,9 +131,9 @@ package struct PBSnapshotReceipt: Hashable, Sendable, CallMessage {
 }
 
 /// A command forwarded to the group's leader.
-package struct PBProposeRequest: Hashable, Sendable, CallMessage {
+package struct ProposeRequest: Hashable, Sendable, CallMessage {
     /// Identifies the sender.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
     /// The group.
     package var group: UInt32 = 0
     /// The command in its canonical encoding. Its timestamp field is left unset for the leader to fill
@@ -153,7 +153,7 @@ package struct PBProposeRequest: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
         self.group = try reader.plain(2)
         self.command = try reader.plain(3)
         self.withinMs = try reader.plain(4)
@@ -163,11 +163,11 @@ package struct PBProposeRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The outcome of a proposal.
-package struct PBProposeResponse: Hashable, Sendable, CallMessage {
+package struct ProposeResponse: Hashable, Sendable, CallMessage {
     /// The result in its canonical form; absent if there is a failure.
     package var answer: [UInt8] = []
     /// Why there is no result.
-    package var failure: PBPeerFailure?
+    package var failure: PeerFailure?
     /// The leader's applied index after the command. The sender waits for this index to see the
     /// command's effect.
     package var appliedIndex: UInt64 = 0
@@ -190,7 +190,7 @@ package struct PBProposeResponse: Hashable, Sendable, CallMessage {
 }
 
 /// The reason why a command or query produced no result.
-package struct PBPeerFailure: Hashable, Sendable, CallMessage {
+package struct PeerFailure: Hashable, Sendable, CallMessage {
     /// The failure reasons. All except the last two guarantee that the command was not proposed.
     package enum Kind: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
@@ -221,7 +221,7 @@ package struct PBPeerFailure: Hashable, Sendable, CallMessage {
     }
 
     /// The reason.
-    package var kind: PBPeerFailure.Kind?
+    package var kind: PeerFailure.Kind?
     /// The leader's node ID if `kind` is KIND_NOT_LEADER. 0 if the leader is unknown.
     package var leader: UInt64 = 0
     /// The count or size that exceeded the limit. Set for KIND_OVERLOADED and KIND_TOO_LARGE.
@@ -249,9 +249,9 @@ package struct PBPeerFailure: Hashable, Sendable, CallMessage {
 }
 
 /// A request for the read index.
-package struct PBReadIndexRequest: Hashable, Sendable, CallMessage {
+package struct ReadIndexRequest: Hashable, Sendable, CallMessage {
     /// Identifies the sender.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
     /// The group.
     package var group: UInt32 = 0
 
@@ -263,7 +263,7 @@ package struct PBReadIndexRequest: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
         self.group = try reader.plain(2)
     }
 
@@ -271,11 +271,11 @@ package struct PBReadIndexRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The read index, or a failure.
-package struct PBReadIndexResponse: Hashable, Sendable, CallMessage {
+package struct ReadIndexResponse: Hashable, Sendable, CallMessage {
     /// A replica may serve the read once it has applied this index.
     package var index: UInt64 = 0
     /// The reason why there is no read index.
-    package var failure: PBPeerFailure?
+    package var failure: PeerFailure?
 
     package init() {}
 
@@ -293,9 +293,9 @@ package struct PBReadIndexResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A query to a shard's store.
-package struct PBReadRequest: Hashable, Sendable, CallMessage {
+package struct ReadRequest: Hashable, Sendable, CallMessage {
     /// Identifies the sender.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
     /// The group.
     package var group: UInt32 = 0
     /// The query in canonical form. See Protocol/Specs/peer.md.
@@ -310,7 +310,7 @@ package struct PBReadRequest: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
         self.group = try reader.plain(2)
         self.question = try reader.plain(3)
     }
@@ -319,11 +319,11 @@ package struct PBReadRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The response to a query.
-package struct PBReadResponse: Hashable, Sendable, CallMessage {
+package struct ReadResponse: Hashable, Sendable, CallMessage {
     /// The result in canonical form. Absent on failure.
     package var answer: [UInt8] = []
     /// The reason why there is no result.
-    package var failure: PBPeerFailure?
+    package var failure: PeerFailure?
 
     package init() {}
 
@@ -341,9 +341,9 @@ package struct PBReadResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for another node's clock and health.
-package struct PBLookRequest: Hashable, Sendable, CallMessage {
+package struct LookRequest: Hashable, Sendable, CallMessage {
     /// Identifies the sender.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
 
     package init() {}
 
@@ -352,14 +352,14 @@ package struct PBLookRequest: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
     }
 
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hello"] }
 }
 
 /// The responding node's clock and health.
-package struct PBLookResponse: Hashable, Sendable, CallMessage {
+package struct LookResponse: Hashable, Sendable, CallMessage {
     /// The system wall clock, in milliseconds since 1970.
     package var wallMs: Int64 = 0
     /// True if the calling node has run as a member of this cluster before. If the caller's data
@@ -390,9 +390,9 @@ package struct PBLookResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A request for the groups that the receiver leads.
-package struct PBLedRequest: Hashable, Sendable, CallMessage {
+package struct LedRequest: Hashable, Sendable, CallMessage {
     /// Identifies the sender.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
 
     package init() {}
 
@@ -401,14 +401,14 @@ package struct PBLedRequest: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
     }
 
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hello"] }
 }
 
 /// One member of a group, as its leader sees it.
-package struct PBMemberProgress: Hashable, Sendable, CallMessage {
+package struct MemberProgress: Hashable, Sendable, CallMessage {
     /// The node.
     package var node: UInt64 = 0
     /// The highest log index known to be replicated on the member.
@@ -439,13 +439,13 @@ package struct PBMemberProgress: Hashable, Sendable, CallMessage {
 }
 
 /// A group that the receiver leads.
-package struct PBLedGroup: Hashable, Sendable, CallMessage {
+package struct LedGroup: Hashable, Sendable, CallMessage {
     /// The group's number.
     package var group: UInt32 = 0
     /// The group's commit index.
     package var commit: UInt64 = 0
     /// The group's members, one entry per node.
-    package var members: [PBMemberProgress] = []
+    package var members: [MemberProgress] = []
 
     package init() {}
 
@@ -465,9 +465,9 @@ package struct PBLedGroup: Hashable, Sendable, CallMessage {
 }
 
 /// The groups that the receiver leads.
-package struct PBLedResponse: Hashable, Sendable, CallMessage {
+package struct LedResponse: Hashable, Sendable, CallMessage {
     /// One entry per group.
-    package var groups: [PBLedGroup] = []
+    package var groups: [LedGroup] = []
 
     package init() {}
 
@@ -483,9 +483,9 @@ package struct PBLedResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Notifies the coordinator of relevant changes in a shard.
-package struct PBAnnounceRequest: Hashable, Sendable, CallMessage {
+package struct AnnounceRequest: Hashable, Sendable, CallMessage {
     /// Identifies the sender.
-    package var hello: PBPeerHello = .init()
+    package var hello: PeerHello = .init()
     /// The shard's group.
     package var group: UInt32 = 0
     /// The due time of the earliest newly set timer, in milliseconds since 1970. 0 if no timer was
@@ -504,7 +504,7 @@ package struct PBAnnounceRequest: Hashable, Sendable, CallMessage {
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: PBPeerHello = try reader.optional(1) { self.hello = value }
+        if let value: PeerHello = try reader.optional(1) { self.hello = value }
         self.group = try reader.plain(2)
         self.dueAt = try reader.plain(3)
         self.movesCases = try reader.plain(4)
@@ -514,7 +514,7 @@ package struct PBAnnounceRequest: Hashable, Sendable, CallMessage {
 }
 
 /// Acknowledges the announcement.
-package struct PBAnnounceResponse: Hashable, Sendable, CallMessage {
+package struct AnnounceResponse: Hashable, Sendable, CallMessage {
     package init() {}
 
     package func writeFields(to writer: inout ProtoWriter) {
@@ -526,12 +526,12 @@ package struct PBAnnounceResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Peer`.
 package enum PeerMethods {
-    package static let link = ProtocolMethod<PBPeerFrame, PBPeerFrame>(path: "/casecluster.v1.Peer/Link")
-    package static let snapshot = ProtocolMethod<PBSnapshotFrame, PBSnapshotReceipt>(path: "/casecluster.v1.Peer/Snapshot")
-    package static let propose = ProtocolMethod<PBProposeRequest, PBProposeResponse>(path: "/casecluster.v1.Peer/Propose")
-    package static let readIndex = ProtocolMethod<PBReadIndexRequest, PBReadIndexResponse>(path: "/casecluster.v1.Peer/ReadIndex")
-    package static let read = ProtocolMethod<PBReadRequest, PBReadResponse>(path: "/casecluster.v1.Peer/Read")
-    package static let look = ProtocolMethod<PBLookRequest, PBLookResponse>(path: "/casecluster.v1.Peer/Look")
-    package static let announce = ProtocolMethod<PBAnnounceRequest, PBAnnounceResponse>(path: "/casecluster.v1.Peer/Announce")
-    package static let led = ProtocolMethod<PBLedRequest, PBLedResponse>(path: "/casecluster.v1.Peer/Led")
+    package static let link = ProtocolMethod<PeerFrame, PeerFrame>(path: "/casecluster.v1.Peer/Link")
+    package static let snapshot = ProtocolMethod<SnapshotFrame, SnapshotReceipt>(path: "/casecluster.v1.Peer/Snapshot")
+    package static let propose = ProtocolMethod<ProposeRequest, ProposeResponse>(path: "/casecluster.v1.Peer/Propose")
+    package static let readIndex = ProtocolMethod<ReadIndexRequest, ReadIndexResponse>(path: "/casecluster.v1.Peer/ReadIndex")
+    package static let read = ProtocolMethod<ReadRequest, ReadResponse>(path: "/casecluster.v1.Peer/Read")
+    package static let look = ProtocolMethod<LookRequest, LookResponse>(path: "/casecluster.v1.Peer/Look")
+    package static let announce = ProtocolMethod<AnnounceRequest, AnnounceResponse>(path: "/casecluster.v1.Peer/Announce")
+    package static let led = ProtocolMethod<LedRequest, LedResponse>(path: "/casecluster.v1.Peer/Led")
 }

@@ -21,22 +21,22 @@ package protocol GroupAnswering: Sendable {
     )
 
     /// Returns the members' replication progress, or nil if this node does not lead the group.
-    func led() async -> PBLedGroup?
+    func led() async -> LedGroup?
 }
 
 extension GroupRoute: GroupAnswering {
     /// Returns the members' replication progress, or nil if this node does not lead the group.
-    package func led() async -> PBLedGroup? {
+    package func led() async -> LedGroup? {
         guard isLeader else { return nil }
         let status: RaftStatus? = await withCheckedContinuation { waiter in
             self.status { waiter.resume(returning: $0) }
         }
         guard let status, status.role == .leader else { return nil }
-        return PBLedGroup.with {
+        return LedGroup.with {
             $0.group = group.rawValue
             $0.commit = status.commit.rawValue
             $0.members = status.progress.map { member in
-                PBMemberProgress.with {
+                MemberProgress.with {
                     $0.node = member.id.rawValue
                     $0.match = member.progress.match.rawValue
                     $0.votes = !member.progress.isLearner
@@ -124,7 +124,7 @@ package final class PeerGroupService: Sendable {
     private func unary<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
-        _ hello: KeyPath<Request, PBPeerHello> & Sendable,
+        _ hello: KeyPath<Request, PeerHello> & Sendable,
         _ handle: @escaping @Sendable (Request, MessageReply<Response>) -> Void
     ) {
         router.unary(method) { [peers] request, reply in
@@ -138,10 +138,10 @@ package final class PeerGroupService: Sendable {
     }
 
     @Sendable
-    private func led(_ request: PBLedRequest, _ reply: MessageReply<PBLedResponse>) {
+    private func led(_ request: LedRequest, _ reply: MessageReply<LedResponse>) {
         let asked = groups.withLock { $0 }
         Task {
-            var response = PBLedResponse()
+            var response = LedResponse()
             for id in asked.keys.sorted() {
                 if let group = await asked[id]?.led() { response.groups.append(group) }
             }
@@ -150,9 +150,9 @@ package final class PeerGroupService: Sendable {
     }
 
     @Sendable
-    private func look(_ request: PBLookRequest, _ reply: MessageReply<PBLookResponse>) {
+    private func look(_ request: LookRequest, _ reply: MessageReply<LookResponse>) {
         reply.complete(
-            PBLookResponse.with {
+            LookResponse.with {
                 $0.wallMs = SystemClock.wall().rawValue
                 $0.knowsCaller = system.state.hasTakenPart(NodeID(request.hello.from))
                 $0.hears = links.alive.map(\.rawValue)
@@ -166,7 +166,7 @@ package final class PeerGroupService: Sendable {
     }
 
     @Sendable
-    private func propose(_ request: PBProposeRequest, _ reply: MessageReply<PBProposeResponse>) {
+    private func propose(_ request: ProposeRequest, _ reply: MessageReply<ProposeResponse>) {
         // The node is still starting, so it does not lead the group.
         guard let group = group(request.group) else {
             return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })
@@ -177,7 +177,7 @@ package final class PeerGroupService: Sendable {
                 within: .milliseconds(Int64(request.withinMs))
             ) { result in
                 reply.complete(
-                    PBProposeResponse.with {
+                    ProposeResponse.with {
                         switch result {
                         case .success(let answer):
                             $0.answer = .init(answer.bytes)
@@ -196,19 +196,19 @@ package final class PeerGroupService: Sendable {
 
     @Sendable
     private func announce(
-        _ request: PBAnnounceRequest,
-        _ reply: MessageReply<PBAnnounceResponse>
+        _ request: AnnounceRequest,
+        _ reply: MessageReply<AnnounceResponse>
     ) {
         if let shard = GroupID(rawValue: request.group).shard {
             let due = request.dueAt == 0 ? nil : Timestamp(rawValue: request.dueAt)
             let news = ShardChange(due: due, needsDispatch: request.movesCases)
             coordinator.withLock { $0 }?.receive(shard, news)
         }
-        reply.complete(PBAnnounceResponse())
+        reply.complete(AnnounceResponse())
     }
 
     @Sendable
-    private func read(_ request: PBReadRequest, _ reply: MessageReply<PBReadResponse>) {
+    private func read(_ request: ReadRequest, _ reply: MessageReply<ReadResponse>) {
         if request.group == GroupID.system.rawValue {
             return ask([UInt8](request.question), reply)
         }
@@ -218,16 +218,16 @@ package final class PeerGroupService: Sendable {
             return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })
         }
         do throws(ProtoDecodingError) {
-            try reading(shard, [UInt8](request.question)) { reply.complete(PBReadResponse($0)) }
+            try reading(shard, [UInt8](request.question)) { reply.complete(ReadResponse($0)) }
         } catch {
             reply.fail(RPCStatus(.invalidArgument, "question: \(error)"))
         }
     }
 
     /// Handles a query for the coordinator.
-    private func ask(_ question: [UInt8], _ reply: MessageReply<PBReadResponse>) {
+    private func ask(_ question: [UInt8], _ reply: MessageReply<ReadResponse>) {
         guard let coordinator = coordinator.withLock({ $0 }) else {
-            return reply.complete(PBReadResponse(.failure(.notLeader(leader: nil))))
+            return reply.complete(ReadResponse(.failure(.notLeader(leader: nil))))
         }
         do throws(ProtoDecodingError) {
             try coordinator.answer(encoded: question) { reply.complete(.init($0)) }
@@ -238,15 +238,15 @@ package final class PeerGroupService: Sendable {
 
     @Sendable
     private func readIndex(
-        _ request: PBReadIndexRequest,
-        _ reply: MessageReply<PBReadIndexResponse>
+        _ request: ReadIndexRequest,
+        _ reply: MessageReply<ReadIndexResponse>
     ) {
         guard let group = group(request.group) else {
             return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })
         }
         group.answerReadIndex { result in
             reply.complete(
-                PBReadIndexResponse.with {
+                ReadIndexResponse.with {
                     switch result {
                     case .success(let index): $0.index = index.rawValue
                     case .failure(let failure): $0.failure = failure.wire
@@ -257,7 +257,7 @@ package final class PeerGroupService: Sendable {
     }
 }
 
-extension PBReadResponse {
+extension ReadResponse {
     fileprivate init(_ result: Result<[UInt8], ReplicaFailure>) {
         self.init()
         switch result {

@@ -47,8 +47,8 @@ package struct PeerHandshake: Sendable {
     }
 
     /// Returns the hello message that introduces this node to `peer`.
-    func hello(to peer: NodeID) -> PBPeerHello {
-        PBPeerHello.with {
+    func hello(to peer: NodeID) -> PeerHello {
+        PeerHello.with {
             $0.clusterID = cluster
             $0.from = node.rawValue
             $0.to = peer.rawValue
@@ -60,7 +60,7 @@ package struct PeerHandshake: Sendable {
     /// Validates a caller's hello against its authenticated identity.
     /// - Returns: The caller's node ID.
     /// - Throws: A status that describes the mismatch. Retrying the same request does not help.
-    package func check(caller hello: PBPeerHello, _ call: RPCContext) throws(RPCStatus) -> NodeID {
+    package func check(caller hello: PeerHello, _ call: RPCContext) throws(RPCStatus) -> NodeID {
         let from = try check(hello)
         let caller = try caller(of: call)
         guard from == caller else {
@@ -74,7 +74,7 @@ package struct PeerHandshake: Sendable {
 
     /// Validates the hello returned by the called node. Its certificate was already verified while
     /// connecting.
-    package func check(answer hello: PBPeerHello, of peer: NodeID) throws(RPCStatus) {
+    package func check(answer hello: PeerHello, of peer: NodeID) throws(RPCStatus) {
         guard try check(hello) == peer else {
             throw RPCStatus(
                 .failedPrecondition,
@@ -83,7 +83,7 @@ package struct PeerHandshake: Sendable {
         }
     }
 
-    private func check(_ hello: PBPeerHello) throws(RPCStatus) -> NodeID {
+    private func check(_ hello: PeerHello) throws(RPCStatus) -> NodeID {
         guard Array(hello.clusterID) == cluster else {
             throw RPCStatus(.failedPrecondition, "node \(hello.from) is of another cluster")
         }

@@ -149,7 +149,7 @@ package final class PeerLink: Sendable {
             metadata: handshake.metadata
         )
         state.value.phase = .greeting(stream)
-        stream.writer.write(PBPeerFrame.with { $0.hello = handshake.hello(to: peer) }.encodedBytes)
+        stream.writer.write(PeerFrame.with { $0.hello = handshake.hello(to: peer) }.encodedBytes)
         stream.messages.receive { [weak self] inbound in self?.hear(inbound, attempt) }
         eventLoop.scheduleTask(in: .milliseconds(PeerLimits.helloMillisecondsMax)) {
             [weak self] in
@@ -180,7 +180,7 @@ package final class PeerLink: Sendable {
             return
         }
         do {
-            let frame = try PBPeerFrame(decoding: bytes, from: .response)
+            let frame = try PeerFrame(decoding: bytes, from: .response)
             try handshake.check(answer: frame.hello, of: peer)
         } catch {
             return fail("\(error)", attempt)

@@ -75,7 +75,7 @@ package final class PeerService: Sendable {
 
     /// Validates a caller's hello and rechecks its membership, because it may have been removed
     /// since the call began.
-    package func check(_ hello: PBPeerHello, _ context: RPCContext) throws(RPCStatus) -> NodeID {
+    package func check(_ hello: PeerHello, _ context: RPCContext) throws(RPCStatus) -> NodeID {
         let from = try handshake.check(caller: hello, context)
         try requireMember(from)
         return from
@@ -121,16 +121,16 @@ package final class PeerService: Sendable {
     }
 
     private func greet(_ bytes: [UInt8], _ call: StreamCall) throws(RPCStatus) -> NodeID {
-        let hello = try PBPeerFrame(request: bytes).hello
+        let hello = try PeerFrame(request: bytes).hello
         let from = try check(hello, call.context)
-        let answer = PBPeerFrame.with { $0.hello = handshake.hello(to: from) }
+        let answer = PeerFrame.with { $0.hello = handshake.hello(to: from) }
         call.writer.write(answer.encodedBytes)
         return from
     }
 
     private func deliver(_ bytes: [UInt8], from: NodeID) throws(RPCStatus) {
         try requireMember(from)
-        let frame = try PBPeerFrame(request: bytes)
+        let frame = try PeerFrame(request: bytes)
         let items: [PeerBatch.Item]
         do {
             items = try PeerBatch.decode([UInt8](frame.messages))

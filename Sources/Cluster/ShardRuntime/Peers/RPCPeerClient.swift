@@ -19,7 +19,7 @@ package struct RPCPeerClient: PeerClient {
         within time: TimeAmount,
         reply: @escaping @Sendable (Result<RemoteAnswer, ReplicaFailure>) -> Void
     ) {
-        let request = PBProposeRequest.with {
+        let request = ProposeRequest.with {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
             $0.command = command
@@ -45,7 +45,7 @@ package struct RPCPeerClient: PeerClient {
         within time: TimeAmount,
         reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
     ) {
-        let request = PBReadIndexRequest.with {
+        let request = ReadIndexRequest.with {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
         }
@@ -69,7 +69,7 @@ package struct RPCPeerClient: PeerClient {
         within time: TimeAmount,
         reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
     ) {
-        let request = PBReadRequest.with {
+        let request = ReadRequest.with {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
             $0.question = question
@@ -93,7 +93,7 @@ package struct RPCPeerClient: PeerClient {
         within time: TimeAmount,
         reply: @escaping @Sendable (PeerLook?) -> Void
     ) {
-        let request = PBLookRequest.with { $0.hello = links.handshake.hello(to: node) }
+        let request = LookRequest.with { $0.hello = links.handshake.hello(to: node) }
         let sentAt = SystemClock.monotonicMilliseconds()
         ask(node, PeerMethods.look, request, within: time) { result in
             guard case .success(let response) = result else { return reply(nil) }
@@ -116,7 +116,7 @@ package struct RPCPeerClient: PeerClient {
         to node: NodeID,
         within time: TimeAmount
     ) {
-        let request = PBAnnounceRequest.with {
+        let request = AnnounceRequest.with {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
             $0.dueAt = news.due?.rawValue ?? 0
@@ -126,8 +126,8 @@ package struct RPCPeerClient: PeerClient {
     }
 
     /// Returns the groups that `node` leads, or an empty list if it does not respond.
-    package func led(at node: NodeID, within time: TimeAmount) async -> [PBLedGroup] {
-        let request = PBLedRequest.with { $0.hello = links.handshake.hello(to: node) }
+    package func led(at node: NodeID, within time: TimeAmount) async -> [LedGroup] {
+        let request = LedRequest.with { $0.hello = links.handshake.hello(to: node) }
         return await withCheckedContinuation { waiter in
             ask(node, PeerMethods.led, request, within: time) { result in
                 if case .success(let response) = result {
@@ -168,7 +168,7 @@ package struct RPCPeerClient: PeerClient {
 
 extension ReplicaFailure {
     /// Decodes a failure reported by another node.
-    package init(_ failure: PBPeerFailure) {
+    package init(_ failure: PeerFailure) {
         let (found, limit) = (Int(clamping: failure.found), Int(clamping: failure.limit))
         switch failure.kind {
         case .notLeader:
@@ -182,8 +182,8 @@ extension ReplicaFailure {
     }
 
     /// The failure encoded for sending to another node.
-    var wire: PBPeerFailure {
-        PBPeerFailure.with {
+    var wire: PeerFailure {
+        PeerFailure.with {
             switch self {
             case .notLeader(let leader):
                 $0.kind = .notLeader

@@ -12,7 +12,7 @@ package final class SnapshotIntake: Sendable {
     private let running = Mutex(0)
 
     /// Checks whether a caller may send snapshots of a group.
-    package typealias Check = @Sendable (PBPeerHello, GroupID) throws(RPCStatus) -> NodeID
+    package typealias Check = @Sendable (PeerHello, GroupID) throws(RPCStatus) -> NodeID
 
     package init(receivers: ReceiverTable, files: NIOThreadPool) {
         self.receivers = receivers
@@ -32,7 +32,7 @@ package final class SnapshotIntake: Sendable {
         let task = Task { [self] in
             do {
                 try await receive(call, check)
-                try await call.writer.send(PBSnapshotReceipt().encodedBytes)
+                try await call.writer.send(SnapshotReceipt().encodedBytes)
                 call.writer.finish()
             } catch let status as RPCStatus {
                 call.writer.finish(status)
@@ -49,7 +49,7 @@ package final class SnapshotIntake: Sendable {
         guard let first = try await frames.next() else {
             throw RPCStatus(.invalidArgument, "head: is missing")
         }
-        let head = try PBSnapshotFrame(request: first).head
+        let head = try SnapshotFrame(request: first).head
         let group = GroupID(rawValue: head.group)
         let from = try check(head.hello, group)
         let message: ReplicaMessage
@@ -101,7 +101,7 @@ package final class SnapshotIntake: Sendable {
         var offset: UInt64 = 0
         var checksum: UInt32 = 0
         while let bytes = try await frames.next() {
-            let chunk = try PBSnapshotFrame(request: bytes)
+            let chunk = try SnapshotFrame(request: bytes)
             let data = chunk.data
             checksum = CRC32C.checksum(data, seed: checksum)
             guard chunk.offset == offset, chunk.checksum.value == checksum,

@@ -133,7 +133,7 @@ package final class SnapshotSender: Sendable {
             metadata: handshake.metadata,
             deadline: .now() + .seconds(PeerLimits.snapshotSeconds)
         )
-        let head = PBSnapshotFrame.with {
+        let head = SnapshotFrame.with {
             $0.head.hello = handshake.hello(to: message.to)
             $0.head.group = id.rawValue
             $0.head.message = message.encodedBytes
@@ -152,7 +152,7 @@ package final class SnapshotSender: Sendable {
                     throw RPCStatus(.dataLoss, "the snapshot's file got shorter")
                 }
                 checksum = CRC32C.checksum(bytes, seed: checksum)
-                let chunk = PBSnapshotFrame.with {
+                let chunk = SnapshotFrame.with {
                     $0.offset = offset
                     $0.data = bytes
                     $0.checksum = Fixed32(checksum)

@@ -3,7 +3,7 @@
 import Primitives
 
 /// An empty name asks about the server as a whole.
-package struct PBHealthCheckRequest: Hashable, Sendable, CallMessage {
+package struct HealthCheckRequest: Hashable, Sendable, CallMessage {
     package var service: String = ""
 
     package init() {}
@@ -19,7 +19,7 @@ package struct PBHealthCheckRequest: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "service"] }
 }
 
-package struct PBHealthCheckResponse: Hashable, Sendable, CallMessage {
+package struct HealthCheckResponse: Hashable, Sendable, CallMessage {
     package enum ServingStatus: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 
@@ -37,7 +37,7 @@ package struct PBHealthCheckResponse: Hashable, Sendable, CallMessage {
         }
     }
 
-    package var status: PBHealthCheckResponse.ServingStatus?
+    package var status: HealthCheckResponse.ServingStatus?
 
     package init() {}
 
@@ -54,6 +54,6 @@ package struct PBHealthCheckResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `grpc.health.v1.Health`.
 package enum HealthMethods {
-    package static let check = ProtocolMethod<PBHealthCheckRequest, PBHealthCheckResponse>(path: "/grpc.health.v1.Health/Check")
-    package static let watch = ProtocolMethod<PBHealthCheckRequest, PBHealthCheckResponse>(path: "/grpc.health.v1.Health/Watch")
+    package static let check = ProtocolMethod<HealthCheckRequest, HealthCheckResponse>(path: "/grpc.health.v1.Health/Check")
+    package static let watch = ProtocolMethod<HealthCheckRequest, HealthCheckResponse>(path: "/grpc.health.v1.Health/Watch")
 }

@@ -2,14 +2,14 @@
 
 import Primitives
 
-package struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {
+package struct ServerReflectionRequest: Hashable, Sendable, CallMessage {
     package enum MessageRequest: Hashable, Sendable {
         /// The file of this name.
         case fileByFilename(String)
         /// The file that declares this message, enum, service or method (full name).
         case fileContainingSymbol(String)
         /// The file that declares this extension.
-        case fileContainingExtension(PBExtensionRequest)
+        case fileContainingExtension(ExtensionRequest)
         /// The numbers of all extensions of this message type.
         case allExtensionNumbersOfType(String)
         /// The names of all services; the text does not matter.
@@ -51,7 +51,7 @@ package struct PBServerReflectionRequest: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "host", 3: "file_by_filename", 4: "file_containing_symbol", 5: "file_containing_extension", 6: "all_extension_numbers_of_type", 7: "list_services"] }
 }
 
-package struct PBExtensionRequest: Hashable, Sendable, CallMessage {
+package struct ExtensionRequest: Hashable, Sendable, CallMessage {
     package var containingType: String = ""
     package var extensionNumber: Int32 = 0
 
@@ -70,17 +70,17 @@ package struct PBExtensionRequest: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "containing_type", 2: "extension_number"] }
 }
 
-package struct PBServerReflectionResponse: Hashable, Sendable, CallMessage {
+package struct ServerReflectionResponse: Hashable, Sendable, CallMessage {
     package enum MessageResponse: Hashable, Sendable {
-        case fileDescriptorResponse(PBFileDescriptorResponse)
-        case allExtensionNumbersResponse(PBExtensionNumberResponse)
-        case listServicesResponse(PBListServiceResponse)
-        case errorResponse(PBErrorResponse)
+        case fileDescriptorResponse(FileDescriptorResponse)
+        case allExtensionNumbersResponse(ExtensionNumberResponse)
+        case listServicesResponse(ListServiceResponse)
+        case errorResponse(ErrorResponse)
     }
 
     package var messageResponse: MessageResponse?
     package var validHost: String = ""
-    package var originalRequest: PBServerReflectionRequest = .init()
+    package var originalRequest: ServerReflectionRequest = .init()
 
     package init() {}
 
@@ -98,7 +98,7 @@ package struct PBServerReflectionResponse: Hashable, Sendable, CallMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.validHost = try reader.plain(1)
-        if let value: PBServerReflectionRequest = try reader.optional(2) { self.originalRequest = value }
+        if let value: ServerReflectionRequest = try reader.optional(2) { self.originalRequest = value }
         _ = try reader.reaches(4)
         switch reader.field {
         case 4: self.messageResponse = .fileDescriptorResponse(try reader.take())
@@ -114,7 +114,7 @@ package struct PBServerReflectionResponse: Hashable, Sendable, CallMessage {
 }
 
 /// Serialised google.protobuf.FileDescriptorProto messages: the file and what it imports.
-package struct PBFileDescriptorResponse: Hashable, Sendable, CallMessage {
+package struct FileDescriptorResponse: Hashable, Sendable, CallMessage {
     package var fileDescriptorProto: [[UInt8]] = []
 
     package init() {}
@@ -130,7 +130,7 @@ package struct PBFileDescriptorResponse: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_descriptor_proto"] }
 }
 
-package struct PBExtensionNumberResponse: Hashable, Sendable, CallMessage {
+package struct ExtensionNumberResponse: Hashable, Sendable, CallMessage {
     package var baseTypeName: String = ""
     package var extensionNumber: [Int32] = []
 
@@ -149,8 +149,8 @@ package struct PBExtensionNumberResponse: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "base_type_name", 2: "extension_number"] }
 }
 
-package struct PBListServiceResponse: Hashable, Sendable, CallMessage {
-    package var service: [PBServiceResponse] = []
+package struct ListServiceResponse: Hashable, Sendable, CallMessage {
+    package var service: [ServiceResponse] = []
 
     package init() {}
 
@@ -165,7 +165,7 @@ package struct PBListServiceResponse: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "service"] }
 }
 
-package struct PBServiceResponse: Hashable, Sendable, CallMessage {
+package struct ServiceResponse: Hashable, Sendable, CallMessage {
     package var name: String = ""
 
     package init() {}
@@ -181,7 +181,7 @@ package struct PBServiceResponse: Hashable, Sendable, CallMessage {
     package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name"] }
 }
 
-package struct PBErrorResponse: Hashable, Sendable, CallMessage {
+package struct ErrorResponse: Hashable, Sendable, CallMessage {
     /// A gRPC status code.
     package var errorCode: Int32 = 0
     package var errorMessage: String = ""
@@ -203,5 +203,5 @@ package struct PBErrorResponse: Hashable, Sendable, CallMessage {
 
 /// The methods of `grpc.reflection.v1.ServerReflection`.
 package enum ServerReflectionMethods {
-    package static let serverReflectionInfo = ProtocolMethod<PBServerReflectionRequest, PBServerReflectionResponse>(path: "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo")
+    package static let serverReflectionInfo = ProtocolMethod<ServerReflectionRequest, ServerReflectionResponse>(path: "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo")
 }

@@ -46,8 +46,7 @@ extension CallMessage {
             guard error.path.isEmpty else {
                 throw refusal(error.path, error.problem + advice)
             }
-            let type = "\(Self.self)".trimmingPrefix("PB")
-            throw refusal("request", "is not a \(type): \(error.problem)\(advice)")
+            throw refusal("request", "is not a \(Self.self): \(error.problem)\(advice)")
         }
     }
 

@@ -10,7 +10,7 @@ package final class HealthService: Sendable {
     /// The maximum number of concurrent watchers. Each can hold a stream open indefinitely.
     package static let watchersMax = 1_000
 
-    private typealias Status = PBHealthCheckResponse.ServingStatus
+    private typealias Status = HealthCheckResponse.ServingStatus
 
     private struct Watcher {
         let service: String
@@ -58,13 +58,13 @@ package final class HealthService: Sendable {
     }
 
     private static func encode(_ status: Status) -> [UInt8] {
-        PBHealthCheckResponse.with { $0.status = status }.encodedBytes
+        HealthCheckResponse.with { $0.status = status }.encodedBytes
     }
 
     /// Skips unknown fields, because gRPC owns this message, and a newer load balancer must not take
     /// every node for unhealthy.
     private static func service(in request: [UInt8]) throws(RPCStatus) -> String {
-        do { return try PBHealthCheckRequest(decoding: request, from: .response).service } catch {
+        do { return try HealthCheckRequest(decoding: request, from: .response).service } catch {
             throw RPCStatus(.invalidArgument, "not a HealthCheckRequest")
         }
     }

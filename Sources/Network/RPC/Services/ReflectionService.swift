@@ -3,7 +3,7 @@ import Primitives
 /// Implements `grpc.reflection.v1` and its older alias `v1alpha`. It describes the server's
 /// services, so that generic tools can call them.
 package struct ReflectionService: Sendable {
-    private typealias Answer = PBServerReflectionResponse.MessageResponse
+    private typealias Answer = ServerReflectionResponse.MessageResponse
 
     private let known: [ProtocolFile]
 
@@ -21,8 +21,8 @@ package struct ReflectionService: Sendable {
     private func serve(_ call: StreamCall) async {
         do throws(RPCStatus) {
             for try await bytes in call.messages {
-                var response = PBServerReflectionResponse()
-                response.originalRequest = try PBServerReflectionRequest(request: bytes)
+                var response = ServerReflectionResponse()
+                response.originalRequest = try ServerReflectionRequest(request: bytes)
                 response.validHost = response.originalRequest.host
                 response.messageResponse = answer(response.originalRequest.messageRequest)
                 try await call.writer.send(response.encodedBytes)
@@ -33,11 +33,11 @@ package struct ReflectionService: Sendable {
         }
     }
 
-    private func answer(_ question: PBServerReflectionRequest.MessageRequest?) -> Answer {
+    private func answer(_ question: ServerReflectionRequest.MessageRequest?) -> Answer {
         switch question {
         case .listServices:
             let names = known.flatMap(\.services).sorted()
-            let services = names.map { name in PBServiceResponse.with { $0.name = name } }
+            let services = names.map { name in ServiceResponse.with { $0.name = name } }
             return .listServicesResponse(.with { $0.service = services })
         case .fileByFilename(let name):
             return files(name) { $0.name == name }
@@ -51,7 +51,7 @@ package struct ReflectionService: Sendable {
             guard known.contains(where: { $0.declares(type) }) else {
                 return refusal(.notFound, "\(type) is not known")
             }
-            var numbers = PBExtensionNumberResponse.with { $0.baseTypeName = type }
+            var numbers = ExtensionNumberResponse.with { $0.baseTypeName = type }
             let extensions = known.flatMap(\.extensions).filter { $0.type == type }
             numbers.extensionNumber = extensions.map(\.number).sorted()
             return .allExtensionNumbersResponse(numbers)
@@ -76,7 +76,7 @@ package struct ReflectionService: Sendable {
     }
 
     private func refusal(_ code: RPCStatusCode, _ message: String) -> Answer {
-        var error = PBErrorResponse()
+        var error = ErrorResponse()
         (error.errorCode, error.errorMessage) = (Int32(code.rawValue), message)
         return .errorResponse(error)
     }

@@ -4,7 +4,7 @@ import CaseClient
 
 extension Session {
     /// Prints a command's receipt on one line.
-    func show(_ receipt: CommandReceipt) throws {
+    func show(_ receipt: Receipt) throws {
         let owner = receipt.owner.isEmpty ? "nobody" : receipt.owner
         let line =
             "\(receipt.caseID)  \(label(receipt.status))  version \(receipt.version)  "
@@ -13,7 +13,7 @@ extension Session {
     }
 
     /// Formats a whole case with one field per line. Unset fields are omitted.
-    func text(_ record: CaseDetails) -> String {
+    func text(_ record: Case) -> String {
         var lines = FieldLines()
         lines.add("id", record.id)
         lines.add("title", record.title)
@@ -66,7 +66,7 @@ extension Session {
         return lines.text
     }
 
-    static func people(_ requester: CaseRequester) -> String {
+    static func people(_ requester: Requester) -> String {
         [requester.name, requester.address, requester.phone, requester.principal.rawValue]
             .filter { !$0.isEmpty }
             .joined(separator: ", ")
@@ -91,7 +91,7 @@ struct FieldLines {
     }
 }
 
-extension CaseEscalationTarget {
+extension EscalationTarget {
     /// The escalation target as text, such as `queue support`, `team second-line` or `supervisor`.
     var text: String {
         switch self {
@@ -123,7 +123,7 @@ extension PendingDelivery: ListRow {
     }
 }
 
-extension RefusedContact: ListRow {
+extension RefusedMail: ListRow {
     var json: JSONValue {
         .object([
             .init("at", Times.json(at)), .init("from", .optional(from)),
@@ -132,7 +132,7 @@ extension RefusedContact: ListRow {
     }
 }
 
-extension SuggestedAnswer {
+extension Draft {
     var json: JSONValue {
         .object([
             .init("text", .string(text)), .init("by", .string(by)), .init("at", Times.json(at)),
@@ -140,7 +140,7 @@ extension SuggestedAnswer {
     }
 }
 
-extension CommandReceipt {
+extension Receipt {
     var json: JSONValue {
         .object([
             .init("id", .string(caseID)),
@@ -153,7 +153,7 @@ extension CommandReceipt {
     }
 }
 
-extension CaseDetails {
+extension Case {
     /// The earlier of the promised reply and solution deadlines, or 0 if the case has neither.
     var promisedAt: Int64 { [answerDue, solutionDue].filter { $0 > 0 }.min() ?? 0 }
 
@@ -230,13 +230,13 @@ extension CaseDetails {
     }
 }
 
-extension CaseHelpCall {
+extension SupervisorAlert {
     var json: JSONValue {
         .object([.init("reason", .string(reason.label)), .init("since", Times.json(since))])
     }
 }
 
-extension CaseRequester {
+extension Requester {
     var json: JSONValue {
         .object([
             .init("principal", .optional(principal.rawValue)),
@@ -247,7 +247,7 @@ extension CaseRequester {
     }
 }
 
-extension CaseDetails {
+extension Case {
     fileprivate var reviewJSON: JSONValue {
         guard let review else { return .null }
         return .object([
@@ -267,13 +267,13 @@ extension CaseDetails {
     }
 }
 
-extension LinkedCase {
+extension CaseLink {
     var json: JSONValue {
         .object([.init("kind", .string(kind.label)), .init("id", .string(caseID))])
     }
 }
 
-extension CaseSurvey {
+extension Survey {
     var json: JSONValue {
         .object([.init("rating", .unsigned(UInt64(rating))), .init("text", .string(text))])
     }
@@ -282,7 +282,7 @@ extension CaseSurvey {
 extension NamedValues {
     /// Returns an array of name-value pairs in the given order. Names may repeat, for example for
     /// the recipients of a mail.
-    static func pairs(_ values: [CaseNamedValue]) -> JSONValue {
+    static func pairs(_ values: [NamedValue]) -> JSONValue {
         .array(
             values.map {
                 .object([.init("name", .string($0.name)), .init("value", .string($0.value))])
@@ -292,7 +292,7 @@ extension NamedValues {
 
     /// Returns a JSON object with members in the given order. Used for a case's custom fields,
     /// whose names are unique.
-    static func json(_ values: [CaseNamedValue]) -> JSONValue {
+    static func json(_ values: [NamedValue]) -> JSONValue {
         .object(values.map { .init($0.name, .string($0.value)) })
     }
 }

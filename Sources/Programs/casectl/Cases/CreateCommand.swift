@@ -48,8 +48,8 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
     @Option(help: "The case's queue. If omitted, the default queue is used.")
     var queue: String = ""
 
-    @Option(help: "low, normal, high or urgent.", transform: CasePriority.parse)
-    var priority: CasePriority?
+    @Option(help: "low, normal, high or urgent.", transform: Priority.parse)
+    var priority: Priority?
 
     @Option(help: "A tag. Repeatable.")
     var tag: [String] = []
@@ -72,7 +72,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
         let fields = try field.map { try NamedValues.read($0, option: "--field") }
         let links = try link.map(Self.readLink)
         try await Session.run(global, key: keyOption.key) { session in
-            var new = CaseDraft()
+            var new = CreateRequest()
             new.message = try text.read()
             new.title = title
             new.channel = channel
@@ -84,25 +84,25 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
             new.links = links
             new.asOwner = asOwner
             new.send = send
-            let who = CaseRequester(
+            let who = Requester(
                 principal: .init(requester),
                 name: requesterName,
                 address: requesterAddress,
                 phone: requesterPhone
             )
-            if who != CaseRequester() { new.requester = who }
+            if who != Requester() { new.requester = who }
             let options = CaseCallOptions(idempotencyKey: session.key ?? session.client.makeKey())
             new.files = try await session.upload(attached.paths, for: nil, options)
             try session.show(try await session.client.create(new, options: options))
         }
     }
 
-    static func readLink(_ text: String) throws -> LinkedCase {
+    static func readLink(_ text: String) throws -> CaseLink {
         guard let colon = text.firstIndex(of: ":") else {
             throw ValidationError("--link: '\(text)' is not kind:ID, as follow-up-of:ID")
         }
-        let kind = try CaseLinkKind.parse(String(text[..<colon]))
-        return LinkedCase.with {
+        let kind = try LinkKind.parse(String(text[..<colon]))
+        return CaseLink.with {
             $0.kind = kind
             $0.caseID = String(text[text.index(after: colon)...])
         }
@@ -111,8 +111,8 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
 
 /// Parses `name=value` options.
 enum NamedValues {
-    static func read(_ text: String, option: String) throws -> CaseNamedValue {
+    static func read(_ text: String, option: String) throws -> NamedValue {
         let pair = try Texts.pair(text, option: option)
-        return CaseNamedValue(pair.name, pair.value)
+        return NamedValue(pair.name, pair.value)
     }
 }

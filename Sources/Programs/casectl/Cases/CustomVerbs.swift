@@ -63,7 +63,7 @@ struct EscalateVerb: CaseVerb {
     }
 
     func action() throws -> CaseOperation {
-        let whom: CaseEscalationTarget =
+        let whom: EscalationTarget =
             if let toQueue { .queue(.init(toQueue)) } else if let toTeam {
                 .team(.init(toTeam))
             } else {
@@ -122,8 +122,8 @@ struct UpdateVerb: CaseVerb {
     @Option(help: "The requester's telephone number.")
     var requesterPhone: String?
 
-    @Option(help: "low, normal, high or urgent; staff only.", transform: CasePriority.parse)
-    var priority: CasePriority?
+    @Option(help: "low, normal, high or urgent; staff only.", transform: Priority.parse)
+    var priority: Priority?
 
     @Option(
         help: "A custom field, as name=value; an empty value removes it. Repeatable; staff only."
@@ -139,7 +139,7 @@ struct UpdateVerb: CaseVerb {
     }
 
     func action() throws -> CaseOperation {
-        var update = CaseUpdate()
+        var update = UpdateAction()
         update.title = title
         update.requesterName = requesterName
         update.requesterAddress = requesterAddress
@@ -154,8 +154,8 @@ struct LinkVerb: CaseVerb {
     @Option(help: "The other case's id.")
     var to: String
 
-    @Option(help: "related-to or follow-up-of.", transform: CaseLinkKind.parse)
-    var kind: CaseLinkKind = .relatedTo
+    @Option(help: "related-to or follow-up-of.", transform: LinkKind.parse)
+    var kind: LinkKind = .relatedTo
 
     @OptionGroup var target: VerbOptions
 

@@ -79,7 +79,7 @@ extension CaseEntry {
     }
 }
 
-extension CaseAttachment {
+extension Attachment {
     var json: JSONValue {
         .object([
             .init("file_name", .string(fileName)),

@@ -19,7 +19,7 @@ extension Session {
     ) async throws -> [String] {
         var tokens: [String] = []
         for path in paths {
-            let content = try Files.read(path, bytesMax: CaseClient.fileBytesMax)
+            let content = try Files.read(path, bytesMax: Attachment.bytesMax)
             if format == .table { Terminal.note("uploading \(path), \(content.count) bytes") }
             tokens.append(
                 try await client.upload(content, named: path, for: caseID, options: options)

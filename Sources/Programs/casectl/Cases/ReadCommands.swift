@@ -38,11 +38,11 @@ struct ShowCommand: SessionCommand {
 
 /// The options that select cases.
 struct FilterOptions: ParsableArguments {
-    @Option(help: "Only in this status. Repeatable.", transform: CaseState.parse)
-    var status: [CaseState] = []
+    @Option(help: "Only in this status. Repeatable.", transform: CaseStatus.parse)
+    var status: [CaseStatus] = []
 
-    @Option(help: "Only with this priority. Repeatable.", transform: CasePriority.parse)
-    var priority: [CasePriority] = []
+    @Option(help: "Only with this priority. Repeatable.", transform: Priority.parse)
+    var priority: [Priority] = []
 
     @Option(help: "Only in this queue.")
     var queue: String = ""
@@ -59,8 +59,8 @@ struct FilterOptions: ParsableArguments {
     @Option(help: "Only cases that have an alert for this supervisor; me for yourself.")
     var alerted: String = ""
 
-    var query: CaseFilter {
-        CaseFilter.with {
+    var query: ListRequest {
+        ListRequest.with {
             $0.statuses = status
             $0.priorities = priority
             $0.queue = queue
@@ -137,7 +137,7 @@ struct ListCommand: SessionCommand {
         guard limit >= 1 else { throw ValidationError("--limit: at least 1") }
     }
 
-    var query: CaseFilter {
+    var query: ListRequest {
         var query = filter.query
         query.tag = tag
         query.words = find
@@ -162,7 +162,7 @@ struct ListCommand: SessionCommand {
         )
         var oldest: Duration?
         var left = all ? Int.max : limit
-        var reach: CaseListReach?
+        var reach: ListReach?
         var query = query
         repeat {
             let (page, age) = try await staleness.read { limit in
@@ -186,7 +186,7 @@ struct ListCommand: SessionCommand {
     }
 
     private func show(
-        _ record: CaseDetails,
+        _ record: Case,
         _ age: Duration?,
         _ session: Session,
         _ table: inout Table
@@ -207,7 +207,7 @@ struct ListCommand: SessionCommand {
     }
 
     /// The customer's name, or else the best of what is known about them.
-    private static func customer(_ who: CaseRequester) -> String {
+    private static func customer(_ who: Requester) -> String {
         [who.name, who.address, who.phone].first { !$0.isEmpty } ?? who.principal.rawValue
     }
 
@@ -216,7 +216,7 @@ struct ListCommand: SessionCommand {
     private var showsEnds: Bool { !(find + filter.requester).isEmpty }
 }
 
-extension CaseListReach {
+extension ListReach {
     /// A note telling the user that the list may be incomplete, and how to see the rest.
     fileprivate var text: String {
         let day = Times.text(since).prefix(10)

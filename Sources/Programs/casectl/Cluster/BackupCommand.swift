@@ -63,9 +63,9 @@ struct BackupCommand: AsyncParsableCommand {
             }
         }
 
-        private func request() throws -> NewBackup {
+        private func request() throws -> CreateBackupRequest {
             let environment = ProcessInfo.processInfo.environment
-            var backup = NewBackup()
+            var backup = CreateBackupRequest()
             backup.keep = keep.flatMap { TimeSpan($0) }?.milliseconds ?? 0
             if target.contains("://") {
                 backup.target.location = target

@@ -74,7 +74,7 @@ struct ClockCommand: AsyncParsableCommand {
     }
 }
 
-extension ClockStep {
+extension ClockJump {
     /// The description of the clock jump in the output of `cluster status`.
     var text: String {
         // Round to the nearest minute, because the two clocks are not read at the same instant.

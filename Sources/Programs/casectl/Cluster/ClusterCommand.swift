@@ -101,7 +101,7 @@ struct ClusterCommand: AsyncParsableCommand {
     }
 }
 
-extension ClusterNight: ListRow {
+extension Night: ListRow {
     var json: JSONValue {
         .object([
             .init("number", .unsigned(number)),
@@ -116,7 +116,7 @@ extension ClusterNight: ListRow {
     }
 }
 
-extension ClusterProblem {
+extension Problem {
     var json: JSONValue {
         .object([
             .init("kind", .optional(kind?.label ?? "")),
@@ -128,7 +128,7 @@ extension ClusterProblem {
     }
 }
 
-extension ClusterNode {
+extension NodeStatus {
     var json: JSONValue {
         .object([
             .init("node_id", .unsigned(nodeID)),
@@ -140,7 +140,7 @@ extension ClusterNode {
     }
 }
 
-extension ClusterStatus {
+extension StatusResponse {
     var text: String {
         var lines = FieldLines()
         lines.add("cluster", clusterID)
@@ -224,7 +224,7 @@ extension ClusterStatus {
         nodes.map { "\($0)" }.joined(separator: " ")
     }
 
-    private static func json(_ group: ClusterGroup) -> JSONValue {
+    private static func json(_ group: GroupStatus) -> JSONValue {
         .object([
             .init("group", .unsigned(UInt64(group.group))),
             .init("leader", group.leader == 0 ? .null : .unsigned(group.leader)),

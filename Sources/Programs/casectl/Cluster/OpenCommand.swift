@@ -56,7 +56,7 @@ struct OpenCommand: AsyncParsableCommand {
         }
     }
 
-    private func explain(_ held: ClusterOpening, _ session: Session) async throws {
+    private func explain(_ held: OpenResponse, _ session: Session) async throws {
         let mailboxes = held.mailboxes.isEmpty ? "none" : held.mailboxes.joined(separator: ", ")
         let waiting =
             sendWaiting
@@ -84,7 +84,7 @@ struct OpenCommand: AsyncParsableCommand {
     }
 }
 
-extension PBRestoreStage? {
+extension RestoreStage? {
     var name: String { self?.label ?? "open" }
 
     var advice: String {

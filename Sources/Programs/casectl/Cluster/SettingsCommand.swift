@@ -66,7 +66,7 @@ struct SettingsCommand: AsyncParsableCommand {
     }
 }
 
-extension ClusterSetting: ListRow {
+extension Setting: ListRow {
     var json: JSONValue {
         .object([
             .init("name", .string(name)),

@@ -48,7 +48,7 @@ struct AgentCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let reason = try text.read()
-            var receipts: [CommandReceipt] = []
+            var receipts: [Receipt] = []
             var failure: CaseClientError?
             do throws(CaseClientError) {
                 try await session.client.relieve(name, to: to, reason: reason) {
@@ -73,9 +73,9 @@ private struct AgentOptions: EntryOptions {
             agent (default), supervisor, reviewer, ai-agent, admin or intake. A change of role \
             revokes their tokens.
             """,
-        transform: PrincipalRole.parse
+        transform: Role.parse
     )
-    var role: PrincipalRole?
+    var role: Role?
 
     @Option(
         help: """

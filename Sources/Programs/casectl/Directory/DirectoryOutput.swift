@@ -167,13 +167,13 @@ extension Principal: ListRow {
     }
 }
 
-extension TeamEntry: ListRow {
+extension Team: ListRow {
     var json: JSONValue {
         .object([.init("name", .string(name)), .init("display_name", .optional(displayName))])
     }
 }
 
-extension QueueEntry: ListRow {
+extension Queue: ListRow {
     var json: JSONValue {
         .object([
             .init("name", .string(name)),
@@ -203,7 +203,7 @@ extension QueueEntry: ListRow {
     }
 }
 
-extension TokenEntry: ListRow {
+extension Token: ListRow {
     var json: JSONValue {
         .object([
             .init("id", .string(tokenID)),
@@ -216,7 +216,7 @@ extension TokenEntry: ListRow {
     }
 }
 
-extension StandardReply: ListRow {
+extension SavedReply: ListRow {
     var json: JSONValue {
         .object([.init("name", .string(name)), .init("text", .string(text))])
     }

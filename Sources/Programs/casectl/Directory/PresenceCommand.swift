@@ -21,8 +21,8 @@ struct PresenceCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "available, away or offline.", transform: PrincipalPresence.parse)
-    var presence: PrincipalPresence
+    @Argument(help: "available, away or offline.", transform: Presence.parse)
+    var presence: Presence
 
     @Option(help: "The agent's name in the directory. Default: yourself.")
     var name: String?

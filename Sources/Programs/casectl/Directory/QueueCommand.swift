@@ -136,7 +136,7 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "The name that people see.")
     var displayName: String?
 
-    func apply(to entry: inout QueueEntry) {
+    func apply(to entry: inout Queue) {
         if let team { entry.team = team }
         if !address.isEmpty { entry.addresses = address.given }
         if let commentPends { entry.commentPends = commentPends }
@@ -161,13 +161,13 @@ private struct QueueOptions: EntryOptions {
         if let displayName { entry.displayName = displayName }
     }
 
-    func complete(_ entry: inout QueueEntry, _ client: CaseClient) async throws {
+    func complete(_ entry: inout Queue, _ client: CaseClient) async throws {
         if team == nil, let sole = try await client.soleTeam() { entry.team = sole }
     }
 
-    static func new(_ name: String) -> QueueEntry { .with { $0.name = name } }
+    static func new(_ name: String) -> Queue { .with { $0.name = name } }
 
-    static func find(_ name: String, _ client: CaseClient) async throws -> QueueEntry? {
+    static func find(_ name: String, _ client: CaseClient) async throws -> Queue? {
         try await client.queues().first { $0.name == name }
     }
 
@@ -185,7 +185,7 @@ private struct QueueOptions: EntryOptions {
     }
 
     static func put(
-        _ entry: QueueEntry,
+        _ entry: Queue,
         if condition: DirectoryCondition,
         _ session: Session
     ) async throws -> UInt64 {

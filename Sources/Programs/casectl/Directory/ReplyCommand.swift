@@ -34,7 +34,7 @@ struct ReplyCommand: AsyncParsableCommand {
                 throw ValidationError("the text is empty: use saved-reply remove")
             }
             try await target.change("is a saved reply") { session, name in
-                let reply = StandardReply.with {
+                let reply = SavedReply.with {
                     $0.name = name
                     $0.text = text
                 }
@@ -66,7 +66,7 @@ struct ReplyCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await target.change("is removed") { session, name in
-                let none = StandardReply.with { $0.name = name }
+                let none = SavedReply.with { $0.name = name }
                 return try await session.client.put(none, options: session.call)
             }
         }

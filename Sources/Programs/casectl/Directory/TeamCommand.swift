@@ -19,13 +19,13 @@ private struct TeamOptions: EntryOptions {
     @Option(help: "The name that people see.")
     var displayName: String?
 
-    func apply(to entry: inout TeamEntry) {
+    func apply(to entry: inout Team) {
         if let displayName { entry.displayName = displayName }
     }
 
-    static func new(_ name: String) -> TeamEntry { .with { $0.name = name } }
+    static func new(_ name: String) -> Team { .with { $0.name = name } }
 
-    static func find(_ name: String, _ client: CaseClient) async throws -> TeamEntry? {
+    static func find(_ name: String, _ client: CaseClient) async throws -> Team? {
         try await client.teams().first { $0.name == name }
     }
 
@@ -34,7 +34,7 @@ private struct TeamOptions: EntryOptions {
     }
 
     static func put(
-        _ entry: TeamEntry,
+        _ entry: Team,
         if condition: DirectoryCondition,
         _ session: Session
     ) async throws -> UInt64 {

@@ -2,7 +2,6 @@
 
 import ArgumentParser
 import CaseClient
-import CaseModel
 
 extension CaseCommand {
     static let verbs = [

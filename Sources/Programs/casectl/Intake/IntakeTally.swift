@@ -16,7 +16,7 @@ struct IntakeTally {
     static let failuresMax = 1_000
 
     /// Counts a submission that the cluster received, even if it was a duplicate.
-    mutating func take(_ name: String, _ receipt: IntakeReceipt, _ session: Session) throws {
+    mutating func take(_ name: String, _ receipt: SubmitResponse, _ session: Session) throws {
         if receipt.duplicate {
             duplicates += 1
         } else {
@@ -52,7 +52,7 @@ struct IntakeTally {
     }
 }
 
-extension IntakeReceipt {
+extension SubmitResponse {
     func json(_ name: String) -> JSONValue {
         .object([
             .init("name", .string(name)),

@@ -43,7 +43,7 @@ struct MailboxCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mailbox = MailboxEntry.with {
+            let mailbox = Mailbox.with {
                 ($0.address, $0.imap, $0.smtp, $0.user, $0.queue) = (
                     address, imap, smtp, user, queue
                 )
@@ -195,7 +195,7 @@ struct MailboxCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let provider = MailProviderEntry.with {
+            let provider = MailProvider.with {
                 ($0.name, $0.clientID, $0.scopes) = (name, clientID, scopes)
                 ($0.authorizeURL, $0.tokenURL) = (authorizeURL, tokenURL)
                 ($0.imap, $0.smtp) = (imap, smtp)
@@ -212,7 +212,7 @@ struct MailboxCommand: AsyncParsableCommand {
     }
 }
 
-extension MailboxEntry: ListRow {
+extension Mailbox: ListRow {
     var json: JSONValue {
         .object([
             .init("address", .string(address)), .init("queue", .string(queue)),

@@ -172,7 +172,7 @@ extension Connection {
 private struct NodeEntry {
     let id: UInt64
     let lost: UInt64?
-    let added: AddedNode
+    let added: AddNodeResponse
     let folder: String?
 
     var join: String {
@@ -229,7 +229,7 @@ private struct NodeFollower {
 
     /// Fetches the node's progress. Returns nil if the cluster is temporarily unavailable, for
     /// example during a leader change.
-    private func look() async throws -> NodeProgress? {
+    private func look() async throws -> NodeProgressResponse? {
         do throws(CaseClientError) {
             return try await session.client.nodeProgress(node)
         } catch {
@@ -243,7 +243,7 @@ private struct NodeFollower {
     }
 }
 
-extension NodeProgress {
+extension NodeProgressResponse {
     /// Describes the node's current progress in one line.
     fileprivate func text(_ node: UInt64) -> String {
         guard alive else { return "node \(node) is not there yet" }
@@ -276,7 +276,7 @@ extension NodeProgress {
     }
 }
 
-extension NodeGroupProgress {
+extension GroupProgress {
     fileprivate var isThere: Bool { role == wanted && (role != .learner || caughtUp) }
 
     fileprivate var name: String { group == 0 ? "system" : "shard \(group - 1)" }

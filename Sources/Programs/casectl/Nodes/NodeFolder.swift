@@ -24,7 +24,7 @@ struct NodeFolder {
     /// with `ca.pem` and `ca.key`. An existing folder is left unchanged, because a running node may
     /// be using it.
     func write(
-        _ added: AddedNode,
+        _ added: AddNodeResponse,
         join: String,
         address: String,
         authority: String

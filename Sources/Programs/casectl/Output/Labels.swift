@@ -1,5 +1,5 @@
 import ArgumentParser
-import CaseModel
+import CaseClient
 import Primitives
 
 extension Session {

@@ -38,7 +38,7 @@ struct BoardCommand: SessionCommand {
     }
 }
 
-extension Board {
+extension BoardResponse {
     fileprivate func text(at now: Timestamp) -> String {
         var people = Table("AGENT", "PRESENCE", "CASES", "MAXIMUM")
         for agent in agents {
@@ -90,7 +90,7 @@ extension Board {
     }
 }
 
-extension BoardObstacle? {
+extension Obstacle? {
     /// The reason why the waiting cases are not being assigned. Empty if nothing prevents
     /// assignment.
     fileprivate var words: String {

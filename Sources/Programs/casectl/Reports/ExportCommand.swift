@@ -34,7 +34,7 @@ struct ExportCommand: SessionCommand {
     func run(_ session: Session) async throws {
         var query = filter.query
         if query.statuses.isEmpty {
-            query.statuses = CaseState.allCases
+            query.statuses = CaseStatus.allCases
         }
         if let since {
             query.changedSince = try Times.instant(since, now: Times.now, isPast: true)

@@ -23,9 +23,9 @@ struct StatsCommand: SessionCommand {
 
     @Option(
         help: "Break each day down by queue, team, agent or channel. Repeatable.",
-        transform: FigurePart.parse
+        transform: StatisticsDimension.parse
     )
-    var by: [FigurePart] = []
+    var by: [StatisticsDimension] = []
 
     @Flag(help: "Print comma-separated values, for a spreadsheet.")
     var csv = false
@@ -34,7 +34,7 @@ struct StatsCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         let rows = try await session.client.figures(days: days, by: by)
-        guard !csv else { return try Terminal.write(Figures.csv(rows, by)) }
+        guard !csv else { return try Terminal.write(Statistics.csv(rows, by)) }
         var table = Table(
             ["DAY"] + by.map { $0.label.uppercased() } + [
                 "CREATED", "RESOLVED", "CLOSED", "REOPENED", "BACKLOG", "FIRST CONTACT",
@@ -67,10 +67,10 @@ struct StatsCommand: SessionCommand {
     }
 }
 
-extension Figures {
+extension Statistics {
     fileprivate var backlog: UInt64 { waiting + open + pending }
 
-    fileprivate func part(_ part: FigurePart) -> String {
+    fileprivate func part(_ part: StatisticsDimension) -> String {
         switch part {
         case .queue: queue
         case .team: team
@@ -106,7 +106,7 @@ extension Figures {
         ]
     }
 
-    fileprivate func json(_ parts: [FigurePart]) -> JSONValue {
+    fileprivate func json(_ parts: [StatisticsDimension]) -> JSONValue {
         .object(
             [.init("day", .string(day))] + parts.map { .init($0.label, .string(part($0))) }
                 + numbers.map { .init($0.name, .unsigned($0.value)) }
@@ -115,8 +115,8 @@ extension Figures {
 
     /// Formats the rows as CSV with a header line. Names are quoted because they may contain commas
     /// (RFC 4180).
-    fileprivate static func csv(_ rows: [Figures], _ parts: [FigurePart]) -> String {
-        let header = ["day"] + parts.map(\.label) + Figures().numbers.map(\.name)
+    fileprivate static func csv(_ rows: [Statistics], _ parts: [StatisticsDimension]) -> String {
+        let header = ["day"] + parts.map(\.label) + Statistics().numbers.map(\.name)
         let lines = rows.map { row in
             let names = parts.map { "\"\(row.part($0).replacing("\"", with: "\"\""))\"" }
             return ([row.day] + names + row.numbers.map { "\($0.value)" }).joined(separator: ",")
@@ -125,7 +125,7 @@ extension Figures {
     }
 }
 
-extension FigureDurations {
+extension Durations {
     /// The median and the 90th percentile as text, such as `12 min, 90 % 3 h`.
     fileprivate var words: String {
         count == 0 ? "" : "\(Times.length(medianMs)), 90 % \(Times.length(p90Ms))"

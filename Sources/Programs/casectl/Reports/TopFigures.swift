@@ -6,7 +6,7 @@ struct TopFigures: Sendable {
         let id: UInt64
         let address: String
         /// The node's counters, or nil if the node did not respond.
-        let load: NodeLoad?
+        let load: LoadResponse?
         /// The rates since the previous sample. Nil if there is no previous sample or the node has
         /// restarted since.
         let rates: Rates?
@@ -24,7 +24,7 @@ struct TopFigures: Sendable {
         /// CPU usage as a percentage of one core.
         let processorPercent: Double
 
-        init?(_ old: NodeLoad, _ new: NodeLoad) {
+        init?(_ old: LoadResponse, _ new: LoadResponse) {
             guard new.clockNs > old.clockNs, new.uptimeMs >= old.uptimeMs, new.calls >= old.calls
             else { return nil }
             let seconds = Double(new.clockNs - old.clockNs) / 1e9
@@ -58,7 +58,7 @@ struct TopFigures: Sendable {
         var name: String { group == 0 ? "system" : "shard \(group - 1)" }
     }
 
-    let status: ClusterStatus
+    let status: StatusResponse
     let nodes: [Node]
     let groups: [Group]
 
@@ -85,7 +85,7 @@ struct TopFigures: Sendable {
     }
 
     /// Returns a group's commits per second, computed from two samples of the same node.
-    private static func pace(_ group: UInt32, _ new: NodeLoad, _ old: NodeLoad) -> Double? {
+    private static func pace(_ group: UInt32, _ new: LoadResponse, _ old: LoadResponse) -> Double? {
         guard let before = old.groups.first(where: { $0.group == group }),
             let now = new.groups.first(where: { $0.group == group }),
             new.clockNs > old.clockNs, now.commitIndex >= before.commitIndex
@@ -107,7 +107,7 @@ struct TopFigures: Sendable {
 }
 
 extension TopFigures.Group {
-    fileprivate init(_ known: ClusterGroup, _ replicas: [GroupLoad], _ pace: Double?) {
+    fileprivate init(_ known: GroupStatus, _ replicas: [GroupLoad], _ pace: Double?) {
         let leading = replicas.filter(\.leads).max { $0.term < $1.term }
         let newest = leading ?? replicas.max { $0.term < $1.term }
         group = known.group

@@ -3,9 +3,9 @@ import CaseClient
 /// One sample of the whole cluster: the cluster status from any one node, and each node's own load
 /// counters.
 struct TopSample: Sendable {
-    let status: ClusterStatus
+    let status: StatusResponse
     /// The load counters by node ID. Nodes that did not respond are absent.
-    let loads: [UInt64: NodeLoad]
+    let loads: [UInt64: LoadResponse]
 
     /// The timeout for each node's response, so that a stalled node does not block the display.
     static let answerMax = Duration.seconds(1)
@@ -31,9 +31,9 @@ actor TopWatcher {
         for node in status.nodes where !node.address.isEmpty {
             asked.append((node.nodeID, try self.client(of: node.address)))
         }
-        let loads = try await withThrowingTaskGroup(of: (UInt64, NodeLoad?).self) { group in
+        let loads = try await withThrowingTaskGroup(of: (UInt64, LoadResponse?).self) { group in
             for (id, client) in asked { group.addTask { (id, try await Self.load(client)) } }
-            var loads: [UInt64: NodeLoad] = [:]
+            var loads: [UInt64: LoadResponse] = [:]
             for try await (id, load) in group { loads[id] = load }
             return loads
         }
@@ -42,7 +42,7 @@ actor TopWatcher {
 
     /// Returns the node's load, or nil if the node does not respond. Throws authentication and
     /// permission errors, because the user must see them.
-    private static func load(_ client: CaseClient) async throws -> NodeLoad? {
+    private static func load(_ client: CaseClient) async throws -> LoadResponse? {
         do {
             return try await client.nodeLoad(
                 options: CaseCallOptions(deadline: TopSample.answerMax)

@@ -45,7 +45,7 @@ struct WatchCommand: SessionCommand {
             $0.fromStart = fromStart
             $0.resumeToken = resumeToken
             $0.caseID = caseID
-            if filter.query != CaseFilter() { $0.list = filter.query }
+            if filter.query != ListRequest() { $0.list = filter.query }
         }
         // An admin's watch is accepted and stays empty, which would leave a person wondering.
         if Terminal.isWatched, try await session.client.me().role == .admin {

@@ -5,12 +5,12 @@ import ShardRuntime
 extension MetricSources {
     /// Returns the node's main load statistics for display to an operator. They are a subset of
     /// `/metrics`.
-    func load() async throws -> PBLoadResponse {
+    func load() async throws -> LoadResponse {
         let groups = try await context.groupStatistics()
         let (commit, sync) = (meters.commit.value, meters.logSync.value)
         let process = ProcessStatistics(dataDirectory: dataDirectory)
         let now = SystemClock.monotonicNanoseconds()
-        return PBLoadResponse.with {
+        return LoadResponse.with {
             $0.nodeID = context.node.rawValue
             $0.clockNs = now
             $0.uptimeMs = UInt64(max(0, Double(SystemClock.wall().rawValue) - startedAt * 1_000))
@@ -28,12 +28,12 @@ extension MetricSources {
             $0.diskSizeBytes = process.diskSizeBytes
             $0.residentBytes = process.residentBytes
             $0.processorMs = UInt64(process.processorSeconds * 1_000)
-            $0.groups = groups.map(PBGroupLoad.init)
+            $0.groups = groups.map(GroupLoad.init)
         }
     }
 }
 
-extension PBGroupLoad {
+extension GroupLoad {
     init(_ statistics: GroupStatistics) {
         self.init()
         let status = statistics.status
@@ -44,7 +44,7 @@ extension PBGroupLoad {
         commitIndex = status.commit.rawValue
         appliedIndex = status.applied.rawValue
         lags = statistics.lags.map { lag in
-            PBMemberLag.with {
+            MemberLag.with {
                 $0.nodeID = lag.node.rawValue
                 $0.entries = lag.entries
             }

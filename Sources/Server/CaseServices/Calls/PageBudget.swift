@@ -28,7 +28,7 @@ struct PageBudget {
     }
 }
 
-extension PBEntry {
+extension CaseEntry {
     /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
         var bytes = 256 + text.utf8.count + from.utf8.count + to.utf8.count + field.utf8.count

@@ -97,7 +97,7 @@ package final class ServiceContext: Sendable {
     ) throws(WireError) -> IdempotencyScope {
         // Any write marks the caller as present, so API clients stay online without a separate
         // call. SetPresence is the exception, because the caller may be going offline.
-        if !(request is PBSetPresenceRequest) { presence.acted(actor, on: id) }
+        if !(request is SetPresenceRequest) { presence.acted(actor, on: id) }
         let key = request.idempotencyKey
         var plain = request
         plain.idempotencyKey = ""

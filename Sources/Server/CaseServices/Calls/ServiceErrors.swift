@@ -127,7 +127,7 @@ extension WireError {
         self.init(
             code: code,
             message: message,
-            detail: PBErrorDetail.with {
+            detail: ErrorDetail.with {
                 $0.kind = kind.rawValue
                 $0.field = field
                 $0.refused = true

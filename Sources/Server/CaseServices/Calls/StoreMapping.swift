@@ -4,7 +4,7 @@ import CaseStore
 import Mail
 import Primitives
 
-extension PBEntry {
+extension CaseEntry {
     /// Whether `text` omits part of the mail, such as its quoted history.
     var isFolded: Bool { interaction.contains { $0.name == "folded" } }
 
@@ -53,7 +53,7 @@ extension HistoryEntry {
     }
 }
 
-extension PBVerifyResponse {
+extension VerifyResponse {
     /// Builds the response from the result of verifying a case's audit chain.
     init(_ verdict: AuditVerdict, of record: CaseRecord) {
         self.init()

@@ -4,7 +4,7 @@ import CaseAPI
 import CaseModel
 import Primitives
 
-extension PBExecuteRequest {
+extension ExecuteRequest {
     /// The action, checked field by field, with names resolved in the directory.
     package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         switch action {

@@ -5,7 +5,7 @@ import CaseCoordinator
 import CaseDirectory
 import CaseModel
 
-extension PBCase {
+extension Case {
     init(_ value: CaseRecord) {
         self.init()
         self.id = value.id.description
@@ -43,8 +43,8 @@ extension PBCase {
     }
 }
 
-extension PBLastMessage {
-    package init(_ value: LastMessage) {
+extension LastMessage {
+    package init(_ value: LastMessageRecord) {
         self.init()
         self.text = value.text
         self.from = value.from.rawValue
@@ -52,7 +52,7 @@ extension PBLastMessage {
     }
 }
 
-extension PBHelpCall {
+extension SupervisorAlert {
     package init(_ value: HelpCall) {
         self.init()
         self.reason = value.reason
@@ -60,7 +60,7 @@ extension PBHelpCall {
     }
 }
 
-extension PBReceipt {
+extension Receipt {
     package init(_ value: CaseReceipt) {
         self.init()
         self.version = value.version
@@ -70,8 +70,8 @@ extension PBReceipt {
     }
 }
 
-extension PBMailbox {
-    package init(_ value: Mailbox) {
+extension Mailbox {
+    package init(_ value: MailboxRecord) {
         self.init()
         self.address = value.address
         self.imap = value.imap
@@ -86,8 +86,8 @@ extension PBMailbox {
     }
 }
 
-extension PBMailProvider {
-    package init(_ value: MailProvider) {
+extension MailProvider {
+    package init(_ value: MailProviderRecord) {
         self.init()
         self.name = value.name
         self.authorizeURL = value.authorizeURL
@@ -99,7 +99,7 @@ extension PBMailProvider {
     }
 }
 
-extension PBBackupStatus {
+extension BackupStatus {
     package init(_ value: BackupRecord) {
         self.init()
         self.problems = value.problems

@@ -63,12 +63,12 @@ package struct QueryFailure: Hashable, Sendable, ProtoMessage {
     /// gRPC's status code.
     package var code: Int
     package var message: String
-    package var detail: PBErrorDetail
+    package var detail: ErrorDetail
 
     package init(
         code: Int,
         message: String = "",
-        detail: PBErrorDetail
+        detail: ErrorDetail
     ) {
         self.code = code
         self.message = message
@@ -98,12 +98,12 @@ package struct QueryFailure: Hashable, Sendable, ProtoMessage {
 package struct GetCase: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
-    package var request: PBGetRequest
+    package var request: GetRequest
 
     package init(
         caller: Actor,
         id: CaseID,
-        request: PBGetRequest
+        request: GetRequest
     ) {
         self.caller = caller
         self.id = id
@@ -126,12 +126,12 @@ package struct GetCase: Hashable, Sendable, ProtoMessage {
 package struct GetHistory: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
-    package var request: PBHistoryRequest
+    package var request: HistoryRequest
 
     package init(
         caller: Actor,
         id: CaseID,
-        request: PBHistoryRequest
+        request: HistoryRequest
     ) {
         self.caller = caller
         self.id = id
@@ -154,12 +154,12 @@ package struct GetHistory: Hashable, Sendable, ProtoMessage {
 package struct VerifyCase: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
-    package var request: PBVerifyRequest
+    package var request: VerifyRequest
 
     package init(
         caller: Actor,
         id: CaseID,
-        request: PBVerifyRequest
+        request: VerifyRequest
     ) {
         self.caller = caller
         self.id = id
@@ -182,12 +182,12 @@ package struct VerifyCase: Hashable, Sendable, ProtoMessage {
 package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
-    package var request: PBGetRawRequest
+    package var request: GetRawRequest
 
     package init(
         caller: Actor,
         id: CaseID,
-        request: PBGetRawRequest
+        request: GetRawRequest
     ) {
         self.caller = caller
         self.id = id
@@ -903,12 +903,12 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
 package struct GetFile: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
-    package var request: PBGetFileRequest
+    package var request: GetFileRequest
 
     package init(
         caller: Actor,
         id: CaseID,
-        request: PBGetFileRequest
+        request: GetFileRequest
     ) {
         self.caller = caller
         self.id = id
@@ -976,14 +976,14 @@ package struct SecretKeyList: Hashable, Sendable, ProtoMessage {
 /// An OAuth sign-in in progress. It is encrypted and passed in the OAuth `state` parameter.
 package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
     package var admin: PrincipalID
-    package var request: PBPutMailboxRequest
+    package var request: PutMailboxRequest
     /// The PKCE code verifier (RFC 7636).
     package var verifier: String
     package var expiresAt: Timestamp
 
     package init(
         admin: PrincipalID,
-        request: PBPutMailboxRequest,
+        request: PutMailboxRequest,
         verifier: String = "",
         expiresAt: Timestamp
     ) {

@@ -221,7 +221,7 @@ final class ChaosCluster: Sendable {
 
     /// Replaces the node in `slot` with node `id`, which must already have been added to the
     /// cluster.
-    func replace(_ slot: Slot, by id: UInt64, _ added: AddedNode) async throws {
+    func replace(_ slot: Slot, by id: UInt64, _ added: AddNodeResponse) async throws {
         let lost = slot.nodeID
         let others = added.nodes.filter { $0.nodeID != lost }
             .map { "\($0.nodeID)=\($0.peerAddress)" }.joined(separator: ",")

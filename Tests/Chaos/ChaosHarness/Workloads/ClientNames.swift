@@ -6,5 +6,5 @@ import CaseClient
 
 typealias ClientAction = CaseOperation
 typealias ClientEntry = CaseEntry
-typealias ClientReceipt = CommandReceipt
-typealias ClientRecord = CaseDetails
+typealias ClientReceipt = Receipt
+typealias ClientRecord = Case

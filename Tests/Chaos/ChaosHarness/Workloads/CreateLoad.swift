@@ -61,7 +61,7 @@ final class CreateLoad: Workload {
         _ creation: inout SetHistory.Creation
     ) async -> Bool {
         let name = creation.name
-        var draft = CaseDraft.entered(name)
+        var draft = CreateRequest.entered(name)
         draft.tags = [Self.tag]
         let key = CaseCallOptions(idempotencyKey: name)
         let outcome = await stage.write { try await client.create(draft, options: key) }

@@ -6,7 +6,7 @@ enum People {
     /// A user's name and role in the directory.
     struct Person: Sendable {
         let name: String
-        let role: PrincipalRole
+        let role: Role
     }
 
     static let requesters = ["kim", "lou"]

@@ -152,7 +152,7 @@ private final class Register: Sendable {
         begin(id)
         defer { end(stage, id) }
         let from = stage.journal.now
-        let update = CaseUpdate.with { $0.title = value }
+        let update = UpdateAction.with { $0.title = value }
         let outcome = await stage.write {
             try await client.execute(.update(update), on: id, expecting: expected)
         }

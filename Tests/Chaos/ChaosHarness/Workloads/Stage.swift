@@ -138,9 +138,9 @@ final class Stage: Sendable {
     }
 
     /// Lists all cases, regardless of status. Use this after all faults are removed.
-    func allCases(tag: String = "") async throws -> [CaseDetails] {
+    func allCases(tag: String = "") async throws -> [Case] {
         let client = try client(People.supervisor)
-        var query = CaseFilter.everything
+        var query = ListRequest.everything
         query.tag = tag
         return try await insist("a list") {
             try await client.cases(query).reduce(into: []) { $0.append($1) }

@@ -49,7 +49,7 @@ final class TimerLoad: Workload {
         }
         guard case .done(let receipt) = made else { return }
         let id = receipt.caseID
-        func act(_ client: CaseClient, _ action: CaseOperation) async -> CommandReceipt? {
+        func act(_ client: CaseClient, _ action: CaseOperation) async -> Receipt? {
             let outcome = await stage.write { try await client.execute(action, on: id) }
             if case .done(let receipt) = outcome { return receipt } else { return nil }
         }

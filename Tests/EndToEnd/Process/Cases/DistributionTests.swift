@@ -23,11 +23,11 @@ struct DistributionTests {
         return try nodes.client(token: token)
     }
 
-    private static func make(_ number: Int, _ client: CaseClient) async throws -> CommandReceipt {
+    private static func make(_ number: Int, _ client: CaseClient) async throws -> Receipt {
         try await client.create(.entered("Please help with number \(number)."))
     }
 
-    private static let inHand = CaseFilter.with {
+    private static let inHand = ListRequest.with {
         $0.owner = "me"
         $0.statuses = [.assigned, .open]
     }
@@ -57,7 +57,7 @@ struct DistributionTests {
             for try await _ in group {}
         }
         #expect(done.withLock { $0 } == Self.cases)
-        let live = CaseFilter.with { $0.statuses = [.new, .escalated, .assigned, .open] }
+        let live = ListRequest.with { $0.statuses = [.new, .escalated, .assigned, .open] }
         #expect(try await boss.count([live]) == [0])
         // Poll, because the coordinator learns with a short delay that the last cases were closed.
         var board = try await boss.board()

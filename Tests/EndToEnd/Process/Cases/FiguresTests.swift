@@ -27,7 +27,7 @@ struct FiguresTests {
         let admin = try nodes.admin()
         for (name, team) in [("default", "default"), ("billing", "default")] {
             try await admin.put(
-                QueueEntry.with {
+                Queue.with {
                     $0.name = name
                     $0.team = team
                     $0.serviceLevels = Self.levels
@@ -58,7 +58,7 @@ struct FiguresTests {
             }
         }
         // Wait until all resolved cases have been closed and archived automatically.
-        let ending = CaseFilter.with { $0.statuses = [.resolved, .closed] }
+        let ending = ListRequest.with { $0.statuses = [.resolved, .closed] }
         try await eventually { try await boss.list(ending).cases.isEmpty }
         try await compare(nodes, boss.token)
         try await nodes.stopAll()
@@ -105,7 +105,7 @@ struct FiguresTests {
     private static func work(_ client: CaseClient, seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         try await client.setPresence(.available)
-        let mine = CaseFilter.with {
+        let mine = ListRequest.with {
             $0.owner = "me"
             $0.statuses = [.assigned, .open, .pending]
         }
@@ -119,7 +119,7 @@ struct FiguresTests {
     }
 
     private static func deed(
-        on found: CaseDetails,
+        on found: Case,
         _ random: inout SeededGenerator
     ) -> CaseOperation {
         let roll = Int.random(in: 0..<100, using: &random)
@@ -143,7 +143,7 @@ struct FiguresTests {
     private static func ask(_ client: CaseClient, seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         for number in 0..<casesOfARound {
-            _ = try await client.create(CaseDraft.saying("number \(number) is broken"))
+            _ = try await client.create(CreateRequest.saying("number \(number) is broken"))
         }
         for _ in 0..<deeds {
             guard let found = try await client.list(.everything).cases.randomElement(using: &random)
@@ -165,7 +165,7 @@ struct FiguresTests {
 
     private static func attempt(
         _ action: CaseOperation,
-        on found: CaseDetails,
+        on found: Case,
         _ client: CaseClient
     ) async throws {
         let refused = await refusal { try await client.execute(action, on: found.id) }

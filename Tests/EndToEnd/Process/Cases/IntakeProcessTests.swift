@@ -27,7 +27,7 @@ struct IntakeProcessTests {
         #expect(await cast.node.stop() == 0)
     }
 
-    typealias Outcome = Result<IntakeReceipt, CaseClientError>
+    typealias Outcome = Result<SubmitResponse, CaseClientError>
 
     /// Submits mails concurrently and returns the outcomes in input order.
     private func submit(_ mails: [[UInt8]], _ client: CaseClient) async throws -> [Outcome] {
@@ -43,7 +43,7 @@ struct IntakeProcessTests {
     @Test func intactMailsAreAcceptedOnceInAnyOrder() async throws {
         let mails = try SampleMails.all()
         try await withNode { scene in
-            var first: [String: IntakeReceipt] = [:]
+            var first: [String: SubmitResponse] = [:]
             var expected: [Census.Raw: Int] = [:]
             for mail in mails {
                 let receipt = try await scene.intake.submit(.mail(mail.bytes))

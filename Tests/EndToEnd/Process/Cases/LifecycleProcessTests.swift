@@ -106,7 +106,7 @@ struct LifecycleProcessTests {
         let transfer = CaseOperation.transfer(toAgent: "bert", reason: mark)
         try await script.act(anna, transfer, on: second, to: .assigned)
         try await script.act(bert, .accept, on: second, to: .open)
-        var update = CaseUpdate()
+        var update = UpdateAction()
         update.title = "the window, stuck"
         update.fields = [.init("\(mark)-field", mark)]
         try await script.act(bert, .update(update), on: second, to: .open)
@@ -118,7 +118,7 @@ struct LifecycleProcessTests {
         try await script.act(bert, solution, on: second, to: .resolved)
         try await script.act(kim, .acceptSolution, on: second, to: .closed)
 
-        var call = CaseDraft.saying("on the phone")
+        var call = CreateRequest.saying("on the phone")
         call.requester = .init(principal: .init("kim"))
         call.channel = .call
         call.asOwner = true

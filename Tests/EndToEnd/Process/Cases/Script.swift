@@ -14,7 +14,7 @@ final class Script {
 
     /// Sends a create request twice, then checks that a different request with the same key is
     /// refused.
-    func create(_ new: CaseDraft, by client: CaseClient) async throws -> String {
+    func create(_ new: CreateRequest, by client: CaseClient) async throws -> String {
         var new = new
         new.idempotencyKey = client.makeKey()
         let receipt = try await client.create(new)
@@ -34,8 +34,8 @@ final class Script {
         _ client: CaseClient,
         _ action: CaseOperation,
         on caseID: String,
-        to status: CaseState
-    ) async throws -> CommandReceipt {
+        to status: CaseStatus
+    ) async throws -> Receipt {
         let options = CaseCallOptions(idempotencyKey: client.makeKey())
         let receipt = try await client.execute(action, on: caseID, options: options)
         #expect(receipt.status == status, "\(action)")
@@ -48,7 +48,7 @@ final class Script {
             try await client.execute(.addTag("other"), on: caseID, options: options)
         }
         #expect(error?.kind == "key-reused", "\(action): \(String(describing: error))")
-        let request = Mirror(reflecting: action).children.first?.value as? PBExecuteRequest
+        let request = Mirror(reflecting: action).children.first?.value as? ExecuteRequest
         let wire = try #require(request?.action)
         kinds.formUnion(Mirror(reflecting: wire).children.compactMap(\.label))
         return receipt
@@ -65,7 +65,7 @@ final class Script {
 /// the test suite's time limit.
 func events(
     of caseID: String,
-    until status: CaseState,
+    until status: CaseStatus,
     version: UInt64 = 0,
     by client: CaseClient
 ) async throws -> [WatchEvent] {

@@ -163,7 +163,7 @@ private final class Scene {
         }
     }
 
-    private func shards(_ id: UInt64) async throws -> [ClusterGroup] {
+    private func shards(_ id: UInt64) async throws -> [GroupStatus] {
         try await nodes.status(at: id).groups.filter { $0.group > 0 }
     }
 }

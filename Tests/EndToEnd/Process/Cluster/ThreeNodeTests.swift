@@ -21,7 +21,7 @@ struct ThreeNodeTests {
             let next = (index + 1) % 3
             let secret = try await clients[next].issueToken(for: name).secret
             let other = try nodes.client([nodes.ids[(index + 2) % 3]], token: secret)
-            let new = CaseDraft.entered("told to one node")
+            let new = CreateRequest.entered("told to one node")
             let receipt = try await other.create(new)
             for reader in readers {
                 #expect(try await reader.get(receipt.caseID).version == 1)

@@ -27,18 +27,18 @@ struct HostileWireTests {
             let status = try await #require(throws: RPCStatus.self, "\(call.path) \(field)") {
                 try await call.run(port: cast.node.options.port)
             }
-            let trailer = status.metadata.bytes(PBErrorDetail.trailer) ?? []
-            let detail = try PBErrorDetail(decoding: trailer, from: .response)
+            let trailer = status.metadata.bytes(ErrorDetail.trailer) ?? []
+            let detail = try ErrorDetail(decoding: trailer, from: .response)
             let place: Comment = "\(call.path): \(status)"
             #expect(status.code == code && detail.kind == kind && detail.field == field, place)
             #expect(words.isEmpty ? !status.message.isEmpty : status.message.contains(words), place)
         }
 
         func get(_ id: String, token: String?) throws -> WireCall {
-            WireCall("Cases/Get", PBGetRequest.with { $0.caseID = id }, token: token)
+            WireCall("Cases/Get", GetRequest.with { $0.caseID = id }, token: token)
         }
 
-        func execute(_ adjust: (inout PBExecuteRequest) -> Void) -> PBExecuteRequest {
+        func execute(_ adjust: (inout ExecuteRequest) -> Void) -> ExecuteRequest {
             .with {
                 $0.caseID = caseID
                 adjust(&$0)
@@ -75,16 +75,16 @@ struct HostileWireTests {
                     words: field
                 )
             }
-            func create(_ field: String, _ adjust: (inout PBCreateRequest) -> Void) async throws {
-                var request = CaseDraft.entered("m")
+            func create(_ field: String, _ adjust: (inout CreateRequest) -> Void) async throws {
+                var request = CreateRequest.entered("m")
                 adjust(&request)
                 try await invalid(field, "Cases/Create", request, by: sven)
             }
-            func execute(_ field: String, _ adjust: (inout PBExecuteRequest) -> Void) async throws {
+            func execute(_ field: String, _ adjust: (inout ExecuteRequest) -> Void) async throws {
                 try await invalid(field, "Cases/Execute", scene.execute(adjust), by: sven)
             }
-            func list(_ field: String, _ adjust: (inout PBListRequest) -> Void) async throws {
-                try await invalid(field, "Cases/List", PBListRequest.with(adjust), by: sven)
+            func list(_ field: String, _ adjust: (inout ListRequest) -> Void) async throws {
+                try await invalid(field, "Cases/List", ListRequest.with(adjust), by: sven)
             }
             let long = String(repeating: "x", count: 262_145)
             try await create("message") { $0.message = "" }
@@ -96,7 +96,7 @@ struct HostileWireTests {
             try await create("idempotency_key") { $0.idempotencyKey = String(long.prefix(1_001)) }
             try await create("links[0].kind") { $0.links = [.with { $0.caseID = scene.caseID }] }
             try await execute("case_id") { $0 = .with { $0.action = .accept(.init()) } }
-            let actions: [(String, PBExecuteRequest.Action?)] = [
+            let actions: [(String, ExecuteRequest.Action?)] = [
                 ("action", nil), ("comment.text", .comment(.init())),
                 ("comment.text", .comment(.with { $0.text = long })),
                 ("assign.agent", .assign(.init())),
@@ -114,7 +114,7 @@ struct HostileWireTests {
                 ("update.priority", "Execute", "f201022809"), ("statuses[1]", "List", "0a020463"),
                 ("order", "List", "382a"),
             ] {
-                var call = WireCall("Cases/\(method)", PBMeRequest(), token: sven.token)
+                var call = WireCall("Cases/\(method)", MeRequest(), token: sven.token)
                 call.message = try #require(Hex.decode(hex))
                 try await scene.expect(
                     call,
@@ -126,17 +126,17 @@ struct HostileWireTests {
             }
             try await list("page_size") { $0.pageSize = 501 }
             try await list("page_token") { $0.pageToken = "made up" }
-            let watch = PBWatchRequest.with { $0.resumeToken = "made up" }
+            let watch = WatchRequest.with { $0.resumeToken = "made up" }
             try await invalid("resume_token", "Cases/Watch", watch, by: sven)
-            var put = PBPutPrincipalRequest()
+            var put = PutPrincipalRequest()
             try await invalid("principal", "Directory/PutPrincipal", put, by: admin)
             put.principal.name = "x"
             try await invalid("principal.role", "Directory/PutPrincipal", put, by: admin)
-            try await invalid("presence", "Directory/SetPresence", PBSetPresenceRequest(), by: sven)
-            var issue = PBIssueTokenRequest.with { $0.principal = "anna" }
+            try await invalid("presence", "Directory/SetPresence", SetPresenceRequest(), by: sven)
+            var issue = IssueTokenRequest.with { $0.principal = "anna" }
             issue.lifetime = "soon"
             try await invalid("lifetime", "Directory/IssueToken", issue, by: admin)
-            try await invalid("contact", "Intake/Submit", PBSubmitRequest(), by: admin)
+            try await invalid("contact", "Intake/Submit", SubmitRequest(), by: admin)
         }
     }
 
@@ -202,16 +202,16 @@ struct HostileWireTests {
                 try await denied(client, "Cases/Execute", request, field: field)
             }
             let id = scene.caseID
-            try await denied(cast.admin, "Cases/Get", PBGetRequest.with { $0.caseID = id })
-            try await denied(cast.kim, "Cases/Verify", PBVerifyRequest.with { $0.caseID = id })
-            let team = PBPutTeamRequest.with { $0.team.name = "t" }
+            try await denied(cast.admin, "Cases/Get", GetRequest.with { $0.caseID = id })
+            try await denied(cast.kim, "Cases/Verify", VerifyRequest.with { $0.caseID = id })
+            let team = PutTeamRequest.with { $0.team.name = "t" }
             try await denied(cast.supervisor, "Directory/PutTeam", team)
-            let issue = PBIssueTokenRequest.with { $0.principal = "admin" }
+            let issue = IssueTokenRequest.with { $0.principal = "admin" }
             try await denied(cast.anna, "Directory/IssueToken", issue)
-            var setting = PBSetSettingRequest.with { $0.name = "reopen-window" }
+            var setting = SetSettingRequest.with { $0.name = "reopen-window" }
             setting.value = "1d"
             try await denied(cast.supervisor, "Cluster/SetSetting", setting)
-            let mail = PBSubmitRequest.with { $0.contact = .mail(Array("From: a@b.se\n\nx".utf8)) }
+            let mail = SubmitRequest.with { $0.contact = .mail(Array("From: a@b.se\n\nx".utf8)) }
             try await denied(cast.anna, "Intake/Submit", mail)
         }
     }
@@ -266,7 +266,7 @@ struct HostileWireTests {
             let megabyte = 1 << 20
             let token = scene.cast.supervisor.token
             for length in [5 * megabyte, 12 * megabyte] {
-                let request = PBCreateRequest.with {
+                let request = CreateRequest.with {
                     $0.message = String(repeating: "x", count: length)
                 }
                 let call = WireCall("Cases/Create", request, token: token)

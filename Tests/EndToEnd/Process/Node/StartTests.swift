@@ -46,7 +46,7 @@ struct StartTests {
         )
         let status = try await client.clusterStatus()
         #expect(status.shardCount == 16 && status.nodes.count == 1)
-        #expect(try await client.put(TeamEntry.with { $0.name = "first" }) > 0)
+        #expect(try await client.put(Team.with { $0.name = "first" }) > 0)
         // A client that uses plaintext or does not trust the node's CA cannot connect.
         let plain = try CaseClient(
             CaseClientConfiguration(endpoints: [endpoint], token: token, retry: .none)

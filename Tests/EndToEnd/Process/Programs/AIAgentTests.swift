@@ -30,8 +30,8 @@ struct AIAgentTests {
         @discardableResult
         func wait(
             for caseID: String,
-            _ isThere: (CaseDetails) -> Bool
-        ) async throws -> CaseDetails {
+            _ isThere: (Case) -> Bool
+        ) async throws -> Case {
             while true {
                 let record = try await cast.supervisor.get(caseID)
                 if isThere(record) { return record }
@@ -48,7 +48,7 @@ struct AIAgentTests {
     /// Runs `body` with a node and the AI agent. `adjust` configures the default queue.
     private func withAgent(
         _ arguments: [String] = [],
-        queue adjust: (inout QueueEntry) -> Void = { _ in },
+        queue adjust: (inout Queue) -> Void = { _ in },
         _ body: (Scene) async throws -> Void
     ) async throws {
         let cast = try await Cast(.init())
@@ -133,7 +133,7 @@ struct AIAgentTests {
     /// A crashed AI agent cannot release its cases. The cluster releases each one once its customer
     /// has waited too long for a reply.
     @Test func casesOfACrashedAIAgentAreReleased() async throws {
-        let adjust: (inout QueueEntry) -> Void = {
+        let adjust: (inout Queue) -> Void = {
             $0.aiSendsUnseen = true
             $0.absentTime = "1s"
         }

@@ -45,7 +45,7 @@ struct Cast: Sendable {
 
 extension NodeProcess {
     /// Adds a user to the default team and returns a client with their token.
-    func enrol(_ name: String, _ role: PrincipalRole) async throws -> CaseClient {
+    func enrol(_ name: String, _ role: Role) async throws -> CaseClient {
         let admin = try admin()
         let token = try await admin.add(name, role)
         await admin.shutdown()

@@ -163,7 +163,7 @@ final class LocalCluster: Sendable {
     /// Adds a user to the default team and returns a client with their token.
     func enrol(
         _ name: String,
-        _ role: PrincipalRole,
+        _ role: Role,
         at ids: [UInt64] = []
     ) async throws -> CaseClient {
         try client(ids, token: await admin(ids).add(name, role))
@@ -172,7 +172,7 @@ final class LocalCluster: Sendable {
     // MARK: Queries
 
     /// Returns the cluster status from the given node, or from any node if `id` is nil.
-    func status(at id: UInt64? = nil) async throws -> ClusterStatus {
+    func status(at id: UInt64? = nil) async throws -> StatusResponse {
         let admin = try admin(id.map { [$0] } ?? [])
         let status = try await admin.clusterStatus()
         await admin.shutdown()
@@ -185,7 +185,7 @@ final class LocalCluster: Sendable {
     }
 
     /// Polls until the node has finished joining. There is no event to wait for.
-    func waitUntilDone(_ id: UInt64) async throws -> NodeProgress {
+    func waitUntilDone(_ id: UInt64) async throws -> NodeProgressResponse {
         let admin = try admin()
         while true {
             let progress = try await admin.nodeProgress(id)
@@ -212,10 +212,10 @@ final class LocalCluster: Sendable {
     }
 }
 
-extension ClusterStatus {
+extension StatusResponse {
     /// The number of cases in a state, over all shards.
-    func count(_ state: CaseState) -> Int {
-        let index = Int(state.rawValue - CaseState.new.rawValue)
+    func count(_ state: CaseStatus) -> Int {
+        let index = Int(state.rawValue - CaseStatus.new.rawValue)
         return groups.reduce(0) { $0 + Int($1.casesByStatus.dropFirst(index).first ?? 0) }
     }
 }

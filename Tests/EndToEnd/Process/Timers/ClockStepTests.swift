@@ -35,8 +35,8 @@ struct ClockStepTests {
     /// Polls the status, because no event signals that the node has evaluated its clock.
     private func status(
         _ admin: CaseClient,
-        until isReached: (ClusterStatus) -> Bool
-    ) async throws -> ClusterStatus {
+        until isReached: (StatusResponse) -> Bool
+    ) async throws -> StatusResponse {
         while true {
             let status = try await admin.clusterStatus()
             if isReached(status) { return status }

@@ -81,7 +81,7 @@ final class Journey {
             let before = try #require(batch.records[found.id])
             #expect(found.closedAt >= before.dueAt, "\(found.id) was closed early")
         }
-        var found: [CaseDetails] = []
+        var found: [Case] = []
         repeat {
             found = try await batch.now(reader)
         } while found.contains { $0.status == .resolved }

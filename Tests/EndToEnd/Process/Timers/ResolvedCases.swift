@@ -10,7 +10,7 @@ struct ResolvedCases: Sendable {
     static let window = TimeSpan.days(7)
     private static let workers = 64
 
-    private(set) var records: [String: CaseDetails] = [:]
+    private(set) var records: [String: Case] = [:]
 
     /// The latest due time of these cases.
     var lastDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAt).max() ?? 0) }
@@ -27,8 +27,8 @@ struct ResolvedCases: Sendable {
     }
 
     /// Fetches the current state of the cases.
-    func now(_ client: CaseClient) async throws -> [CaseDetails] {
-        var found: [CaseDetails] = []
+    func now(_ client: CaseClient) async throws -> [Case] {
+        var found: [Case] = []
         for id in records.keys.sorted() { found.append(try await client.get(id)) }
         return found
     }

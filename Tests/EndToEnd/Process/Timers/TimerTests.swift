@@ -92,7 +92,7 @@ struct TimerTests {
     }
 
     private func judge(_ resolved: ResolvedCases, _ client: CaseClient) async throws {
-        var query = CaseFilter()
+        var query = ListRequest()
         query.statuses = [.closed]
         query.pageSize = 500
         var seen: Set<String> = []
@@ -110,7 +110,7 @@ struct TimerTests {
     /// closed.
     /// - Returns: the number of closed cases just before and just after the kill.
     private func killCoordinatorAmid(_ nodes: LocalCluster) async throws -> ClosedRange<Int> {
-        var status = ClusterStatus()
+        var status = StatusResponse()
         let client = try nodes.admin()
         while status.count(.closed) < Self.dueCases / 10 {
             status = try await client.clusterStatus()

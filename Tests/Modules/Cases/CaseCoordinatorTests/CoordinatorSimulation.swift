@@ -302,7 +302,7 @@ extension CaseAction {
     static func new(
         _ priority: Priority = .normal,
         queue: String = "default",
-        channel: Channel = .api,
+        channel: CaseChannel = .api,
         asOwner: Bool = false
     ) -> CaseAction {
         .create(

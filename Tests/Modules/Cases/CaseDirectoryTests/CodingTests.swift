@@ -23,7 +23,7 @@ import Testing
             configurationIndex: LogIndex(400)
         ),
         .setSettings([NamedValue("night", "every 5s")]),
-        .putTeam(Team(id: TeamID("t"), title: "T")),
+        .putTeam(TeamRecord(id: TeamID("t"), title: "T")),
         .removeTeam(TeamID("t")),
         .putQueue(
             WorkQueue(

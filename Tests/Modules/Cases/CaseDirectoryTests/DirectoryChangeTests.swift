@@ -7,10 +7,10 @@ import Testing
 
 /// Tests the directory's audit chain.
 @Suite struct DirectoryChangeTests {
-    private func changes(_ cluster: TestCluster) throws -> [DirectoryChange] {
-        try cluster.rows.filter { $0.key.kind == DirectoryChange.recordKind }
+    private func changes(_ cluster: TestCluster) throws -> [DirectoryChangeRecord] {
+        try cluster.rows.filter { $0.key.kind == DirectoryChangeRecord.recordKind }
             .sorted { $0.key.key < $1.key.key }
-            .map { try DirectoryChange(record: $0.value) }
+            .map { try DirectoryChangeRecord(record: $0.value) }
     }
 
     @Test func eachChangeByAUserAddsAnAuditEntry() throws {
@@ -24,7 +24,7 @@ import Testing
         cluster.ask(.setSettings([NamedValue("zone", "Europe/Stockholm")]), key: "4")
         cluster.ask(.removeQueue(queue.id), key: "5")
         // Changes that the cluster makes itself are not audited.
-        cluster.must(.putTeam(Team(id: TeamID("a"))))
+        cluster.must(.putTeam(TeamRecord(id: TeamID("a"))))
         let found = try changes(cluster)
         #expect(found.map(\.number) == [1, 2, 3, 4])
         #expect(found.map(\.subject) == [.queue, .queue, .settings, .queue])
@@ -37,15 +37,19 @@ import Testing
         #expect(removed == louder)
         let last = cluster.state.lastChange
         #expect(
-            DirectoryChange.firstBroken(in: found, count: last.number, head: last.hash) == nil
+            DirectoryChangeRecord.firstBroken(in: found, count: last.number, head: last.hash) == nil
         )
         var forged = found
         forged[1].by = PrincipalID("somebody")
         #expect(
-            DirectoryChange.firstBroken(in: forged, count: last.number, head: last.hash) == 3
+            DirectoryChangeRecord.firstBroken(in: forged, count: last.number, head: last.hash) == 3
         )
         #expect(
-            DirectoryChange.firstBroken(in: found.dropLast(), count: last.number, head: last.hash)
+            DirectoryChangeRecord.firstBroken(
+                in: found.dropLast(),
+                count: last.number,
+                head: last.hash
+            )
                 == 4
         )
         #expect(try cluster.reloaded() == cluster.state)
@@ -92,7 +96,7 @@ import Testing
         cluster.state.meta.changes = UInt64(SystemLimits.changesKept)
         let key = SystemRecord.changeKey(1)
         cluster.rows[key] = []
-        cluster.ask(.putTeam(Team(id: TeamID("a"))), key: "1")
+        cluster.ask(.putTeam(TeamRecord(id: TeamID("a"))), key: "1")
         #expect(cluster.rows[key] == nil)
     }
 }

@@ -10,7 +10,7 @@ import Testing
         var cluster = TestCluster.founded()
         let before = cluster.state.directoryVersion
         cluster.must(
-            .putTeam(Team(id: TeamID("kundtjänst"), title: "Kundtjänst")),
+            .putTeam(TeamRecord(id: TeamID("kundtjänst"), title: "Kundtjänst")),
             .putQueue(
                 WorkQueue(
                     id: QueueID("faktura"),
@@ -29,7 +29,7 @@ import Testing
             ]
         )
         #expect(state.queue(QueueID("faktura"))?.requiredSkills == ["billing", "sv"])
-        func route(_ recipients: [String], _ channel: Channel) -> String? {
+        func route(_ recipients: [String], _ channel: CaseChannel) -> String? {
             state.queueFacts(forRecipients: recipients, channel: channel)?.id.rawValue
         }
         #expect(route(["x@y.z", "FAKTURA@example.COM"], .email) == "faktura")
@@ -51,7 +51,7 @@ import Testing
     /// every command. It must therefore be up to date and in the same order on all nodes.
     @Test func queuesWithCommentPendsAreKeptSorted() {
         var cluster = TestCluster.founded()
-        cluster.must(.putTeam(Team(id: TeamID("a"))))
+        cluster.must(.putTeam(TeamRecord(id: TeamID("a"))))
         func put(_ id: String, _ pends: Bool) {
             let queue = WorkQueue(id: QueueID(id), team: TeamID("a"), commentPends: pends)
             cluster.must(.putQueue(queue))
@@ -89,8 +89,8 @@ import Testing
     @Test func referencedEntriesCannotBeRemoved() {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putTeam(Team(id: TeamID("a"))),
-            .putTeam(Team(id: TeamID("b"))),
+            .putTeam(TeamRecord(id: TeamID("a"))),
+            .putTeam(TeamRecord(id: TeamID("b"))),
             .putQueue(WorkQueue(id: QueueID("q"), team: TeamID("a"))),
             .putPrincipal(.agent("anna", teams: ["b"])),
             .putPrincipal(
@@ -292,7 +292,7 @@ import Testing
         let version = cluster.state.directoryVersion
         cluster.must(
             .putPrincipal(.agent("anna", teams: ["default", "default"])),
-            .putTeam(Team(id: TeamID("default"))),
+            .putTeam(TeamRecord(id: TeamID("default"))),
             .putQueue(WorkQueue(id: QueueID("default"), team: TeamID("default")))
         )
         #expect(cluster.state.directoryVersion == version)
@@ -350,7 +350,7 @@ import Testing
         var cluster = TestCluster.founded()
         let anna = PrincipalID("anna")
         cluster.must(.putPrincipal(.agent("anna")))
-        let team = SystemCommand.putTeam(Team(id: TeamID("x")))
+        let team = SystemCommand.putTeam(TeamRecord(id: TeamID("x")))
         #expect(cluster.apply(team, by: anna).refusal == .forbidden(role: .agent))
         #expect(cluster.apply(team, by: TestCluster.admin).refusal == nil)
         let ghost = cluster.apply(team, by: PrincipalID("ghost")).refusal

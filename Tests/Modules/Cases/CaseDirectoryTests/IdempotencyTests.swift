@@ -6,7 +6,7 @@ import Testing
 @testable import CaseDirectory
 
 @Suite struct IdempotencyTests {
-    private let team = SystemCommand.putTeam(Team(id: TeamID("x")))
+    private let team = SystemCommand.putTeam(TeamRecord(id: TeamID("x")))
 
     @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {
         var cluster = TestCluster.founded()
@@ -91,7 +91,7 @@ import Testing
         cluster.advance(.seconds(10))
         cluster.must(team)
         cluster.now = TestCluster.start
-        cluster.must(.putTeam(Team(id: TeamID("y"))))
+        cluster.must(.putTeam(TeamRecord(id: TeamID("y"))))
         #expect(cluster.state.now == TestCluster.start + .seconds(10))
     }
 }

@@ -73,7 +73,7 @@ import Testing
                 )
             )
         case 3: return .removePrincipal(person)
-        case 4: return .putTeam(Team(id: TeamID(pick(teams))))
+        case 4: return .putTeam(TeamRecord(id: TeamID(pick(teams))))
         case 5: return .removeTeam(TeamID(pick(teams)))
         case 6, 7:
             return .putQueue(

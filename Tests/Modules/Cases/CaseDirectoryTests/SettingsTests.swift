@@ -149,9 +149,9 @@ import Testing
 
     @Test func equivalentIDsAreRefused() {
         var cluster = TestCluster.founded()
-        let composed = cluster.apply(.putTeam(Team(id: TeamID("k\u{F6}")))).refusal
+        let composed = cluster.apply(.putTeam(TeamRecord(id: TeamID("k\u{F6}")))).refusal
         #expect(composed == nil)
-        let split = cluster.apply(.putTeam(Team(id: TeamID("ko\u{308}")))).refusal
+        let split = cluster.apply(.putTeam(TeamRecord(id: TeamID("ko\u{308}")))).refusal
         guard case .invalid(let field, _) = split else {
             Issue.record("\(String(describing: split))")
             return

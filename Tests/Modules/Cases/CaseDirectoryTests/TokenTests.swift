@@ -11,8 +11,8 @@ import Testing
     private func cluster() -> TestCluster {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putTeam(Team(id: TeamID("b"))),
-            .putTeam(Team(id: TeamID("a"))),
+            .putTeam(TeamRecord(id: TeamID("b"))),
+            .putTeam(TeamRecord(id: TeamID("a"))),
             .putPrincipal(.agent("anna", teams: ["b", "a", "b"]))
         )
         return cluster
@@ -71,7 +71,7 @@ import Testing
         // Once the cluster's time has passed the expiry, the token is refused even if it is checked
         // with an earlier time.
         cluster.advance(.seconds(11))
-        cluster.must(.putTeam(Team(id: TeamID("later"))))
+        cluster.must(.putTeam(TeamRecord(id: TeamID("later"))))
         #expect(!works("t1", TestCluster.start))
         #expect(works("t2", cluster.now))
         cluster.must(.revokeToken("t2"), .revokeToken("t2"))

@@ -199,7 +199,7 @@ enum Fixture {
         case .addTag: return .addTag("hall")
         case .removeTag: return .removeTag("lamp")
         case .link:
-            return .link(CaseLink(kind: byStaff ? .relatedTo : .followedUpBy, other: otherID))
+            return .link(CaseLinkRecord(kind: byStaff ? .relatedTo : .followedUpBy, other: otherID))
         case .attachInteraction: return .attachInteraction(Interaction(channel: .call), text: "")
         case .submitSurvey: return .submitSurvey(Survey(rating: 4, text: "quick"))
         case .closeByTimer: return .closeByTimer(asOf: now)

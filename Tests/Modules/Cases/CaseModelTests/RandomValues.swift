@@ -43,7 +43,7 @@ struct RandomValues {
     mutating func status() -> CaseStatus { pick(CaseStatus.allCases) }
     mutating func action() -> ActionName { pick(ActionName.allCases) }
     mutating func priority() -> Priority { pick(Priority.allCases) }
-    mutating func channel() -> Channel { pick(Channel.allCases) }
+    mutating func channel() -> CaseChannel { pick(CaseChannel.allCases) }
     mutating func pair() -> NamedValue { NamedValue(text(), text()) }
     mutating func survey() -> Survey { Survey(rating: bytes(1)[0], text: text()) }
     mutating func epoch() -> Epoch { Epoch(incarnation: number(), term: Term(number())) }
@@ -57,7 +57,9 @@ struct RandomValues {
         )
     }
 
-    mutating func link() -> CaseLink { CaseLink(kind: pick(LinkKind.allCases), other: caseID()) }
+    mutating func link() -> CaseLinkRecord {
+        CaseLinkRecord(kind: pick(LinkKind.allCases), other: caseID())
+    }
 
     mutating func requester() -> Requester {
         Requester(principal: principal(), name: text(), address: text(), phone: text())
@@ -462,7 +464,7 @@ struct RandomValues {
         case 12: .endReservations(epoch: epoch(), through: number())
         case 13: .setService(version: number(), QueueServices([queue(): service()]))
         case 14: .retryDeliveries(of: maybe { $0.caseID() }, limit: limit())
-        case 15: .refuseMail(key: text(), RefusedMail(from: text(), reason: text()))
+        case 15: .refuseMail(key: text(), RefusedMailRecord(from: text(), reason: text()))
         default: .allowAutomatic(address: text(), perHour: limit())
         }
     }

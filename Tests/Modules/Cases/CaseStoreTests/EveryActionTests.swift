@@ -112,7 +112,7 @@ import Testing
         )
         _ = try run(anna, .assignToMe, one)
         let two = try run(anna, newCase("On a call", asOwner: true), nil)
-        _ = try run(anna, .link(CaseLink(kind: .relatedTo, other: two)), one)
+        _ = try run(anna, .link(CaseLinkRecord(kind: .relatedTo, other: two)), one)
     }
 
     private func walkEnds(_ fixture: ShardFixture, _ run: Run) throws {

@@ -162,7 +162,9 @@ struct RandomLog {
 
     private mutating func drawClaim() -> ShardCommand {
         let key = "<\(Int.random(in: 0..<40, using: &random))@example.org>"
-        if chance(of: 10) { return .refuseMail(key: key, RefusedMail(from: "a@b", reason: "r")) }
+        if chance(of: 10) {
+            return .refuseMail(key: key, RefusedMailRecord(from: "a@b", reason: "r"))
+        }
         guard chance(of: 50), let record = naive.cases.last else {
             let hash = SHA256Digest(hashing: [UInt8.random(in: 0..<2, using: &random)])
             return .claim(key: key, channel: People.mail.id, contentHash: hash)

@@ -51,7 +51,7 @@ import Testing
     }
 
     @Test func caseJSONIncludesKeysOfEmptyFields() {
-        let json = CaseDetails().json.text
+        let json = Case().json.text
         for key in ["\"owner\":null", "\"due_at\":null", "\"tags\":[]", "\"survey\":null"] {
             #expect(json.contains(key), "\(key)")
         }

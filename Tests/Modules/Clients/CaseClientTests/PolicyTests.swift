@@ -153,15 +153,15 @@ import Testing
     }
 
     @Test func labels() {
-        #expect(CaseState.resolved.label == "resolved")
-        #expect(CaseState.resolved.swedish == "Löst")
-        #expect(CaseState(label: "parked") == .parked)
-        #expect(CaseState(label: "") == nil)
-        #expect(CaseDetails().status.label == "")
-        #expect(PrincipalRole(label: "ai-agent") == .aiAgent)
-        #expect(CaseLinkKind.followUpOf.label == "follow-up-of")
-        #expect(IntakeOutcome.followUp.label == "follow-up")
-        #expect(CaseEntryKind.comment.label == "comment")
+        #expect(CaseStatus.resolved.label == "resolved")
+        #expect(CaseStatus.resolved.swedish == "Löst")
+        #expect(CaseStatus(label: "parked") == .parked)
+        #expect(CaseStatus(label: "") == nil)
+        #expect(Case().status.label == "")
+        #expect(Role(label: "ai-agent") == .aiAgent)
+        #expect(LinkKind.followUpOf.label == "follow-up-of")
+        #expect(SubmitOutcome.followUp.label == "follow-up")
+        #expect(EntryKind.comment.label == "comment")
     }
 
     @Test func errorDescriptionIncludesTheIdempotencyKey() {

@@ -9,7 +9,7 @@ import Testing
 @Suite struct RetryTests {
     static let caseID = CaseID(tick: 7, shard: ShardID(3), sequence: 1).description
 
-    static func receipt() -> PBReceipt {
+    static func receipt() -> Receipt {
         .with {
             $0.caseID = caseID
             $0.version = 2
@@ -27,7 +27,7 @@ import Testing
         try await withScript(script) { client, server in
             let receipt = try await client.execute(.comment("hello"), on: Self.caseID)
             #expect(receipt.version == 2)
-            let keys = try server.requests(PBExecuteRequest.self).map(\.idempotencyKey)
+            let keys = try server.requests(ExecuteRequest.self).map(\.idempotencyKey)
             #expect(keys.count == 3)
             #expect(Set(keys).count == 1)
             #expect(keys.first?.count == 32)
@@ -39,7 +39,7 @@ import Testing
         try await withScript([try .reply(Self.receipt())]) { client, server in
             try await client.execute(.accept, on: Self.caseID)
             try await client.execute(.accept, on: Self.caseID)
-            let keys = try server.requests(PBExecuteRequest.self).map(\.idempotencyKey)
+            let keys = try server.requests(ExecuteRequest.self).map(\.idempotencyKey)
             #expect(Set(keys).count == 2)
         }
     }
@@ -48,7 +48,7 @@ import Testing
         try await withScript([try .reply(Self.receipt())]) { client, server in
             let options = CaseCallOptions(idempotencyKey: "mine", token: "theirs")
             try await client.create(.with { $0.message = "m" }, options: options)
-            let request = try PBCreateRequest(decoding: server.received[0].message, from: .response)
+            let request = try CreateRequest(decoding: server.received[0].message, from: .response)
             #expect(request.idempotencyKey == "mine")
             #expect(server.received[0].authorization == "Bearer theirs")
         }
@@ -61,7 +61,7 @@ import Testing
         .unauthenticated,
     ])
     func refusalsAndInvalidRequestsAreNotRetried(code: RPCStatusCode) async throws {
-        let detail = PBErrorDetail.with {
+        let detail = ErrorDetail.with {
             $0.kind = "some-kind"
             $0.refused = true
             $0.currentVersion = 9
@@ -81,7 +81,7 @@ import Testing
 
     /// A refusal is final even if its status code is UNAVAILABLE.
     @Test func refusedIsFinalWhateverTheCode() async throws {
-        let detail = PBErrorDetail.with { $0.refused = true }
+        let detail = ErrorDetail.with { $0.refused = true }
         try await withScript([try .failure(.unavailable, detail)]) { client, server in
             await #expect(throws: CaseClientError.self) {
                 try await client.get(Self.caseID)
@@ -111,7 +111,7 @@ import Testing
 
     /// If the server reports that it did not execute the command, `outcomeUnknown` is false.
     @Test func serverReportedFailureHasAKnownOutcome() async throws {
-        let detail = PBErrorDetail.with { $0.kind = "starting" }
+        let detail = ErrorDetail.with { $0.kind = "starting" }
         try await withScript([try .failure(.unavailable, detail)], attemptsMax: 2) { client, _ in
             let error = await failure { try await client.execute(.resume, on: Self.caseID) }
             #expect(error?.outcomeUnknown == false)
@@ -154,7 +154,7 @@ import Testing
     /// other can't cause a loop.
     @Test func aLeaderHintIsFollowedForOneHop() async throws {
         try await ScriptedServer.with([try .reply(Self.receipt())]) { leader in
-            let detail = PBErrorDetail.with {
+            let detail = ErrorDetail.with {
                 $0.kind = "not-leader"
                 $0.leader = leader.endpoint.description
             }
@@ -164,7 +164,7 @@ import Testing
                 #expect(follower.received.count == 1)
                 #expect(leader.received.count == 1)
                 let keys = try (follower.received + leader.received).map {
-                    try PBExecuteRequest(decoding: $0.message, from: .response).idempotencyKey
+                    try ExecuteRequest(decoding: $0.message, from: .response).idempotencyKey
                 }
                 #expect(Set(keys).count == 1)
             }
@@ -174,7 +174,7 @@ import Testing
     /// With `followsLeaders` off, the client contacts only its configured endpoints.
     @Test func leaderHintsAreIgnoredWhenFollowingIsOff() async throws {
         try await ScriptedServer.with([try .reply(Self.receipt())]) { leader in
-            let detail = PBErrorDetail.with {
+            let detail = ErrorDetail.with {
                 $0.kind = "not-leader"
                 $0.leader = leader.endpoint.description
             }
@@ -196,7 +196,7 @@ import Testing
 
     /// A leader hint must not make the client send its token in plain text to a remote address.
     @Test func aHintOutsideLoopbackIsNotFollowedInPlainText() async throws {
-        let detail = PBErrorDetail.with {
+        let detail = ErrorDetail.with {
             $0.kind = "not-leader"
             $0.leader = "192.0.2.1:7400"
         }
@@ -212,7 +212,7 @@ import Testing
     /// The client retries after an overload only if the server says how long to wait.
     @Test(arguments: [UInt32(0), 1])
     func overload(retryAfterMs: UInt32) async throws {
-        let detail = PBErrorDetail.with {
+        let detail = ErrorDetail.with {
             $0.kind = "overloaded"
             $0.retryAfterMs = retryAfterMs
         }
@@ -257,7 +257,7 @@ import Testing
             #expect(error?.field == "case_id")
             #expect(error?.attempts == 0)
             try await client.execute(.resume, on: Self.caseID.lowercased())
-            let request = try PBExecuteRequest(
+            let request = try ExecuteRequest(
                 decoding: server.received[0].message,
                 from: .response
             )

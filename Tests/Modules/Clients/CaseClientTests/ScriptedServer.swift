@@ -28,11 +28,10 @@ final class ScriptedServer: Sendable {
             .message(message.encodedBytes, ["casecluster-age-ms": age])
         }
 
-        static func failure(_ code: RPCStatusCode, _ detail: PBErrorDetail? = nil) throws -> Answer
-        {
+        static func failure(_ code: RPCStatusCode, _ detail: ErrorDetail? = nil) throws -> Answer {
             var metadata = RPCMetadata()
             if let detail {
-                metadata.add(PBErrorDetail.trailer, bytes: detail.encodedBytes)
+                metadata.add(ErrorDetail.trailer, bytes: detail.encodedBytes)
             }
             return .status(RPCStatus(code, "scripted", metadata: metadata))
         }

@@ -5,7 +5,7 @@ import Testing
 /// Tests stale reads: the requests that the client sends, and how it handles the age in the
 /// response.
 @Suite struct StaleReadTests {
-    static let record = PBCase.with {
+    static let record = Case.with {
         $0.id = RetryTests.caseID
         $0.version = 4
     }
@@ -13,7 +13,7 @@ import Testing
     @Test func staleReadsReturnTheirAge() async throws {
         let script = [
             try ScriptedServer.Answer.reply(Self.record, age: "250"),
-            try .reply(PBListResponse(), age: "250"), try .reply(PBHistoryResponse(), age: "250"),
+            try .reply(ListResponse(), age: "250"), try .reply(HistoryResponse(), age: "250"),
         ]
         try await withScript(script) { client, server in
             let found = try await client.getStale(RetryTests.caseID, ageMax: .milliseconds(250))

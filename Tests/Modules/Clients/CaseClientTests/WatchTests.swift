@@ -8,7 +8,7 @@ import Testing
 /// errors that a retry can't fix.
 @Suite struct WatchTests {
     static func event(_ number: Int, heartbeat: Bool = false) throws -> [UInt8] {
-        PBWatchEvent.with {
+        WatchEvent.with {
             $0.resumeToken = "token-\(number)"
             $0.version = UInt64(number)
             $0.heartbeat = heartbeat
@@ -35,7 +35,7 @@ import Testing
         try await withScript(script) { client, server in
             let watch = try client.watch(.with { $0.fromStart = true })
             #expect(try await Self.versions(watch, count: 4) == [1, 2, 3, 5])
-            let requests = try server.requests(PBWatchRequest.self)
+            let requests = try server.requests(WatchRequest.self)
             #expect(requests.map(\.resumeToken) == ["", "token-2", "token-4"])
             #expect(requests.map(\.fromStart) == [true, false, false])
             #expect(server.received.allSatisfy { $0.authorization == "Bearer test-token" })
@@ -128,7 +128,7 @@ import Testing
 @Suite struct PagingTests {
     @Test func casesWalkAllPages() async throws {
         let pages = (0..<3).map { page in
-            PBListResponse.with {
+            ListResponse.with {
                 $0.cases = (0..<2).map { row in .with { $0.version = UInt64(page * 2 + row) } }
                 $0.nextPageToken = page < 2 ? "page-\(page + 1)" : ""
             }
@@ -137,15 +137,15 @@ import Testing
             var versions: [UInt64] = []
             for try await record in client.cases() { versions.append(record.version) }
             #expect(versions == [0, 1, 2, 3, 4, 5])
-            let tokens = try server.requests(PBListRequest.self).map(\.pageToken)
+            let tokens = try server.requests(ListRequest.self).map(\.pageToken)
             #expect(tokens == ["", "page-1", "page-2"])
         }
     }
 
     /// A server that repeats its page token must not send the client into an endless loop.
     @Test func repeatedPageTokenEndsPagination() async throws {
-        let page = PBListResponse.with {
-            $0.cases = [PBCase()]
+        let page = ListResponse.with {
+            $0.cases = [Case()]
             $0.nextPageToken = "same"
         }
         try await withScript([try .reply(page)]) { client, _ in
@@ -158,7 +158,7 @@ import Testing
     @Test func historyPaginatesByEntryNumber() async throws {
         let script = try [(1, true), (2, false)].map { number, more in
             try ScriptedServer.Answer.reply(
-                PBHistoryResponse.with {
+                HistoryResponse.with {
                     $0.entries = [.with { $0.number = UInt64(number) }]
                     $0.more = more
                 }
@@ -170,7 +170,7 @@ import Testing
                 numbers.append(entry.number)
             }
             #expect(numbers == [1, 2])
-            let after = try server.requests(PBHistoryRequest.self).map(\.afterNumber)
+            let after = try server.requests(HistoryRequest.self).map(\.afterNumber)
             #expect(after == [0, 1])
         }
     }
@@ -178,7 +178,7 @@ import Testing
     @Test func directoryListsFetchAllPages() async throws {
         let script = try [("a", true), ("b", false)].map { name, more in
             try ScriptedServer.Answer.reply(
-                PBListTeamsResponse.with {
+                ListTeamsResponse.with {
                     $0.teams = [.with { $0.name = name }]
                     $0.more = more
                 }

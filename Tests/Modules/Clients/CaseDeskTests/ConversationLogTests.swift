@@ -7,15 +7,15 @@ import Testing
 @Suite struct ConversationLogTests {
     private let log = ConversationLog(
         phrases: .english,
-        record: CaseDetails(),
+        record: Case(),
         customer: "Ann",
         name: { $0 == "eva" ? "Eva Lind" : $0 },
         queues: [.with { $0.addresses = ["mailto:help@example.com"] }]
     )
 
     private func markup(
-        _ kind: CaseEntryKind,
-        _ role: PrincipalRole,
+        _ kind: EntryKind,
+        _ role: Role,
         _ facts: [(String, String)] = []
     ) -> String {
         let entry = CaseEntry.with {
@@ -40,7 +40,7 @@ import Testing
 
     @Test func mailThatClaimsOurAddressIsNotShownAsOurs() {
         let mail = [("channel", "email"), ("from", "help@example.com"), ("sender", "own-address")]
-        for kind in [CaseEntryKind.created, .comment, .note] {
+        for kind in [EntryKind.created, .comment, .note] {
             let markup = markup(kind, .intake, mail)
             #expect(!markup.contains(#"class="entry us""#) && markup.contains("Unverified sender"))
         }

@@ -5,8 +5,8 @@ import Testing
 
 /// Goal: every refusal is explained in the user's language, without technical terms.
 @Suite struct PhrasesTests {
-    @Test(arguments: CaseErrorKind.allCases)
-    func everyRefusalHasALocalizedMessage(kind: CaseErrorKind) {
+    @Test(arguments: ErrorKind.allCases)
+    func everyRefusalHasALocalizedMessage(kind: ErrorKind) {
         let words = Phrases.words(for: kind)
         #expect(words.0 != words.1)
         let error = CaseClientError(

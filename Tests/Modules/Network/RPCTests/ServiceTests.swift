@@ -6,10 +6,10 @@ import Testing
 /// Tests the health and reflection services, and calls with protobuf messages.
 @Suite(.timeLimit(.minutes(1)))
 struct ServiceTests {
-    private typealias HealthRequest = PBHealthCheckRequest
-    private typealias HealthResponse = PBHealthCheckResponse
-    private typealias Question = PBServerReflectionRequest
-    private typealias Answer = PBServerReflectionResponse
+    private typealias HealthRequest = HealthCheckRequest
+    private typealias HealthResponse = HealthCheckResponse
+    private typealias Question = ServerReflectionRequest
+    private typealias Answer = ServerReflectionResponse
 
     private func run(
         _ fill: (inout RPCRouter) throws -> Void,
@@ -150,7 +150,7 @@ struct ServiceTests {
                 )
             else { throw RPCStatus(.notFound, "an answer of another kind") }
             #expect(missing.errorCode == 5 && numbers.extensionNumber == [51_001])
-            var extending = PBExtensionRequest()
+            var extending = ExtensionRequest()
             (extending.containingType, extending.extensionNumber) = (numbers.baseTypeName, 51_001)
             #expect(try await files(.fileContainingExtension(extending)) == options)
             call.writer.finish()

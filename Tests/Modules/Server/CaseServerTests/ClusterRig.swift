@@ -110,7 +110,7 @@ struct ClusterRig: Sendable {
         return try #require(holders.first).adminToken()
     }
 
-    func status(_ index: Int, _ token: String) async throws -> PBStatusResponse {
+    func status(_ index: Int, _ token: String) async throws -> StatusResponse {
         try await nodes[index].call(ClusterMethods.status, token: token)
     }
 

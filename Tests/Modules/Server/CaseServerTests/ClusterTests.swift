@@ -8,7 +8,7 @@ import Testing
 @testable import CaseServer
 
 @Suite(.serialized, .timeLimit(.minutes(2))) struct ClusterTests {
-    private func get(_ id: String) -> PBGetRequest { PBGetRequest.with { $0.caseID = id } }
+    private func get(_ id: String) -> GetRequest { GetRequest.with { $0.caseID = id } }
 
     @Test func threeNodesAreOneCluster() async throws {
         let rig = try await ClusterRig.start()
@@ -80,7 +80,7 @@ import Testing
         for node in rig.nodes {
             // First list the cases with a linearizable read. This waits until all shards have
             // leaders and this node has the new case.
-            _ = try await node.reply("Cases/List", PBListRequest(), token: supervisor)
+            _ = try await node.reply("Cases/List", ListRequest(), token: supervisor)
             let stale = try await node.reply(
                 "Cases/Get",
                 get(receipt.caseID),
@@ -89,15 +89,15 @@ import Testing
             )
             let age = try #require(stale.trailers["casecluster-age-ms"].flatMap { Int($0) })
             #expect((0..<10_000).contains(age))
-            #expect(try PBCase(decoding: stale.message, from: .response).id == receipt.caseID)
+            #expect(try Case(decoding: stale.message, from: .response).id == receipt.caseID)
             let list = try await node.reply(
                 "Cases/List",
-                PBListRequest(),
+                ListRequest(),
                 token: supervisor,
                 metadata: ["casecluster-stale": "1"]
             )
             #expect(list.trailers["casecluster-age-ms"] != nil)
-            #expect(try PBListResponse(decoding: list.message, from: .response).cases.count == 1)
+            #expect(try ListResponse(decoding: list.message, from: .response).cases.count == 1)
         }
         try await rig.stop()
     }

@@ -58,15 +58,15 @@ struct WatchPlacesTests {
         let stream = try node.watch(.with { $0.gatherMs = 300 }, token: boss)
         var reader = stream.messages.makeAsyncIterator()
         let first = try #require(try await reader.next())
-        #expect(try PBWatchEvent(decoding: first, from: .response).heartbeat)
+        #expect(try WatchEvent(decoding: first, from: .response).heartbeat)
         let one = try await node.create("one", token: boss).caseID
-        let take = PBExecuteRequest.Action.assignToMe(.init())
+        let take = ExecuteRequest.Action.assignToMe(.init())
         _ = try await node.execute(one, take, token: boss)
         _ = try await node.execute(one, .note(.with { $0.text = "mine" }), token: boss)
-        var events: [PBWatchEvent] = []
+        var events: [WatchEvent] = []
         var token = ""
         while events.count < 3 || token.isEmpty, let bytes = try await reader.next() {
-            let event = try PBWatchEvent(decoding: bytes, from: .response)
+            let event = try WatchEvent(decoding: bytes, from: .response)
             if !event.heartbeat { events.append(event) }
             token = event.resumeToken
         }
@@ -74,7 +74,7 @@ struct WatchPlacesTests {
         #expect(events.allSatisfy { $0.resumeToken.isEmpty && $0.caseID == one })
         #expect(events.map(\.version) == [1, 2, 3])
         #expect(events.map { $0.before != nil } == [true, true, false], "a note moves nothing")
-        #expect(events[0].before == PBWatchPlace(), "it was nowhere")
+        #expect(events[0].before == WatchPlace(), "it was nowhere")
         #expect(events[1].before?.status == .new && events[1].owner == "sanna")
         #expect(events[1].before?.queue == events[1].queue && !events[1].queue.isEmpty)
 
@@ -82,7 +82,7 @@ struct WatchPlacesTests {
         var again = rest.messages.makeAsyncIterator()
         let two = try await node.create("two", token: boss).caseID
         while let bytes = try await again.next() {
-            let event = try PBWatchEvent(decoding: bytes, from: .response)
+            let event = try WatchEvent(decoding: bytes, from: .response)
             guard !event.heartbeat else { continue }
             #expect(event.caseID == two, "all before it was told under the token")
             break
@@ -109,7 +109,7 @@ struct WatchPlacesTests {
         let case1 = try await node.create("one", token: boss).caseID
         var reader = streams[1].messages.makeAsyncIterator()
         while let bytes = try await reader.next() {
-            let event = try PBWatchEvent(decoding: bytes, from: .response)
+            let event = try WatchEvent(decoding: bytes, from: .response)
             if event.caseID == case1 { break }
         }
         for stream in streams { stream.cancel() }

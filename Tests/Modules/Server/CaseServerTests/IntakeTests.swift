@@ -18,16 +18,16 @@ import Testing
         _ node: RunningNode,
         _ mail: Data,
         _ token: String
-    ) async throws -> PBSubmitResponse {
+    ) async throws -> SubmitResponse {
         try await node.call(
             "Intake/Submit",
-            PBSubmitRequest.with { $0.contact = .mail(Array(mail)) },
+            SubmitRequest.with { $0.contact = .mail(Array(mail)) },
             token: token
         )
     }
 
-    private func found(_ node: RunningNode, _ id: String, _ token: String) async throws -> PBCase {
-        try await node.call("Cases/Get", PBGetRequest.with { $0.caseID = id }, token: token)
+    private func found(_ node: RunningNode, _ id: String, _ token: String) async throws -> Case {
+        try await node.call("Cases/Get", GetRequest.with { $0.caseID = id }, token: token)
     }
 
     /// Counts the log commands needed to create a case. This also tests `Replay`, which lists the
@@ -102,12 +102,12 @@ import Testing
         _ id: String,
         _ token: String,
         wholeTexts: Bool = false
-    ) async throws -> [PBEntry] {
-        let request = PBHistoryRequest.with {
+    ) async throws -> [CaseEntry] {
+        let request = HistoryRequest.with {
             $0.caseID = id
             $0.wholeTexts = wholeTexts
         }
-        let page: PBHistoryResponse = try await node.call("Cases/History", request, token: token)
+        let page: HistoryResponse = try await node.call("Cases/History", request, token: token)
         return page.entries
     }
 
@@ -161,21 +161,21 @@ import Testing
         let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
-        let put = PBPutQueueRequest.with {
+        let put = PutQueueRequest.with {
             $0.queue = .with {
                 $0.name = "help"
                 $0.team = "default"
                 $0.addresses = ["help@example.com"]
             }
         }
-        let _: PBDirectoryReceipt = try await node.call(
+        let _: DirectoryReceipt = try await node.call(
             "Directory/PutQueue",
             put,
             token: try node.adminToken()
         )
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
         _ = try await node.execute(first.caseID, .assignToMe(.init()), token: supervisor)
-        let ask = PBQuestionAction.with { $0.text = "Which lamp?" }
+        let ask = QuestionAction.with { $0.text = "Which lamp?" }
         _ = try await node.execute(first.caseID, .requestInfo(ask), token: supervisor)
 
         let own = "From: help@example.com\r\nMessage-ID: <2@x>\r\nIn-Reply-To: <1@x>\r\n\r\nCopy"
@@ -197,11 +197,11 @@ import Testing
         let node = try await RunningNode.start { $0.shardCount = 4 }
         let channel = try await node.add("exchange", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
-        func submit(_ contact: PBSubmitRequest.Contact) async throws -> PBSubmitResponse {
-            let request = PBSubmitRequest.with { $0.contact = contact }
+        func submit(_ contact: SubmitRequest.Contact) async throws -> SubmitResponse {
+            let request = SubmitRequest.with { $0.contact = contact }
             return try await node.call("Intake/Submit", request, token: channel)
         }
-        func call(_ more: String) -> PBSubmitRequest.Contact {
+        func call(_ more: String) -> SubmitRequest.Contact {
             let call = """
                 {"callID":"9","direction":"inbound","callerNumber":"+46701234567",
                  "dialledNumber":"+4681234567","startedAt":"2026-03-02T08:00:00Z"\(more)}
@@ -218,7 +218,7 @@ import Testing
         )
         #expect(try await submit(spoken).duplicate)
 
-        func chat(_ words: [(String, String)]) -> PBSubmitRequest.Contact {
+        func chat(_ words: [(String, String)]) -> SubmitRequest.Contact {
             let messages = words.map {
                 "{\"at\":\"2026-03-02T08:00:00Z\",\"from\":\"\($0.0)\",\"text\":\"\($0.1)\"}"
             }
@@ -250,14 +250,14 @@ import Testing
         let channel = try await node.add("mailbox", .intake)
         let admin = try node.adminToken()
         for name in ["help", "billing"] {
-            let team = PBPutTeamRequest.with { $0.team.name = name }
-            let _: PBDirectoryReceipt = try await node.call("Directory/PutTeam", team, token: admin)
-            let queue = PBPutQueueRequest.with {
+            let team = PutTeamRequest.with { $0.team.name = name }
+            let _: DirectoryReceipt = try await node.call("Directory/PutTeam", team, token: admin)
+            let queue = PutQueueRequest.with {
                 $0.queue.name = name
                 $0.queue.team = name
                 $0.queue.addresses = ["\(name)@example.com"]
             }
-            let _: PBDirectoryReceipt = try await node.call(
+            let _: DirectoryReceipt = try await node.call(
                 "Directory/PutQueue",
                 queue,
                 token: admin
@@ -269,8 +269,8 @@ import Testing
         let made = try await submit(node, Data(both.utf8), channel)
         #expect(try await found(node, made.caseID, first).queue == "help")
         #expect(try await found(node, made.caseID, other).queue == "help")
-        let all = PBListRequest()
-        let page: PBListResponse = try await node.call("Cases/List", all, token: other)
+        let all = ListRequest()
+        let page: ListResponse = try await node.call("Cases/List", all, token: other)
         #expect(page.cases.map(\.id) == [made.caseID])
         _ = try await node.execute(made.caseID, .assignToMe(.init()), token: other)
         #expect(try await found(node, made.caseID, other).queue == "billing")

@@ -59,7 +59,7 @@ import Testing
     private func statusHoldingAll(
         _ node: RunningNode,
         _ token: String
-    ) async throws -> PBStatusResponse {
+    ) async throws -> StatusResponse {
         while true {
             let status = try await node.call(ClusterMethods.status, token: token)
             if status.groups.allSatisfy(\.held) { return status }

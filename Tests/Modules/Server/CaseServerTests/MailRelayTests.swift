@@ -55,7 +55,7 @@ extension MailTests {
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
             for number in 1...6 {
-                let comment = PBTextAction.with { $0.text = "Svar \(number)" }
+                let comment = TextAction.with { $0.text = "Svar \(number)" }
                 _ = try await scene.node.execute(made.caseID, .comment(comment), token: scene.agent)
             }
             while scene.relay.commands.count(where: { $0.hasPrefix("MAIL") }) < 6 {
@@ -79,9 +79,9 @@ extension MailTests {
         try await withNode(later) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
-            let comment = PBTextAction.with { $0.text = "Vi tittar." }
+            let comment = TextAction.with { $0.text = "Vi tittar." }
             _ = try await scene.node.execute(made.caseID, .comment(comment), token: scene.agent)
-            var waiting = PBMailsResponse()
+            var waiting = MailsResponse()
             while waiting.mails.first?.problem.isEmpty ?? true { waiting = try await mails(scene) }
             #expect(waiting.mails.map(\.caseID) == [made.caseID])
             #expect(waiting.mails[0].problem == "450 later")
@@ -97,7 +97,7 @@ extension MailTests {
         }
     }
 
-    private func mails(_ scene: Scene) async throws -> PBMailsResponse {
+    private func mails(_ scene: Scene) async throws -> MailsResponse {
         try await scene.node.call(CasesMethods.mails, token: scene.agent)
     }
 

@@ -83,7 +83,7 @@ extension MailTests {
             let said = try #require(try await history(scene, id).last { $0.kind == .comment })
             #expect(said.role == .intake && said.from == "rolf@home.example")
             // On a live case, an unknown sender's mail is shown but does not change the status.
-            let question = PBQuestionAction.with { $0.text = "Vilken sockel?" }
+            let question = QuestionAction.with { $0.text = "Vilken sockel?" }
             _ = try await scene.node.execute(id, .requestInfo(question), token: scene.agent)
             let again = try await submit(
                 scene,

@@ -71,7 +71,7 @@ import Testing
         from: String = "Rolf <rolf@kund.example>",
         subject: String = "Lampan",
         text: String = "Lampan lyser inte, och jag vet inte varför"
-    ) async throws -> PBSubmitResponse {
+    ) async throws -> SubmitResponse {
         let mail =
             "From: \(from)\r\nTo: help@example.com\r\nSubject: \(subject)\r\nMessage-ID: <\(id)>\r\n"
             + "Content-Type: text/plain; charset=utf-8\r\n\(headers)\r\n\(text)\r\n"
@@ -84,8 +84,8 @@ import Testing
     func awaitCase(
         _ scene: Scene,
         _ id: String,
-        _ isThere: (PBCase) -> Bool
-    ) async throws -> PBCase {
+        _ isThere: (Case) -> Bool
+    ) async throws -> Case {
         while true {
             let found = try await scene.node.get(id, token: scene.agent)
             if isThere(found) { return found }
@@ -93,7 +93,7 @@ import Testing
         }
     }
 
-    func deliveries(_ scene: Scene, _ id: String) async throws -> [PBEntry] {
+    func deliveries(_ scene: Scene, _ id: String) async throws -> [CaseEntry] {
         try await history(scene, id).filter { $0.kind == .delivery }
     }
 
@@ -102,7 +102,7 @@ import Testing
         _ scene: Scene,
         _ id: String,
         _ count: Int
-    ) async throws -> [PBEntry] {
+    ) async throws -> [CaseEntry] {
         try await eventually { try await deliveries(scene, id).count >= count }
         return try await deliveries(scene, id)
     }
@@ -190,7 +190,7 @@ import Testing
         try await withNode(busy) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
-            let comment = PBTextAction.with { $0.text = "Vi tittar." }
+            let comment = TextAction.with { $0.text = "Vi tittar." }
             _ = try await scene.node.execute(made.caseID, .comment(comment), token: scene.agent)
             let waiting = try await awaitCase(scene, made.caseID) {
                 $0.deliveries.contains { !$0.problem.isEmpty }
@@ -235,7 +235,7 @@ import Testing
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             try await scene.ask(made.caseID, "Vilken sockel?")
             _ = try await awaitDeliveries(scene, made.caseID, 1)
-            func report(_ id: String, on address: String) async throws -> PBSubmitResponse {
+            func report(_ id: String, on address: String) async throws -> SubmitResponse {
                 try await submit(
                     scene,
                     id,
@@ -266,7 +266,7 @@ import Testing
         try await withNode { scene in
             let robot = try await scene.node.add("robot", .aiAgent) { $0.queues = ["help"] }
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            let words = PBTextAction.with { $0.text = "Byt glödlampan." }
+            let words = TextAction.with { $0.text = "Byt glödlampan." }
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.execute(made.caseID, .comment(words), token: robot)
             }
@@ -306,12 +306,12 @@ import Testing
             }
             let me = try await scene.node.call(DirectoryMethods.me, token: token)
             #expect(me.onlyCase == made.caseID && me.role == .requester)
-            let answer = PBTextAction.with { $0.text = "It is E27" }
+            let answer = TextAction.with { $0.text = "It is E27" }
             _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
             let list = try await scene.node.call(CasesMethods.list, token: token)
             #expect(list.cases.map(\.id) == [made.caseID])
             let counts = try await scene.node.call(CasesMethods.count, token: token) {
-                $0.lists = [PBListRequest()]
+                $0.lists = [ListRequest()]
             }
             #expect(counts.counts == [1])
             await #expect(throws: Refused.self) {
@@ -321,8 +321,8 @@ import Testing
                 _ = try await scene.node.create("One more", token: token)
             }
             // The link does not allow changing the address or the title, or deleting the case.
-            let elsewhere = PBUpdateAction.with { $0.requesterAddress = "eve@evil.example" }
-            let forbidden: [PBExecuteRequest.Action] = [
+            let elsewhere = UpdateAction.with { $0.requesterAddress = "eve@evil.example" }
+            let forbidden: [ExecuteRequest.Action] = [
                 .update(elsewhere), .update(.with { $0.title = "Mine" }), .delete(.init()),
             ]
             for action in forbidden {
@@ -364,14 +364,14 @@ import Testing
         }
     }
 
-    func history(_ scene: Scene, _ id: String) async throws -> [PBEntry] {
+    func history(_ scene: Scene, _ id: String) async throws -> [CaseEntry] {
         try await scene.node.history(id, token: scene.agent)
     }
 
     /// Takes a case and solves it, with a message to the customer.
     func solve(_ scene: Scene, _ id: String) async throws {
         _ = try await scene.node.execute(id, .assignToMe(.init()), token: scene.agent)
-        let solution = PBSolutionAction.with {
+        let solution = SolutionAction.with {
             $0.note = "bulb"
             $0.message = "Byt glödlampan."
         }

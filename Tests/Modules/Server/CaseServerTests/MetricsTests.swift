@@ -69,7 +69,7 @@ import Testing
         #expect(created.reduce(0) { $0 + $1.value } == 12)
         // The statistics that `casectl cluster top` shows must also reflect this test's requests.
         // Only admins may read them.
-        let loads: [PBLoadResponse] = try await rig.nodes.asyncMap {
+        let loads: [LoadResponse] = try await rig.nodes.asyncMap {
             try await $0.call(ClusterMethods.load, token: token)
         }
         #expect(loads.allSatisfy { $0.groups.map(\.group) == [0, 1, 2] && $0.syncs > 0 })

@@ -61,7 +61,7 @@ import Testing
         for number in 0..<23 {
             ids.insert(try await node.create("case \(number)", token: supervisor).caseID)
         }
-        for order in [nil, PBListOrder.created, .queue] {
+        for order in [nil, ListOrder.created, .queue] {
             var seen: [String] = []
             var token = ""
             repeat {
@@ -76,7 +76,7 @@ import Testing
             #expect(Set(seen) == ids && seen.count == ids.count, "\(order)")
             if order == .created { #expect(seen == seen.sorted()) }
         }
-        let ask = PBListRequest.with {
+        let ask = ListRequest.with {
             $0.order = .queue
             $0.statuses = [.open]
         }
@@ -125,7 +125,7 @@ import Testing
         let found = try await node.get(first.caseID, token: supervisor)
         #expect(found.id == first.caseID, "reads go on")
         faults.set { $0.isFull = false }
-        var accepted: PBReceipt?
+        var accepted: Receipt?
         let end = ContinuousClock.now + .seconds(30)
         while accepted == nil, ContinuousClock.now < end {
             do {
@@ -142,24 +142,24 @@ import Testing
     @Test func aListCanBeWatched() async throws {
         let node = try await RunningNode.start(in: temporary)
         let boss = try await node.add("sanna", .supervisor)
-        let request = PBWatchRequest.with { $0.list = .with { $0.statuses = [.new] } }
+        let request = WatchRequest.with { $0.list = .with { $0.statuses = [.new] } }
         let stream = try node.watch(request, token: boss)
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
         let one = try await node.create("one", token: boss).caseID
-        let close = PBExecuteRequest.Action.close(.with { $0.text = "done" })
+        let close = ExecuteRequest.Action.close(.with { $0.text = "done" })
         _ = try await node.execute(one, close, token: boss)
         let two = try await node.create("two", token: boss).caseID
         var seen: [String] = []
         while seen.count < 3, let bytes = try await reader.next() {
-            let event = try PBWatchEvent(decoding: bytes, from: .response)
+            let event = try WatchEvent(decoding: bytes, from: .response)
             if !event.heartbeat { seen.append("\(event.caseID) \(event.gone)") }
         }
         // Compare as a set. Shards report independently, so only the changes of one case are
         // ordered.
         #expect(Set(seen) == ["\(one) false", "\(one) true", "\(two) false"])
         stream.cancel()
-        let mixed = PBWatchRequest.with { $0.list = .with { $0.tag = "vip" } }
+        let mixed = WatchRequest.with { $0.list = .with { $0.tag = "vip" } }
         let refused = try node.watch(mixed, token: boss)
         await #expect(throws: RPCStatus.self) { for try await _ in refused.messages {} }
         try await node.stop()
@@ -169,7 +169,7 @@ import Testing
         let node = try await RunningNode.start(in: temporary)
         let supervisor = try await node.add("sanna", .supervisor)
         let other = try await node.add("olle", .supervisor)
-        let stream = try node.watch(PBWatchRequest(), token: other)
+        let stream = try node.watch(WatchRequest(), token: other)
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
         try await node.call(DirectoryMethods.removePrincipal) { $0.name = "olle" }

@@ -40,7 +40,7 @@ import Testing
                 $0.replaces = lost
             }
         }
-        var shown = PBStatusResponse()
+        var shown = StatusResponse()
         // Node 2 stays a member until its replicas have been reassigned.
         repeat {
             shown = try await running.call(ClusterMethods.status)

@@ -189,7 +189,7 @@ import Testing
                 group: NIOSingletons.posixEventLoopGroup
             )
             let call = client.stream(PeerMethods.link.path, metadata: handshake.metadata)
-            let frame = PBPeerFrame.with { $0.hello = handshake.hello(to: NodeID(to)) }
+            let frame = PeerFrame.with { $0.hello = handshake.hello(to: NodeID(to)) }
             let bytes = frame.encodedBytes
             let found = await thrown(RPCStatus.self) {
                 // This throws if the handshake has already failed.

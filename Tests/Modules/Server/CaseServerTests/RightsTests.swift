@@ -103,7 +103,7 @@ import Testing
         #expect(methods.count > 25 && methods.contains("Cases/History"))
         for method in methods where method != "Intake/Submit" {
             let refused = await refusal {
-                let _: PBCase = try await node.call(method, PBGetRequest(), token: channel)
+                let _: Case = try await node.call(method, GetRequest(), token: channel)
             }
             #expect(refused?.code == .permissionDenied, "\(method)")
         }
@@ -117,15 +117,15 @@ import Testing
         let requester = try await node.add("rolf", .requester)
         let agent = try await node.add("eva", .agent, teams: ["default"])
         let id = try await node.create("hello", token: requester).caseID
-        let reply = PBPutReplyRequest.with {
+        let reply = PutReplyRequest.with {
             $0.reply.name = "hello"
             $0.reply.text = "Hello!"
         }
         let calls: [(method: String, request: any CallMessage, isForAgents: Bool)] = [
-            ("Cases/Look", PBGetRequest.with { $0.caseID = id }, true),
-            ("Directory/ListReplies", PBListDirectoryRequest(), true),
-            ("Directory/Board", PBBoardRequest(), true), ("Directory/PutReply", reply, false),
-            ("Cases/Figures", PBFiguresRequest(), false),
+            ("Cases/Look", GetRequest.with { $0.caseID = id }, true),
+            ("Directory/ListReplies", ListDirectoryRequest(), true),
+            ("Directory/Board", BoardRequest(), true), ("Directory/PutReply", reply, false),
+            ("Cases/Figures", FiguresRequest(), false),
         ]
         for (method, request, isForAgents) in calls {
             for (token, isAllowed) in [(requester, false), (agent, isForAgents)] {
@@ -157,7 +157,7 @@ import Testing
                 $0.principal = "olle"
                 if !isRevoked { $0.lifetime = "2s" }
             }
-            let stream = try node.watch(PBWatchRequest(), token: issued.secret)
+            let stream = try node.watch(WatchRequest(), token: issued.secret)
             var reader = stream.messages.makeAsyncIterator()
             _ = try await reader.next()
             if isRevoked {

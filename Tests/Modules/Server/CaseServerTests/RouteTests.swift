@@ -22,8 +22,8 @@ import Testing
 
     /// An unrecognized failure kind from a newer version is treated as an unknown outcome.
     @Test func unknownFailureKindMeansUnknownOutcome() throws {
-        #expect(ReplicaFailure(try PBPeerFailure(response: [0x08, 99])) == .outcomeUnknown)
-        #expect(ReplicaFailure(PBPeerFailure()) == .outcomeUnknown)
+        #expect(ReplicaFailure(try PeerFailure(response: [0x08, 99])) == .outcomeUnknown)
+        #expect(ReplicaFailure(PeerFailure()) == .outcomeUnknown)
     }
 
     /// A stalled leader receives a command and never responds. Once a new leader is elected, the

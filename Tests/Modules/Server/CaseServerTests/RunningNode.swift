@@ -119,7 +119,7 @@ final class RunningNode: Sendable {
         }
     }
 
-    func watch(_ request: PBWatchRequest, token: String) throws -> RPCClientStream {
+    func watch(_ request: WatchRequest, token: String) throws -> RPCClientStream {
         client.serverStream(
             "/casecluster.v1.Cases/Watch",
             request.encodedBytes,
@@ -132,13 +132,13 @@ final class RunningNode: Sendable {
 struct Refused: Error {
     let code: RPCStatusCode
     let message: String
-    let detail: PBErrorDetail
+    let detail: ErrorDetail
 
     init(_ status: RPCStatus) throws {
         code = status.code
         message = status.message
         let bytes = status.metadata.bytes("casecluster-error-bin") ?? []
-        detail = try PBErrorDetail(decoding: bytes, from: .response)
+        detail = try ErrorDetail(decoding: bytes, from: .response)
     }
 }
 
@@ -152,7 +152,7 @@ extension RPCClientStream {
     func endAfterHeartbeats() async -> RPCStatus? {
         await thrown(RPCStatus.self) {
             for try await bytes in messages {
-                #expect(try PBWatchEvent(decoding: bytes, from: .response).heartbeat)
+                #expect(try WatchEvent(decoding: bytes, from: .response).heartbeat)
             }
         }
     }
@@ -165,7 +165,7 @@ extension RunningNode {
         _ role: Role,
         teams: [String] = [],
         admin: String? = nil,
-        _ change: (inout PBPrincipal) -> Void = { _ in }
+        _ change: (inout Principal) -> Void = { _ in }
     ) async throws -> String {
         try await call(DirectoryMethods.putPrincipal, token: admin) {
             $0.principal.name = name
@@ -179,7 +179,7 @@ extension RunningNode {
     }
 
     /// Changes a queue. If the queue does not exist, creates it for the default team.
-    func putQueue(_ name: String, _ change: (inout PBQueue) -> Void = { _ in }) async throws {
+    func putQueue(_ name: String, _ change: (inout Queue) -> Void = { _ in }) async throws {
         let known = try await call(DirectoryMethods.listQueues).queues.first { $0.name == name }
         try await call(DirectoryMethods.putQueue) {
             $0.queue = known ?? .with { $0.team = "default" }
@@ -195,11 +195,11 @@ extension RunningNode {
         }
     }
 
-    func get(_ id: String, token: String) async throws -> PBCase {
+    func get(_ id: String, token: String) async throws -> Case {
         try await call(CasesMethods.get, token: token) { $0.caseID = id }
     }
 
-    func history(_ id: String, token: String) async throws -> [PBEntry] {
+    func history(_ id: String, token: String) async throws -> [CaseEntry] {
         try await call(CasesMethods.history, token: token) { $0.caseID = id }.entries
     }
 
@@ -208,9 +208,9 @@ extension RunningNode {
         token: String,
         key: String = "",
         seconds: Int64 = 20,
-        _ change: (inout PBCreateRequest) -> Void = { _ in }
-    ) async throws -> PBReceipt {
-        var request = PBCreateRequest.with {
+        _ change: (inout CreateRequest) -> Void = { _ in }
+    ) async throws -> Receipt {
+        var request = CreateRequest.with {
             $0.message = message
             $0.idempotencyKey = key
             $0.requester = .init(name: "Anna")
@@ -221,9 +221,9 @@ extension RunningNode {
 
     func execute(
         _ id: String,
-        _ action: PBExecuteRequest.Action,
+        _ action: ExecuteRequest.Action,
         token: String
-    ) async throws -> PBReceipt {
+    ) async throws -> Receipt {
         try await call(CasesMethods.execute, token: token) {
             $0.caseID = id
             $0.action = action

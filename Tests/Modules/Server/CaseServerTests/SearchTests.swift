@@ -46,19 +46,19 @@ import Testing
         func archive(_ title: String) async throws {
             try await node.set("night", to: "every 1s")
             let id = cases[title] ?? ""
-            let watch = try node.watch(PBWatchRequest.with { $0.caseID = id }, token: boss)
+            let watch = try node.watch(WatchRequest.with { $0.caseID = id }, token: boss)
             var events = watch.messages.makeAsyncIterator()
             _ = try await events.next()
             _ = try await node.execute(id, .close(.with { $0.text = "Done." }), token: boss)
             while let bytes = try await events.next() {
-                if try PBWatchEvent(decoding: bytes, from: .response).status == .archived { return }
+                if try WatchEvent(decoding: bytes, from: .response).status == .archived { return }
             }
         }
 
         func list(
             _ token: String,
-            _ change: (inout PBListRequest) -> Void = { _ in }
-        ) async throws -> [PBCase] {
+            _ change: (inout ListRequest) -> Void = { _ in }
+        ) async throws -> [Case] {
             let page = try await node.call(CasesMethods.list, token: token, change)
             #expect(page.nextPageToken.isEmpty && page.reach == nil)
             return page.cases
@@ -91,7 +91,7 @@ import Testing
             ),
             (robot, ["Lamp of Ben", "Lamp ended"], ["Lamp ended"]),
         ]
-        func titles(_ cases: [PBCase]) -> [String] {
+        func titles(_ cases: [Case]) -> [String] {
             cases.map { $0.isOutline ? "(\($0.title))" : $0.title }
         }
         for (place, person) in people.enumerated() {
@@ -102,7 +102,7 @@ import Testing
             let byNumber = try await centre.list(person.token) { $0.words = "070-123 45 67" }
             #expect(titles(byNumber) == person.ofAnn, "\(place)")
             for outline in found + theirs where outline.isOutline {
-                let shown = PBCase.with {
+                let shown = Case.with {
                     $0.isOutline = true
                     ($0.id, $0.title) = (outline.id, outline.title)
                     ($0.createdAt, $0.closedAt) = (outline.createdAt, outline.closedAt)

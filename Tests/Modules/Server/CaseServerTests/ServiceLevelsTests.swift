@@ -35,7 +35,7 @@ import Testing
             $0.helpers = ["sanna"]
         }
         let id = try await make(node, boss)
-        _ = try await node.execute(id, .assignToMe(PBTakeAction()), token: eva)
+        _ = try await node.execute(id, .assignToMe(TakeAction()), token: eva)
         let made = try await node.get(id, token: eva)
         #expect(made.answerDue == made.createdAt + 2_000)
         #expect(made.solutionDue == made.createdAt + 172_800_000)
@@ -66,8 +66,8 @@ import Testing
         let eva = try await node.add("eva", .agent, teams: ["default"])
         let made = try await node.create("Water everywhere!", token: boss) { $0.priority = .urgent }
         try await eventually { try await !needHelp(node, boss).isEmpty }
-        _ = try await node.execute(made.caseID, .assignToMe(PBTakeAction()), token: eva)
-        _ = try await node.execute(made.caseID, .helped(PBEmptyAction()), token: boss)
+        _ = try await node.execute(made.caseID, .assignToMe(TakeAction()), token: eva)
+        _ = try await node.execute(made.caseID, .helped(EmptyAction()), token: boss)
         let found = try await node.get(made.caseID, token: boss)
         #expect(found.status == .open && found.owner == "eva" && found.helpCalls.isEmpty)
         try await node.stop()
@@ -100,7 +100,7 @@ import Testing
         try await node.putQueue("quick") { $0.absentTime = "1s" }
         let ids = [try await make(node, boss), try await make(node, boss)]
         for (id, agent, presence) in [(ids[0], eva, Presence.offline), (ids[1], bo, .available)] {
-            _ = try await node.execute(id, .assignToMe(PBTakeAction()), token: agent)
+            _ = try await node.execute(id, .assignToMe(TakeAction()), token: agent)
             try await node.call(DirectoryMethods.setPresence, token: agent) {
                 $0.presence = presence
             }
@@ -115,7 +115,7 @@ import Testing
 
     @Test func invalidQueueSettingsNameTheField() async throws {
         let node = try await RunningNode.start()
-        let mistakes: [(field: String, change: (inout PBQueue) -> Void)] = [
+        let mistakes: [(field: String, change: (inout Queue) -> Void)] = [
             ("queue.service_levels[1]", { $0.serviceLevels = ["solution 2d", "answer 1h"] }),
             ("queue.service_levels[1]", { $0.serviceLevels = ["solution 2d", "solution 1h"] }),
             ("queue.hours", { $0.hours = "weekdays 9-17" }),

@@ -20,7 +20,7 @@ import Testing
         _ node: RunningNode,
         _ token: String,
         key: String = ""
-    ) async throws -> PBSignInResponse {
+    ) async throws -> SignInResponse {
         try await node.call(DirectoryMethods.signIn, token: token) { $0.idempotencyKey = key }
     }
 

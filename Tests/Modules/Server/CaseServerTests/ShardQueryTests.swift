@@ -76,11 +76,11 @@ import Testing
         list.limit = 7
         _ = try machine.read { shard throws(StoreError) in
             Result {
-                try travels(GetCase(caller: Self.kim, id: id, request: PBGetRequest()), shard)
+                try travels(GetCase(caller: Self.kim, id: id, request: GetRequest()), shard)
                 try travels(GetHistory(caller: Self.kim, id: id, request: .init()), shard)
                 let staff = Actor(id: PrincipalID("sam"), role: .supervisor)
                 try travels(VerifyCase(caller: staff, id: id, request: .init()), shard)
-                let raw = PBGetRawRequest.with { $0.number = 1 }
+                let raw = GetRawRequest.with { $0.number = 1 }
                 try travels(GetRawMessage(caller: Self.kim, id: id, request: raw), shard)
                 try travels(ListCases(list), shard)
                 #expect(try ListCases(list).read(shard).records.count == 1)
@@ -98,7 +98,7 @@ import Testing
         let temporary = try TemporaryDirectory()
         let machine = try machine(temporary.path)
         let stranger = Actor(id: PrincipalID("eve"), role: .requester)
-        let query = GetCase(caller: stranger, id: try id(in: machine), request: PBGetRequest())
+        let query = GetCase(caller: stranger, id: try id(in: machine), request: GetRequest())
         let bytes = try machine.read { shard throws(StoreError) in
             Result { try ForeignQuery(query.question).read(shard) }
         }.get()

@@ -17,7 +17,7 @@ import Testing
         let token = try await node.add("olle", .supervisor)
         let requester = Requester(name: "Ann").encodedBytes + unknown
         let request =
-            PBCreateRequest.with { $0.message = "It is dark." }.encodedBytes + [
+            CreateRequest.with { $0.message = "It is dark." }.encodedBytes + [
                 0x1A, UInt8(requester.count),
             ] + requester
         let refused = await #expect(throws: RPCStatus.self) {

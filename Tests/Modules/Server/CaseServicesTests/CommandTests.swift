@@ -5,10 +5,10 @@ import Testing
 
 @Suite struct CommandTests {
 
-    private typealias Action = PBExecuteRequest.Action
+    private typealias Action = ExecuteRequest.Action
 
     private func action(_ wire: Action?) throws -> CaseAction {
-        try PBExecuteRequest.with { $0.action = wire }.caseAction(directory: TestDirectory())
+        try ExecuteRequest.with { $0.action = wire }.caseAction(directory: TestDirectory())
     }
 
     @Test func everyWireActionConvertsToTheModel() throws {
@@ -70,7 +70,7 @@ import Testing
             (.removeTag(.with { $0.text = "t" }), .removeTag("t")),
             (
                 .link(.with { ($0.kind, $0.caseID) = (.relatedTo, "\(Fixture.caseID)") }),
-                .link(CaseLink(kind: .relatedTo, other: Fixture.caseID))
+                .link(CaseLinkRecord(kind: .relatedTo, other: Fixture.caseID))
             ),
             (
                 .submitSurvey(Survey(rating: 5, text: "t")),
@@ -83,7 +83,7 @@ import Testing
     }
 
     @Test func anUpdateCarriesWhatIsSetAndNothingElse() throws {
-        let wire = PBUpdateAction.with {
+        let wire = UpdateAction.with {
             $0.requesterName = ""
             $0.requesterAddress = "a"
             $0.requesterPhone = "+46"
@@ -176,9 +176,9 @@ import Testing
 @Suite struct CreateTests {
     private func new(
         by actor: Actor = Fixture.staff,
-        _ change: (inout PBCreateRequest) -> Void = { _ in }
+        _ change: (inout CreateRequest) -> Void = { _ in }
     ) throws(RequestError) -> NewCase {
-        var request = PBCreateRequest.with {
+        var request = CreateRequest.with {
             $0.message = "hello"
             $0.requester = Requester(name: "Kim")
         }
@@ -186,7 +186,7 @@ import Testing
         return try request.newCase(by: actor, directory: TestDirectory())
     }
 
-    private func field(_ change: (inout PBCreateRequest) -> Void) -> String? {
+    private func field(_ change: (inout CreateRequest) -> Void) -> String? {
         do {
             _ = try new(change)
             return nil
@@ -221,7 +221,7 @@ import Testing
         #expect(found.channelInfo == [NamedValue("to", "")])
         #expect(found.queue == TestDirectory.billing && found.priority == .high)
         #expect(found.tags == ["a"] && found.fields == [NamedValue("n", "v")])
-        #expect(found.links == [CaseLink(kind: .followUpOf, other: Fixture.caseID)])
+        #expect(found.links == [CaseLinkRecord(kind: .followUpOf, other: Fixture.caseID)])
     }
 
     @Test func requesterCannotImpersonateAnother() throws {
@@ -254,12 +254,12 @@ import Testing
     }
 
     @Test func requesterCannotSetStaffOnlyFields() throws {
-        let link = PBCaseLink.with {
+        let link = CaseLink.with {
             $0.kind = .relatedTo
             $0.caseID = Fixture.caseID.description
         }
         let value = NamedValue("n", "")
-        let given: [(String, (inout PBCreateRequest) -> Void)] = [
+        let given: [(String, (inout CreateRequest) -> Void)] = [
             ("links", { $0.links = [link] }), ("queue", { $0.queue = "billing" }),
             ("priority", { $0.priority = .urgent }), ("tags", { $0.tags = ["vip"] }),
             ("fields", { $0.fields = [value] }), ("channel", { $0.channel = .call }),

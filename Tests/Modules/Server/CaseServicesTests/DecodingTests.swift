@@ -23,12 +23,12 @@ import Testing
         "92008100 63 8a0106 0a0172 108500",  // Numbers are longer than needed.
     ])
     func everyLegalFormOfARequestHasTheSameCanonicalBytes(hex: String) throws {
-        let request: PBExecuteRequest = try decode(hex)
+        let request: ExecuteRequest = try decode(hex)
         #expect(Hex.encode(request.encodedBytes) == "1201638a01050a01721005")
     }
 
     @Test func repeatedNumbersMayBePackedOrNot() throws {
-        let request: PBListRequest = try decode("0804 3800 0a020102 120171 0a00 0805")
+        let request: ListRequest = try decode("0804 3800 0a020102 120171 0a00 0805")
         #expect(request.statuses == [.open, .new, .escalated, .parked])
         #expect(request.queue == "q" && request.order == nil)
     }
@@ -50,23 +50,23 @@ import Testing
         ("1001", "case_id", "has the wrong wire type"),
     ])
     func faultsNameTheirField(hex: String, path: String, problem: String) {
-        let fault = #expect(throws: ProtoDecodingError.self) { try decode(hex) as PBExecuteRequest }
+        let fault = #expect(throws: ProtoDecodingError.self) { try decode(hex) as ExecuteRequest }
         #expect(fault?.path == path && fault?.problem == problem, "\(fault as Any)")
     }
 
     @Test func manyEmptyItemsAreRefusedBeforeTheyTakeMemory() {
         let hex = String(repeating: "0a00", count: 100_000)
-        let fault = #expect(throws: ProtoDecodingError.self) { try decode(hex) as PBCountRequest }
+        let fault = #expect(throws: ProtoDecodingError.self) { try decode(hex) as CountRequest }
         #expect(fault?.problem == "has more than 65536 fields and items")
         let packed = "0aa08d06" + String(repeating: "04", count: 100_000)
-        #expect(throws: ProtoDecodingError.self) { try decode(packed) as PBListRequest }
+        #expect(throws: ProtoDecodingError.self) { try decode(packed) as ListRequest }
     }
 
     /// The case has status 99, an escalation to a new kind of target, two senders of which the
     /// first has kind 99, and the unknown field 99.
     @Test func responseOfANewerNodeKeepsWhatIsKnown() throws {
         let hex = "1863 220174 8a0104 1a022001 ba0305 0a0161 1063 ba0305 0a0162 1002 980601"
-        let found: PBCase = try decode(hex, from: .response)
+        let found: Case = try decode(hex, from: .response)
         #expect(found.status == nil && found.escalation == nil && found.title == "t")
         #expect(found.senders == [Sender(address: "b", kind: .customer)])
     }
@@ -77,7 +77,7 @@ import Testing
         var random = SeededGenerator(seed: seed)
         let list = "1214 5a020102 3802 0804 120171 0a020102 1a03616263"
         let whole = try #require(Hex.decode("2801\(list)220163\(list)1801".filter { $0 != " " }))
-        #expect(try PBDeskRequest(decoding: whole, from: .request).counts.count == 2)
+        #expect(try DeskRequest(decoding: whole, from: .request).counts.count == 2)
         for _ in 0..<2_000 {
             var bytes = whole
             for _ in 0..<2 {
@@ -86,10 +86,10 @@ import Testing
                     using: &random
                 )
             }
-            let decoded = Result { try PBDeskRequest(decoding: bytes, from: .request) }
+            let decoded = Result { try DeskRequest(decoding: bytes, from: .request) }
             guard case .success(let request) = decoded else { continue }
             #expect(
-                try PBDeskRequest(decoding: request.encodedBytes) == request,
+                try DeskRequest(decoding: request.encodedBytes) == request,
                 "SIM_SEED=\(seed)"
             )
         }

@@ -21,8 +21,8 @@ import Testing
         record.tags = [mark]
         record.fields = [NamedValue(mark, mark)]
         record.links = [
-            CaseLink(kind: .relatedTo, other: Self.other),
-            CaseLink(kind: .followUpOf, other: Fixture.caseID),
+            CaseLinkRecord(kind: .relatedTo, other: Self.other),
+            CaseLinkRecord(kind: .followUpOf, other: Fixture.caseID),
         ]
         record.escalation = Escalation(
             by: PrincipalID(mark),
@@ -38,7 +38,7 @@ import Testing
 
     @Test(arguments: CaseStatus.allCases)
     func requesterViewOmitsStaffOnlyFields(status: CaseStatus) throws {
-        let shown = PBCase(marked(status), forStaff: false)
+        let shown = Case(marked(status), forStaff: false)
         #expect(!(String(describing: shown)).contains(Self.mark))
         #expect(shown.tags.isEmpty && shown.fields.isEmpty)
         #expect(shown.links.map(\.caseID) == [Fixture.caseID.description])
@@ -49,7 +49,7 @@ import Testing
 
     @Test func staffViewIncludesAllFields() {
         let mark = Self.mark
-        let shown = PBCase(marked(), forStaff: true)
+        let shown = Case(marked(), forStaff: true)
         #expect(shown.tags == [mark] && shown.fields.map(\.value) == [mark])
         #expect(shown.links.count == 2 && shown.dueAt == 77)
         #expect(
@@ -60,8 +60,8 @@ import Testing
         #expect(shown.externalWait?.party == mark && shown.externalWait?.reason == mark)
     }
 
-    private func entry(_ event: CaseEvent) -> PBEntry {
-        PBEntry(
+    private func entry(_ event: CaseEvent) -> CaseEntry {
+        CaseEntry(
             event,
             EntryContext(
                 number: 3,
@@ -95,70 +95,69 @@ import Testing
             queue: facts
         )
         let at = Timestamp(rawValue: 86_400_000)
-        let table:
-            [(CaseEvent, PBEntryKind, text: String, field: String, from: String, to: String)] =
-                [
-                    (.created(new), .created, "m", "", "", ""),
-                    (.commentAdded(message, byThirdParty: false), .comment, "m", "", "", ""),
-                    (
-                        .commentAdded(CaseMessage(text: "m", from: "x@y"), byThirdParty: true),
-                        .comment, "m", "third-party", "x@y", ""
-                    ),
-                    (.noteAdded(text: "n", interaction: nil), .note, "n", "", "", ""),
-                    (.interactionAttached(interaction, text: "i"), .interaction, "i", "", "", ""),
-                    (
-                        .statusChanged(from: .new, to: .open, action: .accept, reason: "r"),
-                        .status,
-                        "r", "status", "new", "open"
-                    ),
-                    (
-                        .ownerChanged(from: nil, to: anna, role: .agent), .assignment, "", "owner",
-                        "", "anna"
-                    ),
-                    (
-                        .queueChanged(from: QueueID("a"), to: facts), .assignment, "", "queue", "a",
-                        "b"
-                    ),
-                    (
-                        .escalated(Escalation(by: anna, reason: "r", target: .team(TeamID("t")))),
-                        .status, "r", "escalation", "", "team:t"
-                    ),
-                    (
-                        .parked(reason: "r", until: at), .status, "r", "parked", "",
-                        "1970-01-02T00:00:00.000Z"
-                    ),
-                    (.parked(reason: "r", until: nil), .status, "r", "parked", "", ""),
-                    (.waiting(.requester), .status, "", "waiting", "", "requester"),
-                    (
-                        .waiting(.external(party: "p", reason: "r")), .status, "r", "waiting", "",
-                        "p"
-                    ),
-                    (
-                        .assignedFrom(.escalated, until: nil), .assignment, "", "assigned-from", "",
-                        "escalated"
-                    ),
-                    (.declined(by: anna), .assignment, "", "declined-by", "", "anna"),
-                    (
-                        .resolved(at: .zero, dueAt: at), .status, "", "resolved",
-                        "1970-01-01T00:00:00.000Z", "1970-01-02T00:00:00.000Z"
-                    ),
-                    (.reopened, .status, "", "reopened", "", ""),
-                    (
-                        .fieldChanged(name: "title", from: "a", to: "b"), .field, "", "title", "a",
-                        "b"
-                    ),
-                    (.tagChanged(tag: "t", added: true), .field, "", "tag", "", "t"),
-                    (.tagChanged(tag: "t", added: false), .field, "", "tag", "t", ""),
-                    (
-                        .linked(CaseLink(kind: .relatedTo, other: Self.other)), .field, "",
-                        "related-to", "", Self.other.description
-                    ),
-                    (
-                        .surveySubmitted(Survey(rating: 4, text: "s")), .survey, "s", "rating", "",
-                        "4"
-                    ),
-                    (.erased(reason: "r"), .erased, "r", "", "", ""),
-                ]
+        let table: [(CaseEvent, EntryKind, text: String, field: String, from: String, to: String)] =
+            [
+                (.created(new), .created, "m", "", "", ""),
+                (.commentAdded(message, byThirdParty: false), .comment, "m", "", "", ""),
+                (
+                    .commentAdded(CaseMessage(text: "m", from: "x@y"), byThirdParty: true),
+                    .comment, "m", "third-party", "x@y", ""
+                ),
+                (.noteAdded(text: "n", interaction: nil), .note, "n", "", "", ""),
+                (.interactionAttached(interaction, text: "i"), .interaction, "i", "", "", ""),
+                (
+                    .statusChanged(from: .new, to: .open, action: .accept, reason: "r"),
+                    .status,
+                    "r", "status", "new", "open"
+                ),
+                (
+                    .ownerChanged(from: nil, to: anna, role: .agent), .assignment, "", "owner",
+                    "", "anna"
+                ),
+                (
+                    .queueChanged(from: QueueID("a"), to: facts), .assignment, "", "queue", "a",
+                    "b"
+                ),
+                (
+                    .escalated(Escalation(by: anna, reason: "r", target: .team(TeamID("t")))),
+                    .status, "r", "escalation", "", "team:t"
+                ),
+                (
+                    .parked(reason: "r", until: at), .status, "r", "parked", "",
+                    "1970-01-02T00:00:00.000Z"
+                ),
+                (.parked(reason: "r", until: nil), .status, "r", "parked", "", ""),
+                (.waiting(.requester), .status, "", "waiting", "", "requester"),
+                (
+                    .waiting(.external(party: "p", reason: "r")), .status, "r", "waiting", "",
+                    "p"
+                ),
+                (
+                    .assignedFrom(.escalated, until: nil), .assignment, "", "assigned-from", "",
+                    "escalated"
+                ),
+                (.declined(by: anna), .assignment, "", "declined-by", "", "anna"),
+                (
+                    .resolved(at: .zero, dueAt: at), .status, "", "resolved",
+                    "1970-01-01T00:00:00.000Z", "1970-01-02T00:00:00.000Z"
+                ),
+                (.reopened, .status, "", "reopened", "", ""),
+                (
+                    .fieldChanged(name: "title", from: "a", to: "b"), .field, "", "title", "a",
+                    "b"
+                ),
+                (.tagChanged(tag: "t", added: true), .field, "", "tag", "", "t"),
+                (.tagChanged(tag: "t", added: false), .field, "", "tag", "t", ""),
+                (
+                    .linked(CaseLinkRecord(kind: .relatedTo, other: Self.other)), .field, "",
+                    "related-to", "", Self.other.description
+                ),
+                (
+                    .surveySubmitted(Survey(rating: 4, text: "s")), .survey, "s", "rating", "",
+                    "4"
+                ),
+                (.erased(reason: "r"), .erased, "r", "", "", ""),
+            ]
         for (event, kind, text, field, from, to) in table {
             let found = entry(event)
             #expect(found.kind == kind, "\(event)")
@@ -201,7 +200,7 @@ import Testing
             owner: PrincipalID("anna"),
             at: Timestamp(rawValue: 9)
         )
-        let found = PBReceipt(receipt, key: "k")
+        let found = Receipt(receipt, key: "k")
         #expect(found.caseID == Fixture.caseID.description && found.version == 4)
         #expect(found.status == .open && found.owner == "anna" && found.at == 9)
         #expect(found.idempotencyKey == "k")

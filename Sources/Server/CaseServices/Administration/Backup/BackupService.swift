@@ -30,13 +30,13 @@ struct BackupService: Sendable {
         }
     }
 
-    private var status: PBBackupStatus {
+    private var status: BackupStatus {
         let (state, head) = (state, jobs.head)
-        guard var record = state.backup else { return PBBackupStatus() }
+        guard var record = state.backup else { return BackupStatus() }
         // Hide problems reported by nodes that are down. Such a node can't clear its report, so it
         // may be outdated.
         record.problems.removeAll { !context.isAlive($0.node) }
-        var status = PBBackupStatus(record)
+        var status = BackupStatus(record)
         status.target = record.plan.target
         status.encrypted = !record.plan.key.isEmpty
         status.keep = record.plan.keep.milliseconds
@@ -56,9 +56,9 @@ struct BackupService: Sendable {
 
     @Sendable
     private func create(
-        _ request: PBCreateBackupRequest,
+        _ request: CreateBackupRequest,
         _ actor: Actor
-    ) async throws -> PBBackupStatus {
+    ) async throws -> BackupStatus {
         guard let cluster = state.cluster else { throw WireError.notFounded }
         guard !context.isReadOnly else { throw WireError.readOnly }
         let (target, old, now) = (request.target, state.backup, context.clock.now())
@@ -111,9 +111,9 @@ struct BackupService: Sendable {
     }
 
     @Sendable
-    private func open(_ request: PBOpenRequest, _ actor: Actor) async throws -> PBOpenResponse {
-        guard let restoration = state.restoration else { return PBOpenResponse() }
-        var response = PBOpenResponse()
+    private func open(_ request: OpenRequest, _ actor: Actor) async throws -> OpenResponse {
+        guard let restoration = state.restoration else { return OpenResponse() }
+        var response = OpenResponse()
         for shard in try await context.queryAll(
             CountHeld(latest: restoration.latest, now: context.clock.now())
         ) {
@@ -135,16 +135,16 @@ struct BackupService: Sendable {
 }
 
 extension CountHeld: ShardQuery {
-    typealias Answer = PBOpenResponse
+    typealias Answer = OpenResponse
 
-    func read(_ shard: ShardReader) throws -> PBOpenResponse {
+    func read(_ shard: ShardReader) throws -> OpenResponse {
         let held = try shard.held(latest: latest, now: now)
         return .with { ($0.waitingMails, $0.newMails, $0.heldTimers) = held }
     }
 }
 
 extension SystemState {
-    var restoreStage: PBRestoreStage? {
+    var restoreStage: RestoreStage? {
         if restoration?.isReadOnly == true { return .readOnly }
         return isClosed ? .closed : isOnHold ? .opening : nil
     }

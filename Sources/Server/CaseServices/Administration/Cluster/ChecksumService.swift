@@ -20,8 +20,8 @@ struct ChecksumService: Sendable {
 
     @Sendable
     private func checksums(
-        _ request: PBChecksumsRequest,
-        _ reply: MessageReply<PBChecksumsResponse>
+        _ request: ChecksumsRequest,
+        _ reply: MessageReply<ChecksumsResponse>
     ) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
@@ -40,7 +40,7 @@ struct ChecksumService: Sendable {
     /// Computes the checksums one shard at a time on a reader thread. This reads every row.
     private func compute(
         _ shards: [ShardMachine],
-        _ reply: MessageReply<PBChecksumsResponse>
+        _ reply: MessageReply<ChecksumsResponse>
     ) {
         context.readers.submit { [context] state in
             guard state == .active else { return reply.fail(RPCStatus(WireError(.stopping))) }
@@ -56,14 +56,14 @@ struct ChecksumService: Sendable {
                         digest = try shard.replicaChecksum()
                         tries += 1
                     } while shard.applied.index != applied && tries < Self.triesMax
-                    return PBShardChecksum.with {
+                    return ShardChecksum.with {
                         $0.shard = UInt32(shard.shard.rawValue)
                         $0.appliedIndex = applied.rawValue
                         $0.checksum = .init(digest.bytes)
                     }
                 }
                 reply.complete(
-                    PBChecksumsResponse.with {
+                    ChecksumsResponse.with {
                         $0.nodeID = context.node.rawValue
                         $0.shards = found
                     }

@@ -23,7 +23,7 @@ package struct ClusterService: Sendable {
     /// The client for calls to other nodes. Nil if this node cannot have peers.
     let calls: RPCPeerClient?
     /// Returns this node's current metrics, or nil until the node is serving.
-    let load: @Sendable () async throws -> PBLoadResponse?
+    let load: @Sendable () async throws -> LoadResponse?
     let logger: Logger
 
     package init(
@@ -31,7 +31,7 @@ package struct ClusterService: Sendable {
         log: LogWriter,
         startedAt: Int64,
         calls: RPCPeerClient?,
-        load: @escaping @Sendable () async throws -> PBLoadResponse?,
+        load: @escaping @Sendable () async throws -> LoadResponse?,
         logger: Logger
     ) {
         self.context = context
@@ -62,14 +62,14 @@ package struct ClusterService: Sendable {
     // MARK: Status
 
     @Sendable
-    private func status(_ request: PBStatusRequest, _ reply: MessageReply<PBStatusResponse>) {
+    private func status(_ request: StatusRequest, _ reply: MessageReply<StatusResponse>) {
         context.answering(reply) { actor throws(WireError) in
             try Self.requireStaff(actor)
             gatherStatus(reply)
         }
     }
 
-    private func gatherStatus(_ reply: MessageReply<PBStatusResponse>) {
+    private func gatherStatus(_ reply: MessageReply<StatusResponse>) {
         let gather = StatusGather(count: context.shards.count + 1) { [self] groups in
             log.segmentBytes { bytes in
                 reply.complete(response(groups, logBytes: bytes))
@@ -78,18 +78,18 @@ package struct ClusterService: Sendable {
         let now = context.clock.now()
         let system = context.system
         system.replica.status { status in
-            var group = PBGroupStatus(status)
+            var group = GroupStatus(status)
             group.time = system.machine.time.rawValue
             group.checkpointIndex = system.replica.checkpointIndex.rawValue
             gather.take(group)
         }
         for shard in context.shards {
             guard let replica = shard.local else {
-                gather.take(PBGroupStatus(elsewhere: shard, in: system.machine.state))
+                gather.take(GroupStatus(elsewhere: shard, in: system.machine.state))
                 continue
             }
             replica.status { status in
-                var group = PBGroupStatus(status)
+                var group = GroupStatus(status)
                 let state = replica.machine.store.state
                 group.time = max(state.shardTime, now).rawValue
                 group.checkpointIndex = replica.checkpointIndex.rawValue
@@ -99,9 +99,9 @@ package struct ClusterService: Sendable {
         }
     }
 
-    private func response(_ groups: [PBGroupStatus], logBytes: UInt64) -> PBStatusResponse {
+    private func response(_ groups: [GroupStatus], logBytes: UInt64) -> StatusResponse {
         let state = context.system.machine.state
-        return PBStatusResponse.with {
+        return StatusResponse.with {
             $0.clusterID = Hex.encode(state.cluster?.id ?? [])
             $0.nodeID = context.node.rawValue
             $0.nodes = state.activeMembers.map { member in
@@ -121,7 +121,7 @@ package struct ClusterService: Sendable {
             $0.logBytes = logBytes
             $0.uptimeMs = UInt64(max(0, SystemClock.monotonicMilliseconds() - startedAt))
             guard let step = context.clock.step else { return }
-            $0.clockStep = PBClockStep.with {
+            $0.clockStep = ClockJump.with {
                 $0.time = step.time.rawValue
                 $0.aheadMs = step.ahead.milliseconds
                 $0.refused = step.isRefused
@@ -131,8 +131,8 @@ package struct ClusterService: Sendable {
 
     @Sendable
     private func judgeClock(
-        _ request: PBJudgeClockRequest,
-        _ reply: MessageReply<PBJudgeClockResponse>
+        _ request: JudgeClockRequest,
+        _ reply: MessageReply<JudgeClockResponse>
     ) {
         context.answering(reply) { [context, logger] actor throws(WireError) in
             guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
@@ -149,13 +149,13 @@ package struct ClusterService: Sendable {
                     "clock": "\(request.right ? time : time + ahead)",
                 ]
             )
-            reply.complete(PBJudgeClockResponse.with { $0.time = time.rawValue })
+            reply.complete(JudgeClockResponse.with { $0.time = time.rawValue })
         }
     }
 
     /// Returns the metrics that `casectl cluster top` shows.
     @Sendable
-    private func answerLoad(_ request: PBLoadRequest, _ reply: MessageReply<PBLoadResponse>) {
+    private func answerLoad(_ request: LoadRequest, _ reply: MessageReply<LoadResponse>) {
         context.answering(reply) { [load] actor throws(WireError) in
             guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
             // Start a task, because `load` is asynchronous. One task per call is cheap enough,
@@ -177,14 +177,14 @@ package struct ClusterService: Sendable {
 
     @Sendable
     private func settings(
-        _ request: PBGetSettingsRequest,
+        _ request: GetSettingsRequest,
         _ actor: Actor
-    ) throws(WireError) -> @Sendable (SystemState) -> PBGetSettingsResponse {
+    ) throws(WireError) -> @Sendable (SystemState) -> GetSettingsResponse {
         try Self.requireStaff(actor)
         return { state in
-            PBGetSettingsResponse.with {
+            GetSettingsResponse.with {
                 $0.settings = ClusterSettings.descriptions
-                    .map { PBSetting($0, in: state.settings) }
+                    .map { Setting($0, in: state.settings) }
                     .sorted { $0.name < $1.name }
             }
         }
@@ -192,9 +192,9 @@ package struct ClusterService: Sendable {
 
     @Sendable
     private func setSetting(
-        _ request: PBSetSettingRequest,
+        _ request: SetSettingRequest,
         _ actor: Actor
-    ) throws(WireError) -> SystemChange<PBSetSettingResponse> {
+    ) throws(WireError) -> SystemChange<SetSettingResponse> {
         guard !request.name.isEmpty else { throw WireError.invalid("name", "is required") }
         if request.name == "zone" { try checkZone(request.value) }
         if request.name == "mail-relay", request.value.hasPrefix("/"),
@@ -206,8 +206,8 @@ package struct ClusterService: Sendable {
         return SystemChange(command: command) { [context] _ in
             let settings = context.system.machine.state.settings
             let row = ClusterSettings.descriptions.first { $0.name == request.name }
-            return PBSetSettingResponse.with {
-                if let row { $0.setting = PBSetting(row, in: settings) }
+            return SetSettingResponse.with {
+                if let row { $0.setting = Setting(row, in: settings) }
             }
         }
     }
@@ -220,17 +220,17 @@ package struct ClusterService: Sendable {
 
     @Sendable
     private func nights(
-        _ request: PBNightsRequest,
+        _ request: NightsRequest,
         _ actor: Actor
-    ) throws(WireError) -> @Sendable (SystemState) -> PBNightsResponse {
+    ) throws(WireError) -> @Sendable (SystemState) -> NightsResponse {
         try Self.requireStaff(actor)
         guard request.count <= Self.nightsMax else {
             throw WireError.invalid("count", "must be at most \(Self.nightsMax)")
         }
         let count = request.count == 0 ? Self.nightsDefault : Int(request.count)
         return { state in
-            PBNightsResponse.with {
-                $0.nights = state.nights.suffix(count).reversed().map(PBNight.init)
+            NightsResponse.with {
+                $0.nights = state.nights.suffix(count).reversed().map(Night.init)
             }
         }
     }
@@ -247,7 +247,7 @@ extension WireError {
     )
 }
 
-extension PBNight {
+extension Night {
     init(_ night: NightRecord) {
         self.init()
         number = night.number
@@ -258,7 +258,7 @@ extension PBNight {
     }
 }
 
-extension PBGroupStatus {
+extension GroupStatus {
     fileprivate init(_ status: RaftStatus) {
         self.init()
         group = status.group.rawValue
@@ -282,7 +282,7 @@ extension PBGroupStatus {
     }
 }
 
-extension PBSetting {
+extension Setting {
     init(_ row: ClusterSettings.Description, in settings: ClusterSettings) {
         self.init()
         name = row.name
@@ -294,16 +294,16 @@ extension PBSetting {
 
 /// Collects the status of every Raft group.
 private final class StatusGather: Sendable {
-    private let state: Mutex<(groups: [PBGroupStatus], missing: Int)>
-    private let reply: @Sendable ([PBGroupStatus]) -> Void
+    private let state: Mutex<(groups: [GroupStatus], missing: Int)>
+    private let reply: @Sendable ([GroupStatus]) -> Void
 
-    init(count: Int, reply: @escaping @Sendable ([PBGroupStatus]) -> Void) {
+    init(count: Int, reply: @escaping @Sendable ([GroupStatus]) -> Void) {
         state = Mutex(([], count))
         self.reply = reply
     }
 
-    func take(_ group: PBGroupStatus) {
-        let all: [PBGroupStatus]? = state.withLock { state in
+    func take(_ group: GroupStatus) {
+        let all: [GroupStatus]? = state.withLock { state in
             state.groups.append(group)
             state.missing -= 1
             return state.missing == 0 ? state.groups : nil

@@ -32,8 +32,7 @@ struct NodesService: Sendable {
     // MARK: Joining
 
     @Sendable
-    private func add(_ request: PBAddNodeRequest, _ actor: Actor) async throws -> PBAddNodeResponse
-    {
+    private func add(_ request: AddNodeRequest, _ actor: Actor) async throws -> AddNodeResponse {
         guard calls != nil else { throw WireError.noPeers }
         let (member, lost) = try read(request)
         let known = context.system.machine.state.member(member.id)
@@ -61,7 +60,7 @@ struct NodesService: Sendable {
     }
 
     private func read(
-        _ request: PBAddNodeRequest
+        _ request: AddNodeRequest
     ) throws(WireError) -> (member: Member, lost: NodeID?) {
         guard request.nodeID > 0 else { throw WireError.invalid("node_id", "is required") }
         let lost = request.replaces == 0 ? nil : NodeID(request.replaces)
@@ -113,14 +112,14 @@ struct NodesService: Sendable {
         return target
     }
 
-    private func response() -> PBAddNodeResponse {
-        PBAddNodeResponse.with {
+    private func response() -> AddNodeResponse {
+        AddNodeResponse.with {
             $0.clusterID = Hex.encode(context.system.machine.state.cluster?.id ?? [])
             $0.nodes = nodes
         }
     }
 
-    private var nodes: [PBNodeStatus] {
+    private var nodes: [NodeStatus] {
         context.system.machine.state.activeMembers.map(context.status)
     }
 
@@ -137,9 +136,9 @@ struct NodesService: Sendable {
 
     @Sendable
     private func correct(
-        _ request: PBSetNodeRequest,
+        _ request: SetNodeRequest,
         _ actor: Actor
-    ) async throws -> PBSetNodeResponse {
+    ) async throws -> SetNodeResponse {
         var member = try member(request.nodeID)
         let address = try target(request.peerAddress, of: member.id).description
         let state = context.system.machine.state
@@ -160,14 +159,14 @@ struct NodesService: Sendable {
         if !takesPart { member.clientAddress = address }
         member.peerAddress = address
         try await context.proposeSystem(.updateMember(member), by: actor)
-        return PBSetNodeResponse.with { $0.node = context.status(of: member) }
+        return SetNodeResponse.with { $0.node = context.status(of: member) }
     }
 
     @Sendable
     private func remove(
-        _ request: PBRemoveNodeRequest,
+        _ request: RemoveNodeRequest,
         _ actor: Actor
-    ) async throws -> PBRemoveNodeResponse {
+    ) async throws -> RemoveNodeResponse {
         let state = context.system.machine.state
         let node = NodeID(request.nodeID)
         if state.member(node)?.isActive != false {
@@ -175,20 +174,20 @@ struct NodesService: Sendable {
             if let shard = state.shardNeeding(member.id) { throw WireError.votes(member.id, shard) }
             try await context.proposeSystem(.removeMember(member.id), by: actor)
         }
-        return PBRemoveNodeResponse.with { $0.nodes = nodes }
+        return RemoveNodeResponse.with { $0.nodes = nodes }
     }
 
     // MARK: Draining
 
     @Sendable
     private func drain(
-        _ request: PBDrainNodeRequest,
+        _ request: DrainNodeRequest,
         _ actor: Actor
-    ) async throws -> PBDrainNodeResponse {
+    ) async throws -> DrainNodeResponse {
         let node = try member(request.nodeID).id
         if request.undo {
             try await context.proposeSystem(.drainMember(node, isDrained: false), by: actor)
-            return PBDrainNodeResponse()
+            return DrainNodeResponse()
         }
         switch context.system.machine.state.drainedNode {
         case .some(node): break
@@ -208,7 +207,7 @@ struct NodesService: Sendable {
             try await context.proposeSystem(.drainMember(node, isDrained: true), by: actor)
         }
         let count = await groupsNeeding(node, mayLead: false)
-        return PBDrainNodeResponse.with { $0.groupsNeeding = UInt32(count) }
+        return DrainNodeResponse.with { $0.groupsNeeding = UInt32(count) }
     }
 
     /// Counts the Raft groups that still need `node`. A group needs it until the leader confirms
@@ -234,9 +233,9 @@ struct NodesService: Sendable {
 
     @Sendable
     private func progress(
-        _ request: PBNodeProgressRequest,
+        _ request: NodeProgressRequest,
         _ actor: Actor
-    ) async throws -> PBNodeProgressResponse {
+    ) async throws -> NodeProgressResponse {
         let node = try member(request.nodeID).id
         let state = context.system.machine.state
         let led = await led()
@@ -246,16 +245,16 @@ struct NodesService: Sendable {
 
     /// Collects each group's replication status from its leader. Leaders that do not respond are
     /// skipped.
-    private func led(except skipped: NodeID? = nil) async -> [UInt32: PBLedGroup] {
-        var groups: [UInt32: PBLedGroup] = [:]
-        var own: [PBLedGroup] = []
+    private func led(except skipped: NodeID? = nil) async -> [UInt32: LedGroup] {
+        var groups: [UInt32: LedGroup] = [:]
+        var own: [LedGroup] = []
         if let system = await context.system.led() { own.append(system) }
         for shard in context.shards {
             if let group = await shard.led() { own.append(group) }
         }
         for group in own where context.node != skipped { groups[group.group] = group }
         guard let calls else { return groups }
-        await withTaskGroup(of: [PBLedGroup].self) { tasks in
+        await withTaskGroup(of: [LedGroup].self) { tasks in
             for peer in calls.links.peers where context.isAlive(peer) && peer != skipped {
                 tasks.addTask {
                     await calls.led(at: peer, within: .milliseconds(Self.askMilliseconds))
@@ -273,16 +272,16 @@ struct NodesService: Sendable {
 private struct NodeProgress {
     let node: NodeID
     let state: SystemState
-    let led: [UInt32: PBLedGroup]
+    let led: [UInt32: LedGroup]
 
-    func response(isAlive: Bool) -> PBNodeProgressResponse {
+    func response(isAlive: Bool) -> NodeProgressResponse {
         var groups = [group(.system, wanted: systemRole)]
         groups += state.shardMap.map { placement in
             group(GroupID(shard: placement.shard), wanted: role(in: placement))
         }
         let replacing = state.members.first { $0.isActive && $0.successor == node }
         let isPlanned = Placement.changes(state).isEmpty
-        return PBNodeProgressResponse.with {
+        return NodeProgressResponse.with {
             $0.alive = isAlive
             $0.groups = groups.filter {
                 $0.wanted != .nothing || $0.role == .learner || $0.role == .voter
@@ -297,8 +296,8 @@ private struct NodeProgress {
         }
     }
 
-    private func group(_ id: GroupID, wanted: PBReplicaRole) -> PBGroupProgress {
-        PBGroupProgress.with {
+    private func group(_ id: GroupID, wanted: ReplicaRole) -> GroupProgress {
+        GroupProgress.with {
             $0.group = id.rawValue
             $0.wanted = wanted
             guard let group = led[id.rawValue] else { return }
@@ -313,22 +312,22 @@ private struct NodeProgress {
         }
     }
 
-    private var systemRole: PBReplicaRole {
+    private var systemRole: ReplicaRole {
         let members = led[GroupID.system.rawValue]?.members ?? []
         let voting = members.filter(\.votes).map { NodeID($0.node) }
         guard state.nodesForReplicas.contains(node) else { return .nothing }
         return Placement.systemVoters(state, voting: voting).contains(node) ? .voter : .learner
     }
 
-    private func role(in placement: ShardPlacement) -> PBReplicaRole {
+    private func role(in placement: ShardPlacement) -> ReplicaRole {
         if placement.target.contains(node) { return .voter }
         return state.learnersWanted(of: placement).contains(node) ? .learner : .nothing
     }
 }
 
 extension ServiceContext {
-    func status(of member: Member) -> PBNodeStatus {
-        PBNodeStatus.with {
+    func status(of member: Member) -> NodeStatus {
+        NodeStatus.with {
             $0.nodeID = member.id.rawValue
             $0.address = clientAddress(of: member.id) ?? ""
             $0.peerAddress = member.peerAddress

@@ -34,7 +34,7 @@ struct Upgrades: Sendable {
                     message: "node \(down.id) does not answer: start it, or replace it first"
                 )
             }
-            return SystemChange(command: .raiseClusterVersion(version)) { _ in PBUpgradeResponse() }
+            return SystemChange(command: .raiseClusterVersion(version)) { _ in UpgradeResponse() }
         }
     }
 

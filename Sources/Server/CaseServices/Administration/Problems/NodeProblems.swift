@@ -36,8 +36,11 @@ final class NodeProblems: Sendable {
     }
 
     /// Records the result of an attempt to send an email through a mailbox's server, or the relay.
-    func noteSending(_ outcome: MailRelay.Outcome, to recipient: String, through mailbox: Mailbox?)
-    {
+    func noteSending(
+        _ outcome: MailRelay.Outcome,
+        to recipient: String,
+        through mailbox: MailboxRecord?
+    ) {
         // All staff read the words, also those who may not see the case.
         func anonymous(_ words: String) -> String {
             recipient.isEmpty ? words : words.replacing(recipient, with: "…")

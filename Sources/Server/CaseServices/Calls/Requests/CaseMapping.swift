@@ -1,7 +1,7 @@
 import CaseModel
 import Primitives
 
-extension PBCase {
+extension Case {
     /// Converts a case record to its protobuf message. Removes staff-only fields unless `forStaff`
     /// is true.
     package init(_ record: CaseRecord, forStaff: Bool) {
@@ -22,9 +22,9 @@ extension PBCase {
         solutionDue = record.promisedAt(.solution)?.rawValue ?? 0
         unread = record.isUnread
         turn = UInt32(record.turn)
-        helpCalls = record.openHelpCalls.map { PBHelpCall($0) }
+        helpCalls = record.openHelpCalls.map { SupervisorAlert($0) }
         if case .external(let party, let reason) = record.pendingReason {
-            externalWait = PBExternalWait.with {
+            externalWait = ExternalWait.with {
                 $0.party = party
                 $0.reason = reason
             }
@@ -32,7 +32,7 @@ extension PBCase {
     }
 }
 
-extension PBCase {
+extension Case {
     /// Creates a summary of a case with only a few fields. It is shown to agents of other teams who
     /// handle another case of the same customer.
     package init(outline record: CaseRecord) {
@@ -46,8 +46,8 @@ extension PBCase {
     }
 }
 
-extension PBCaseLink {
-    package init(_ link: CaseLink) {
+extension CaseLink {
+    package init(_ link: CaseLinkRecord) {
         self.init()
         kind = link.kind
         caseID = link.other.description
@@ -55,15 +55,15 @@ extension PBCaseLink {
     }
 
     /// Converts the link to the model type. Throws if its kind or id is invalid.
-    package func model(_ field: String) throws(RequestError) -> CaseLink {
-        CaseLink(
+    package func model(_ field: String) throws(RequestError) -> CaseLinkRecord {
+        CaseLinkRecord(
             kind: try Check.present(kind, "\(field).kind"),
             other: try CaseID(field: "\(field).case_id", caseID)
         )
     }
 }
 
-extension PBReceipt {
+extension Receipt {
     /// Creates the response to an accepted command.
     package init(_ receipt: CaseReceipt, key: String) {
         self.init(receipt)

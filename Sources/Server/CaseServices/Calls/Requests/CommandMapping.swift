@@ -20,7 +20,7 @@ package protocol DirectoryLookup {
     var countryCode: String { get }
 }
 
-extension PBCreateRequest {
+extension CreateRequest {
     /// Validates each field and returns the case to create.
     package func newCase(
         by actor: Actor,
@@ -32,7 +32,7 @@ extension PBCreateRequest {
         try Check.count(links.count, "links", max: CaseLimits.linksMax)
         try Check.count(channelInfo.count, "channel_info", max: CaseLimits.fieldsMax)
         let facts: QueueFacts = try directory.resolve(queue, "queue")
-        var links: [CaseLink] = []
+        var links: [CaseLinkRecord] = []
         for (position, link) in self.links.enumerated() {
             links.append(try link.model("links[\(position)]"))
         }
@@ -175,7 +175,7 @@ extension DirectoryLookup {
     }
 }
 
-extension PBTakeAction {
+extension TakeAction {
     /// Converts a request to take a case into `.assignToMe`. The case's previous owner is not part
     /// of the action, but is passed in `CaseCommand.assignment`.
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
@@ -183,13 +183,13 @@ extension PBTakeAction {
     }
 }
 
-extension PBSplitAction {
+extension SplitAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         .split(entry: entry, defaultQueue: try directory.resolve("", "split"))
     }
 }
 
-extension PBCaseLink {
+extension CaseLink {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         .link(try model("link"))
     }
@@ -205,7 +205,7 @@ extension Survey {
     }
 }
 
-extension PBUpdateAction {
+extension UpdateAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         try Check.count(fields.count, "update.fields", max: CaseLimits.fieldsMax)
         for (text, field, limit) in [

@@ -39,7 +39,7 @@ package struct EntryContext: Sendable {
     }
 }
 
-extension PBEntry {
+extension CaseEntry {
     /// Converts an event to a history entry. The caller must already have redacted the event for
     /// the reader.
     package init(_ event: CaseEvent, _ context: EntryContext) {
@@ -128,7 +128,7 @@ extension PBEntry {
     }
 
     private mutating func set(
-        _ kind: PBEntryKind,
+        _ kind: EntryKind,
         text: String = "",
         field: String = "",
         from: String = "",

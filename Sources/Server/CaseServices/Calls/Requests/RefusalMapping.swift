@@ -10,9 +10,9 @@ package struct WireError: Error, Sendable {
     /// Describes the cause. Never contains case content.
     package let message: String
     /// The details, which are sent in the trailer `casecluster-error-bin`.
-    package let detail: PBErrorDetail
+    package let detail: ErrorDetail
 
-    package init(code: Int, message: String, detail: PBErrorDetail) {
+    package init(code: Int, message: String, detail: ErrorDetail) {
         self.code = code
         self.message = message
         self.detail = detail
@@ -29,7 +29,7 @@ package struct WireError: Error, Sendable {
     ) {
         self.code = code
         self.message = message
-        detail = PBErrorDetail.with {
+        detail = ErrorDetail.with {
             $0.kind = kind.rawValue
             $0.field = field
             $0.retryAfterMs = retryAfterMilliseconds
@@ -85,7 +85,7 @@ extension WireError {
         let (code, kind, field, message) = Self.describe(refusal)
         self.code = code
         self.message = message
-        detail = PBErrorDetail.with {
+        detail = ErrorDetail.with {
             $0.kind = kind.rawValue
             $0.field = field
             if refusal.isRemembered { $0.refused = true } else { $0.retryAfterMs = 1_000 }
@@ -198,7 +198,7 @@ extension RPCStatus {
     /// Converts a protocol error to an RPC status, with the error detail in a trailer.
     package init(_ error: WireError) {
         var metadata = RPCMetadata()
-        metadata.add(PBErrorDetail.trailer, bytes: error.detail.encodedBytes)
+        metadata.add(ErrorDetail.trailer, bytes: error.detail.encodedBytes)
         self.init(RPCStatusCode(rawValue: error.code), error.message, metadata: metadata)
     }
 

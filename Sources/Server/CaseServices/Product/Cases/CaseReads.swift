@@ -38,10 +38,10 @@ protocol CaseRequest: CallMessage {
     var caseID: String { get }
 }
 
-extension PBGetRequest: CaseRequest {}
-extension PBHistoryRequest: CaseRequest {}
-extension PBVerifyRequest: CaseRequest {}
-extension PBGetRawRequest: CaseRequest {}
+extension GetRequest: CaseRequest {}
+extension HistoryRequest: CaseRequest {}
+extension VerifyRequest: CaseRequest {}
+extension GetRawRequest: CaseRequest {}
 
 extension CaseRead {
     func read(_ shard: ShardReader) throws -> Answer {
@@ -54,12 +54,12 @@ extension CaseRead {
 }
 
 extension GetCase: CaseRead {
-    typealias Answer = PBCase
+    typealias Answer = Case
 
     static let method = CasesMethods.get
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBCase {
-        var answer = PBCase(record, forStaff: caller.role != .requester)
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> Case {
+        var answer = Case(record, forStaff: caller.role != .requester)
         let version = try shard.version()
         answer.actions = CaseMachine.actions(openTo: caller, on: record, under: version).map(
             \.label
@@ -71,11 +71,11 @@ extension GetCase: CaseRead {
         answer.noWay = record.status.isLive && !record.reachesCustomer
         answer.draft = try draft(on: record, in: shard)
         guard record.undelivered > 0 || !record.copies.isEmpty else { return answer }
-        answer.deliveries = try shard.deliveries(of: record.id).map { PBDelivery($0) }
+        answer.deliveries = try shard.deliveries(of: record.id).map { PendingDelivery($0) }
         return answer
     }
 
-    private func draft(on record: CaseRecord, in shard: ShardReader) throws -> PBDraft? {
+    private func draft(on record: CaseRecord, in shard: ShardReader) throws -> Draft? {
         guard record.draftEntry > 0 else { return nil }
         let after = record.draftEntry - 1
         let found = try shard.entries(of: record.id, after: after, limit: 1, includeStaff: true)
@@ -89,7 +89,7 @@ extension GetCase: CaseRead {
 }
 
 extension GetCase {
-    static func finish(_ answer: inout PBCase, _ state: SystemState) {
+    static func finish(_ answer: inout Case, _ state: SystemState) {
         if state.mailFacts == nil {
             (answer.answersTo, answer.copies) = ("", [])
             answer.actions.removeAll { $0 == ActionName.forward.label }
@@ -102,7 +102,7 @@ extension GetCase {
     }
 }
 
-extension PBCase {
+extension Case {
     /// Fills in the display name of the last message's author from the directory, if the author is
     /// staff.
     mutating func nameLastSpeaker(_ state: SystemState) {
@@ -112,7 +112,7 @@ extension PBCase {
 }
 
 extension GetHistory {
-    static func finish(_ answer: inout PBHistoryResponse, _ state: SystemState) {
+    static func finish(_ answer: inout HistoryResponse, _ state: SystemState) {
         for place in answer.entries.indices {
             let actor = state.principal(PrincipalID(answer.entries[place].actor))
             guard let actor, actor.role.isStaff else { continue }
@@ -122,7 +122,7 @@ extension GetHistory {
 }
 
 extension GetHistory: CaseRead {
-    typealias Answer = PBHistoryResponse
+    typealias Answer = HistoryResponse
 
     static let method = CasesMethods.history
 
@@ -133,14 +133,14 @@ extension GetHistory: CaseRead {
         return caller.role != .requester
     }
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBHistoryResponse {
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> HistoryResponse {
         guard request.pageSize <= CasesService.pageMax else {
             throw WireError.invalid("page_size", "must be at most \(CasesService.pageMax)")
         }
         let size =
             request.pageSize == 0 ? CasesService.historyPageDefault : Int(request.pageSize)
         var page = PageBudget(itemsMax: size)
-        var response = PBHistoryResponse()
+        var response = HistoryResponse()
         var after = request.afterNumber
         // The store may return fewer entries than requested. Only an empty page marks the end.
         while !response.more {
@@ -171,8 +171,8 @@ extension GetHistory: CaseRead {
         _ event: HistoryEntry,
         of id: CaseID,
         in shard: ShardReader
-    ) throws -> (PBEntry, bytes: Int) {
-        var entry = PBEntry(event)
+    ) throws -> (CaseEntry, bytes: Int) {
+        var entry = CaseEntry(event)
         if let words = try shard.usualWords(of: event, in: id) { entry.text = words }
         guard request.wholeTexts, entry.isFolded else { return (entry, entry.pageBytes) }
         guard event.isOlderMail,
@@ -187,25 +187,25 @@ extension GetHistory: CaseRead {
 }
 
 extension VerifyCase: CaseRead {
-    typealias Answer = PBVerifyResponse
+    typealias Answer = VerifyResponse
 
     static let method = CasesMethods.verify
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBVerifyResponse {
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> VerifyResponse {
         guard caller.role != .requester else {
             throw WireError.forbidden(caller.role, needs: "staff")
         }
         guard let verdict = try shard.verify(record.id) else { throw WireError.notFound }
-        return PBVerifyResponse(verdict, of: record)
+        return VerifyResponse(verdict, of: record)
     }
 }
 
 extension GetRawMessage: CaseRead {
-    typealias Answer = PBGetRawResponse
+    typealias Answer = GetRawResponse
 
     static let method = CasesMethods.getRaw
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBGetRawResponse {
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetRawResponse {
         let bytes = try shard.raw(
             of: record.id,
             entry: request.number,
@@ -226,7 +226,7 @@ extension GetRawMessage: CaseRead {
             includeStaff: true
         )
         let isOlder = entry.first?.isOlderMail == true
-        return PBGetRawResponse.with {
+        return GetRawResponse.with {
             $0.raw = .init(isOlder ? LinkSecrets.overwritten(bytes) : bytes)
         }
     }

@@ -27,7 +27,7 @@ struct CasesService: Sendable {
     // MARK: Commands
 
     @Sendable
-    private func create(_ request: PBCreateRequest, _ reply: MessageReply<PBReceipt>) {
+    private func create(_ request: CreateRequest, _ reply: MessageReply<Receipt>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.onlyCase == nil else {
                 throw .forbidden(actor.role, needs: "a token of your own: this link opens one case")
@@ -46,7 +46,7 @@ struct CasesService: Sendable {
     }
 
     @Sendable
-    private func execute(_ request: PBExecuteRequest, _ reply: MessageReply<PBReceipt>) {
+    private func execute(_ request: ExecuteRequest, _ reply: MessageReply<Receipt>) {
         context.answering(reply) { actor throws(WireError) in
             let (id, shard) = try locate(request.caseID)
             try context.follow(shard, reply.context)
@@ -117,11 +117,11 @@ struct CasesService: Sendable {
         _ command: CaseCommand,
         _ scope: IdempotencyScope,
         _ shard: GroupRoute<ShardMachine>,
-        _ reply: MessageReply<PBReceipt>
+        _ reply: MessageReply<Receipt>
     ) {
         assignments.propose(command, scope: scope, to: shard) { result in
             reply.answer(result, metadata: context.guidance(shard)) {
-                PBReceipt($0, key: scope.key)
+                Receipt($0, key: scope.key)
             }
         }
     }
@@ -129,7 +129,7 @@ struct CasesService: Sendable {
     /// Records that the caller is viewing a case, and returns the other viewers. Only staff with
     /// access to the case may call it.
     @Sendable
-    private func look(_ request: PBGetRequest, _ reply: MessageReply<PBLookersResponse>) {
+    private func look(_ request: GetRequest, _ reply: MessageReply<LookersResponse>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
             let (id, shard) = try locate(request.caseID)

@@ -14,7 +14,7 @@ struct DeskService: Sendable {
     /// `ListService.countsMax`, because the page also shows counts that are not per queue.
     private static let queuesMax = 40
 
-    private typealias Reply = MessageReply<PBDeskResponse>
+    private typealias Reply = MessageReply<DeskResponse>
 
     let cases: CasesService
     let directory: DirectoryService
@@ -22,7 +22,7 @@ struct DeskService: Sendable {
     private var context: ServiceContext { cases.context }
     private var lists: ListService { ListService(cases: cases) }
 
-    @Sendable func answer(_ request: PBDeskRequest, _ reply: MessageReply<PBDeskResponse>) {
+    @Sendable func answer(_ request: DeskRequest, _ reply: MessageReply<DeskResponse>) {
         Task {
             do {
                 let page = try await page(request, reply)
@@ -44,7 +44,7 @@ struct DeskService: Sendable {
         }
     }
 
-    private func page(_ request: PBDeskRequest, _ reply: Reply) async throws -> PBDeskResponse {
+    private func page(_ request: DeskRequest, _ reply: Reply) async throws -> DeskResponse {
         // Wait until this node's directory has every change that was acknowledged before the call.
         let actor = try await withCheckedThrowingContinuation { waiter in
             context.catchUp(reply.context) { waiter.resume(with: $0) }
@@ -86,19 +86,19 @@ struct DeskService: Sendable {
         return page
     }
 
-    private func list(_ request: PBListRequest?, _ reply: Reply) async throws -> [PBListResponse] {
+    private func list(_ request: ListRequest?, _ reply: Reply) async throws -> [ListResponse] {
         guard let request else { return [] }
         return [try await reply.part(lists.list, request)]
     }
 
     private func count(
-        _ own: [PBListRequest],
+        _ own: [ListRequest],
         waitingIn queues: [String],
         _ reply: Reply
     ) async throws -> [UInt64] {
         guard !own.isEmpty else { return [] }
         let waiting = queues.map { name in
-            PBListRequest.with { ($0.queue, $0.order) = (name, .queue) }
+            ListRequest.with { ($0.queue, $0.order) = (name, .queue) }
         }
         return try await reply.part(lists.count, .with { $0.lists = own + waiting }).counts
     }
@@ -106,22 +106,22 @@ struct DeskService: Sendable {
     /// Reads the selected case, its latest history entries, its current viewers and its customer's
     /// other cases.
     private func open(
-        _ request: PBDeskRequest,
+        _ request: DeskRequest,
         by actor: Actor,
         _ reply: Reply
-    ) async throws -> PBDeskResponse {
-        var page = PBDeskResponse()
+    ) async throws -> DeskResponse {
+        var page = DeskResponse()
         guard !request.caseID.isEmpty else { return page }
         let record = try await reply.part(
             cases.handler(GetCase.self),
             .with { $0.caseID = request.caseID }
         )
-        let entries = PBHistoryRequest.with {
+        let entries = HistoryRequest.with {
             $0.caseID = record.id
             $0.afterNumber = record.entryCount - min(record.entryCount, request.entries)
             $0.pageSize = UInt32(CasesService.pageMax)
         }
-        let others = PBListRequest.with {
+        let others = ListRequest.with {
             $0.requester = record.requester.principal.rawValue
             $0.order = .liveFirst
             $0.pageSize = request.customersCases

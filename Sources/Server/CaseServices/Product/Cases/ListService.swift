@@ -32,7 +32,7 @@ struct ListService: Sendable {
     }
 
     @Sendable
-    func count(_ request: PBCountRequest, _ reply: MessageReply<PBCountResponse>) {
+    func count(_ request: CountRequest, _ reply: MessageReply<CountResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try CasesService.requireReader(actor)
             guard (1...Self.countsMax).contains(request.lists.count) else {
@@ -63,7 +63,7 @@ struct ListService: Sendable {
     }
 
     @Sendable
-    func list(_ request: PBListRequest, _ reply: MessageReply<PBListResponse>) {
+    func list(_ request: ListRequest, _ reply: MessageReply<ListResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try CasesService.requireReader(actor)
             var query = try cases.context.query(request, actor)
@@ -73,16 +73,16 @@ struct ListService: Sendable {
             pages(query, [], by: deadline, reply) { [query, cases] page, consistency in
                 let state = cases.context.system.machine.version.state
                 reply.complete(
-                    PBListResponse.with {
+                    ListResponse.with {
                         $0.cases = page.records.map {
-                            guard CaseMachine.maySee(actor, $0) else { return PBCase(outline: $0) }
-                            var row = PBCase($0, forStaff: actor.role != .requester)
+                            guard CaseMachine.maySee(actor, $0) else { return Case(outline: $0) }
+                            var row = Case($0, forStaff: actor.role != .requester)
                             row.nameLastSpeaker(state)
                             return row
                         }
                         guard let next = page.next else { return }
                         $0.nextPageToken = Self.token(next, query.sort)
-                        if query.sort == .liveFirst { $0.reach = PBListReach(next) }
+                        if query.sort == .liveFirst { $0.reach = ListReach(next) }
                     },
                     metadata: consistency.guidance
                 )
@@ -96,7 +96,7 @@ struct ListService: Sendable {
         _ query: CaseQuery,
         _ found: [CaseRecord],
         by deadline: NIODeadline,
-        _ reply: MessageReply<PBListResponse>,
+        _ reply: MessageReply<ListResponse>,
         _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
         page(query, isWhole: !query.isByColumns, reply) { [self] page, consistency in
@@ -128,7 +128,7 @@ struct ListService: Sendable {
         _ query: CaseQuery,
         _ records: [CaseRecord],
         _ consistency: ReadConsistency,
-        _ reply: MessageReply<PBListResponse>,
+        _ reply: MessageReply<ListResponse>,
         _ done: @escaping @Sendable ([CaseRecord]) -> Void
     ) {
         guard query.includesOthers, let caller = query.scope else { return done(records) }
@@ -168,7 +168,7 @@ struct ListService: Sendable {
     private func page(
         _ query: CaseQuery,
         isWhole: Bool,
-        _ reply: MessageReply<PBListResponse>,
+        _ reply: MessageReply<ListResponse>,
         _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
         let context = cases.context
@@ -236,7 +236,7 @@ struct ListService: Sendable {
     }
 }
 
-extension PBListRequest {
+extension ListRequest {
     /// True if the request is for a work list, such as the cases of a queue, team or owner, and not
     /// a search by text or customer.
     fileprivate var isOfWork: Bool {
@@ -254,11 +254,11 @@ extension PBListRequest {
         var rest = self
         (rest.words, rest.requester, rest.pageToken) = ("", "", "")
         (rest.pageSize, rest.order) = (0, nil)
-        return rest == PBListRequest() && (!requester.isEmpty || CaseWords(words).isName)
+        return rest == ListRequest() && (!requester.isEmpty || CaseWords(words).isName)
     }
 }
 
-extension PBListReach {
+extension ListReach {
     init(_ place: CaseSortKey) {
         self.init()
         let reach = place.reach
@@ -269,7 +269,7 @@ extension PBListReach {
 extension ServiceContext {
     /// Converts a list request to a query. Rejects unknown names, and filters that the caller's
     /// role may not use.
-    func query(_ request: PBListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
+    func query(_ request: ListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         var query = CaseQuery(scope: actor)
         (query.statuses, query.priorities) = (request.statuses, request.priorities)
         if request.changedSince != 0 {
@@ -323,7 +323,7 @@ extension ServiceContext {
     /// Adds the request's filters to `query`. An unknown name in a filter is an error. Customers do
     /// not get this error, because they must not learn which names exist.
     private func addFilters(
-        _ request: PBListRequest,
+        _ request: ListRequest,
         _ actor: Actor,
         to query: inout CaseQuery
     ) throws(RequestError) {

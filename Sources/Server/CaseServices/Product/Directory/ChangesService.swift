@@ -24,7 +24,7 @@ struct ChangesService: Sendable {
             let below = request.below == 0 ? UInt64.max : request.below
             read(reply) { machine in
                 let changes = try machine.changes(below: below, limit: limit)
-                return .with { $0.changes = changes.map { PBDirectoryChange($0) } }
+                return .with { $0.changes = changes.map { DirectoryChange($0) } }
             }
         }
         router.unary(DirectoryMethods.verifyChanges) { _, reply in
@@ -36,7 +36,7 @@ struct ChangesService: Sendable {
                     below: last.number + 1,
                     limit: SystemLimits.changesKept
                 )
-                let broken = DirectoryChange.firstBroken(
+                let broken = DirectoryChangeRecord.firstBroken(
                     in: changes.reversed(),
                     count: last.number,
                     head: last.hash
@@ -82,10 +82,10 @@ struct ChangesService: Sendable {
     }
 
     @Sendable
-    private func restore(_ request: PBRestoreRequest, _ reply: MessageReply<PBDirectoryReceipt>) {
+    private func restore(_ request: RestoreRequest, _ reply: MessageReply<DirectoryReceipt>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
-            guard let subject = DirectoryChange.Subject(restorable: request.subject) else {
+            guard let subject = DirectoryChangeRecord.Subject(restorable: request.subject) else {
                 throw WireError.invalid("subject", "must be team, queue or principal")
             }
             let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
@@ -101,7 +101,7 @@ struct ChangesService: Sendable {
                             if case .success = result, case .putQueue(let queue) = command {
                                 await directory.tellShards(of: queue, before: nil)
                             }
-                            reply.answer(result) { PBDirectoryReceipt($0) }
+                            reply.answer(result) { DirectoryReceipt($0) }
                         }
                     }
                 }
@@ -111,7 +111,7 @@ struct ChangesService: Sendable {
 
     /// Returns the command that restores an entry to its state before its most recent removal.
     private static func removed(
-        _ subject: DirectoryChange.Subject,
+        _ subject: DirectoryChangeRecord.Subject,
         _ name: String,
         in machine: SystemMachine
     ) throws -> SystemCommand {
@@ -140,7 +140,7 @@ struct ChangesService: Sendable {
     }
 }
 
-extension DirectoryChange.Subject {
+extension DirectoryChangeRecord.Subject {
     fileprivate init?(restorable label: String) {
         guard let found = [Self.team, .queue, .principal].first(where: { $0.label == label }) else {
             return nil
@@ -151,8 +151,8 @@ extension DirectoryChange.Subject {
     fileprivate var word: String { self == .member ? "node" : label }
 }
 
-extension PBDirectoryChange {
-    init(_ change: DirectoryChange) {
+extension DirectoryChange {
+    init(_ change: DirectoryChangeRecord) {
         self.init()
         number = change.number
         at = change.at.rawValue
@@ -199,7 +199,7 @@ extension SystemRecord {
             record.openedAt == nil
                 ? [:]
                 : ["restored_to": "\(record.cut)", "sends_waiting": "\(record.sendsWaiting)"]
-        case .token(let token): PBToken(token).values
+        case .token(let token): Token(token).values
         default: (item as? any PublishedItem)?.message(under: .first).values ?? [:]
         }
     }

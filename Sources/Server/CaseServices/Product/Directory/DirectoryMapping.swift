@@ -13,7 +13,7 @@ extension KeyedRequest {
     }
 }
 
-extension PBPrincipal {
+extension Principal {
     /// Converts a directory entry to its protobuf message, adding the principal's presence and
     /// whether they accept cases.
     init(_ entry: DirectoryEntry, _ state: SystemState, _ presence: NodePresence) {
@@ -45,34 +45,34 @@ extension PBPrincipal {
 }
 
 extension CannedReply: PublishedItem {
-    func message(under version: ClusterVersion) -> PBReply {
+    func message(under version: ClusterVersion) -> SavedReply {
         .with { ($0.name, $0.text) = (name, text) }
     }
 }
 
-extension Team: PublishedItem {
-    func message(under version: ClusterVersion) -> PBTeam {
+extension TeamRecord: PublishedItem {
+    func message(under version: ClusterVersion) -> Team {
         .with { ($0.name, $0.displayName) = (name, title) }
     }
 }
 
 extension WorkQueue: PublishedItem {
-    func message(under version: ClusterVersion) -> PBQueue { PBQueue(self, under: version) }
+    func message(under version: ClusterVersion) -> Queue { Queue(self, under: version) }
 }
 
 extension DirectoryEntry: PublishedItem {
-    func message(under version: ClusterVersion) -> PBPrincipal { PBPrincipal(self) }
+    func message(under version: ClusterVersion) -> Principal { Principal(self) }
 }
 
-extension Mailbox: PublishedItem {
-    func message(under version: ClusterVersion) -> PBMailbox { PBMailbox(self) }
+extension MailboxRecord: PublishedItem {
+    func message(under version: ClusterVersion) -> Mailbox { Mailbox(self) }
 }
 
-extension MailProvider: PublishedItem {
-    func message(under version: ClusterVersion) -> PBMailProvider { PBMailProvider(self) }
+extension MailProviderRecord: PublishedItem {
+    func message(under version: ClusterVersion) -> MailProvider { MailProvider(self) }
 }
 
-extension PBQueue {
+extension Queue {
     /// The `remind_after` value that turns reminders off.
     static let never = "never"
 
@@ -105,7 +105,7 @@ extension PBQueue {
     }
 }
 
-extension PBBoardResponse {
+extension BoardResponse {
     init(_ board: DispatchBoard) {
         self.init()
         agents = board.agents.map { agent in
@@ -128,7 +128,7 @@ extension PBBoardResponse {
     }
 }
 
-extension PBToken {
+extension Token {
     init(_ token: AccessToken) {
         self.init()
         tokenID = token.id

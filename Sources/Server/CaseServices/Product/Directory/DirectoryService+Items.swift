@@ -16,7 +16,7 @@ extension DirectoryService {
     /// Serves a call whose request has the item in `field`.
     func put<Request: KeyedRequest, Message: CallMessage & Equatable>(
         _ router: inout RPCRouter,
-        _ method: ProtocolMethod<Request, PBDirectoryReceipt>,
+        _ method: ProtocolMethod<Request, DirectoryReceipt>,
         _ field: String,
         _ message: any KeyPath<Request, Message> & Sendable,
         _ command: @escaping @Sendable (Message) throws(WireError) -> SystemCommand
@@ -24,24 +24,24 @@ extension DirectoryService {
         context.change(&router, method) { request, _ throws(WireError) in
             let message = request[keyPath: message]
             guard message != Message() else { throw .invalid(field, "is required") }
-            return SystemChange(command: try command(message), answer: PBDirectoryReceipt.init)
+            return SystemChange(command: try command(message), answer: DirectoryReceipt.init)
         }
     }
 
     func remove(
         _ router: inout RPCRouter,
-        _ method: ProtocolMethod<PBNameRequest, PBDirectoryReceipt>,
+        _ method: ProtocolMethod<NameRequest, DirectoryReceipt>,
         _ command: @escaping @Sendable (_ name: String) -> SystemCommand
     ) {
         context.change(&router, method) { request, _ throws(WireError) in
             let name = try named(request.name, "name")
-            return SystemChange(command: command(name), answer: PBDirectoryReceipt.init)
+            return SystemChange(command: command(name), answer: DirectoryReceipt.init)
         }
     }
 
     func list<Item: PublishedItem, Response: DirectoryPage>(
         _ router: inout RPCRouter,
-        _ method: ProtocolMethod<PBListDirectoryRequest, Response>,
+        _ method: ProtocolMethod<ListDirectoryRequest, Response>,
         _ type: Item.Type,
         into entries: any WritableKeyPath<Response, [Item.Message]> & Sendable
     ) {
@@ -50,7 +50,7 @@ extension DirectoryService {
 
     func list<Response: DirectoryPage>(
         _ router: inout RPCRouter,
-        _ method: ProtocolMethod<PBListDirectoryRequest, Response>,
+        _ method: ProtocolMethod<ListDirectoryRequest, Response>,
         _ build: @escaping @Sendable (SystemState, Page, _ isManager: Bool) -> Response
     ) {
         // All staff may list the directory, in order to choose where to transfer a case. Only

@@ -7,7 +7,7 @@ import ShardRuntime
 
 /// Puts and removes queues. Unlike other items, they also concern the shards.
 extension DirectoryService {
-    private func command(_ request: PBPutQueueRequest) throws(WireError) -> SystemCommand {
+    private func command(_ request: PutQueueRequest) throws(WireError) -> SystemCommand {
         guard request.queue != .init() else { throw WireError.invalid("queue", "is required") }
         let found = request.queue
         var recipients: [String] = []
@@ -52,7 +52,7 @@ extension DirectoryService {
 
     /// Parses a queue's service levels and opening hours. The result includes a copy of the time
     /// zone's UTC offsets.
-    private func service(_ queue: PBQueue) throws(WireError) -> QueueService {
+    private func service(_ queue: Queue) throws(WireError) -> QueueService {
         var levels: [ServiceLevel] = []
         for (position, text) in queue.serviceLevels.enumerated() {
             let field = "queue.service_levels[\(position)]"
@@ -102,7 +102,7 @@ extension DirectoryService {
     }
 
     /// Parses a queue's rule for customers who do not reply.
-    private func silence(_ queue: PBQueue) throws(WireError) -> SilenceRule {
+    private func silence(_ queue: Queue) throws(WireError) -> SilenceRule {
         guard !queue.silenceSolves || context.clusterVersion < 5 else {
             throw WireError.invalid(
                 "queue.silence_solves",
@@ -117,7 +117,7 @@ extension DirectoryService {
             return time
         }
         var remindsAfter = usual.remindsAfter
-        if queue.remindAfter == PBQueue.never {
+        if queue.remindAfter == Queue.never {
             remindsAfter = nil
         } else if !queue.remindAfter.isEmpty {
             remindsAfter = try time(queue.remindAfter, "queue.remind_after")
@@ -138,9 +138,9 @@ extension DirectoryService {
     /// Adds or replaces a queue.
     @Sendable
     func putQueue(
-        _ request: PBPutQueueRequest,
+        _ request: PutQueueRequest,
         _ actor: Actor
-    ) async throws -> PBDirectoryReceipt {
+    ) async throws -> DirectoryReceipt {
         let command = try self.command(request)
         let id = QueueID(request.queue.name)
         let known = context.system.machine.state.queue(id)
@@ -168,9 +168,9 @@ extension DirectoryService {
     /// reopens it otherwise.
     @Sendable
     func removeQueue(
-        _ request: PBNameRequest,
+        _ request: NameRequest,
         _ actor: Actor
-    ) async throws -> PBDirectoryReceipt {
+    ) async throws -> DirectoryReceipt {
         let id = QueueID(try named(request.name, "name"))
         let command = SystemCommand.removeQueue(id)
         if let refusal = context.system.machine.state.refusal(of: command, by: actor.id) {
@@ -211,7 +211,7 @@ extension DirectoryService {
         _ request: some KeyedRequest,
         by actor: Actor,
         method: String
-    ) async throws -> PBDirectoryReceipt {
+    ) async throws -> DirectoryReceipt {
         let scope = try context.scope(actor, method, request)
         let receipt = try await withCheckedThrowingContinuation { waiter in
             context.proposeSystem(
@@ -221,7 +221,7 @@ extension DirectoryService {
                 condition: request.condition
             ) { waiter.resume(with: $0) }
         }
-        return PBDirectoryReceipt(receipt)
+        return DirectoryReceipt(receipt)
     }
 
     /// Makes all shards accept cases for the queue again.

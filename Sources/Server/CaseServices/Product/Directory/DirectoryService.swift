@@ -22,7 +22,9 @@ struct DirectoryService: Sendable {
         put(&router, DirectoryMethods.putPrincipal, "principal", \.principal, putPrincipal)
         remove(&router, DirectoryMethods.removePrincipal) { .removePrincipal(PrincipalID($0)) }
         put(&router, DirectoryMethods.putTeam, "team", \.team) { team throws(WireError) in
-            .putTeam(Team(id: TeamID(try named(team.name, "team.name")), title: team.displayName))
+            .putTeam(
+                TeamRecord(id: TeamID(try named(team.name, "team.name")), title: team.displayName)
+            )
         }
         remove(&router, DirectoryMethods.removeTeam) { .removeTeam(TeamID($0)) }
         put(&router, DirectoryMethods.putReply, "reply", \.reply) {
@@ -41,7 +43,7 @@ struct DirectoryService: Sendable {
                     let id = isTyping ? try CaseID(field: "case_id", request.caseID) : nil
                     context.presence.acted(actor, on: id)
                 } catch { throw WireError(error) }
-                reply.complete(PBHereResponse())
+                reply.complete(HereResponse())
             }
         }
         router.unary(DirectoryMethods.signIn, calling: signIn)
@@ -51,7 +53,7 @@ struct DirectoryService: Sendable {
                 let state = context.system.machine.version.state
                 guard let only = actor.onlyCase else {
                     guard let me = state.principal(actor.id) else { throw .unauthenticated }
-                    var answer = PBPrincipal(me, state, context.presence)
+                    var answer = Principal(me, state, context.presence)
                     answer.centre = state.settings.centreName
                     answer.restoreStage = state.restoreStage
                     if me.role != .requester { answer.problems = context.problems }
@@ -59,7 +61,7 @@ struct DirectoryService: Sendable {
                     return reply.complete(answer)
                 }
                 reply.complete(
-                    PBPrincipal.with {
+                    Principal.with {
                         $0.name = actor.id.rawValue
                         $0.role = .requester
                         $0.onlyCase = only.description
@@ -77,15 +79,15 @@ struct DirectoryService: Sendable {
                 guard actor.role.isStaff || actor.role == .admin || actor.role == .reviewer else {
                     throw .forbidden(actor.role, needs: "staff, or an admin")
                 }
-                assignments.board { reply.answer($0) { PBBoardResponse($0) } }
+                assignments.board { reply.answer($0) { BoardResponse($0) } }
             }
         }
         list(&router, DirectoryMethods.listPrincipals, principals)
-        list(&router, DirectoryMethods.listTeams, Team.self, into: \.teams)
+        list(&router, DirectoryMethods.listTeams, TeamRecord.self, into: \.teams)
         list(&router, DirectoryMethods.listQueues, WorkQueue.self, into: \.queues)
         list(&router, DirectoryMethods.listReplies, CannedReply.self, into: \.replies)
         list(&router, DirectoryMethods.listTokens) { state, page, _ in
-            page.cut(state.tokens, into: \.tokens, name: { $0.id }, PBToken.init)
+            page.cut(state.tokens, into: \.tokens, name: { $0.id }, Token.init)
         }
     }
 
@@ -96,17 +98,17 @@ struct DirectoryService: Sendable {
         _ state: SystemState,
         _ page: Page,
         isManager: Bool
-    ) -> PBListPrincipalsResponse {
+    ) -> ListPrincipalsResponse {
         let known =
             isManager
             ? state.principals : state.principals.filter(\.role.isStaff).map(\.asColleague)
         return page.cut(known, into: \.principals, name: \.name) {
-            PBPrincipal($0, state, context.presence)
+            Principal($0, state, context.presence)
         }
     }
 
     @Sendable
-    private func putPrincipal(_ found: PBPrincipal) throws(WireError) -> SystemCommand {
+    private func putPrincipal(_ found: Principal) throws(WireError) -> SystemCommand {
         guard let role = found.role else { throw .invalid("principal.role", "is required") }
         var contacts: [String] = []
         for (position, address) in found.addresses.enumerated() {
@@ -142,9 +144,9 @@ struct DirectoryService: Sendable {
 
     @Sendable
     private func setPresence(
-        _ request: PBSetPresenceRequest,
+        _ request: SetPresenceRequest,
         _ actor: Actor
-    ) throws(WireError) -> SystemChange<PBDirectoryReceipt> {
+    ) throws(WireError) -> SystemChange<DirectoryReceipt> {
         guard let presence = request.presence else {
             throw WireError.invalid("presence", "must be available, away or offline")
         }
@@ -157,15 +159,15 @@ struct DirectoryService: Sendable {
         }
         return SystemChange(
             command: .setPresence(id, presence),
-            answer: PBDirectoryReceipt.init
+            answer: DirectoryReceipt.init
         )
     }
 
     @Sendable
     private func issueToken(
-        _ request: PBIssueTokenRequest,
+        _ request: IssueTokenRequest,
         _ actor: Actor
-    ) throws(WireError) -> SystemChange<PBIssueTokenResponse> {
+    ) throws(WireError) -> SystemChange<IssueTokenResponse> {
         let secret = TokenSecret.make()
         let token = NewToken(
             id: TokenSecret.makeID(),
@@ -178,7 +180,7 @@ struct DirectoryService: Sendable {
             kind: request.signsInOnce ? .signIn : .access
         )
         return SystemChange(command: .issueToken(token)) { [context] receipt in
-            PBIssueTokenResponse.with {
+            IssueTokenResponse.with {
                 $0.tokenID = receipt.subject
                 // A retried request gets the ID of the token that was already issued. It gets no
                 // secret, because secrets are not stored.
@@ -198,7 +200,7 @@ struct DirectoryService: Sendable {
 
 }
 
-extension PBDirectoryReceipt {
+extension DirectoryReceipt {
     init(_ receipt: SystemReceipt) {
         self.init()
         directoryVersion = receipt.directoryVersion

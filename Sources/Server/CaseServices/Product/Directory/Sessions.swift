@@ -15,13 +15,13 @@ extension DirectoryService {
     /// Starts a session derived from the caller's token and the idempotency key. A retry returns
     /// the same session, even if the first attempt used up a single-use token.
     @Sendable
-    func signIn(_ request: PBSignInRequest, _ reply: MessageReply<PBSignInResponse>) {
+    func signIn(_ request: SignInRequest, _ reply: MessageReply<SignInResponse>) {
         context.answering(reply) { actor throws(WireError) in
             let header = reply.context.metadata["authorization"] ?? ""
             let now = context.clock.now()
             if var link = CaseAccess(header: header, context.seal) {
                 link.expiresAt = min(link.expiresAt, now + Self.linkSessionLife)
-                return reply.complete(PBSignInResponse(link.token(context.seal), link.expiresAt))
+                return reply.complete(SignInResponse(link.token(context.seal), link.expiresAt))
             }
             let state = context.system.machine.version.state
             guard let opener = BearerToken.secret(in: header),
@@ -29,7 +29,7 @@ extension DirectoryService {
             else { throw .unauthenticated }
             // Signing in with a session token returns that session without extending it.
             guard token.kind != .session else {
-                return reply.complete(PBSignInResponse(opener.text, token.expiresAt))
+                return reply.complete(SignInResponse(opener.text, token.expiresAt))
             }
             guard request.idempotencyKey.utf8.count <= CaseLimits.keyBytesMax else {
                 throw .invalid(
@@ -42,7 +42,7 @@ extension DirectoryService {
                     ? Hex.encode(ServiceContext.randomBytes(16)) : request.idempotencyKey
             )
             if let known = state.token(ofHash: session.hash), known.isLive(at: now) {
-                return reply.complete(PBSignInResponse(session.text, known.expiresAt))
+                return reply.complete(SignInResponse(session.text, known.expiresAt))
             }
             guard token.revokedAt == nil else { throw .unauthenticated }
             begin(session, with: token, by: actor, at: now, reply)
@@ -54,7 +54,7 @@ extension DirectoryService {
         with token: AccessToken,
         by actor: Actor,
         at now: Timestamp,
-        _ reply: MessageReply<PBSignInResponse>
+        _ reply: MessageReply<SignInResponse>
     ) {
         let longest = now + SystemLimits.sessionLife
         let end = token.kind == .signIn ? longest : min(longest, token.expiresAt ?? longest)
@@ -71,13 +71,13 @@ extension DirectoryService {
             let result = result.mapError {
                 $0.code == WireError.Code.notFound ? .unauthenticated : $0
             }
-            reply.answer(result) { _ in PBSignInResponse(session.text, end) }
+            reply.answer(result) { _ in SignInResponse(session.text, end) }
         }
     }
 
     /// Ends the caller's session, at all nodes.
     @Sendable
-    func signOut(_ request: PBSignOutRequest, _ reply: MessageReply<PBDirectoryReceipt>) {
+    func signOut(_ request: SignOutRequest, _ reply: MessageReply<DirectoryReceipt>) {
         context.answering(reply) { actor throws(WireError) in
             let state = context.system.machine.version.state
             guard !actor.isByLink else {
@@ -92,13 +92,13 @@ extension DirectoryService {
                 )
             }
             context.proposeSystem(.endSession(actor.id, token.id), by: actor, scope: nil) {
-                reply.answer($0, PBDirectoryReceipt.init)
+                reply.answer($0, DirectoryReceipt.init)
             }
         }
     }
 }
 
-extension PBSignInResponse {
+extension SignInResponse {
     fileprivate init(_ secret: String, _ expiresAt: Timestamp?) {
         self.init()
         self.secret = secret

@@ -33,9 +33,9 @@ struct FilesService: Sendable {
     private let allowances = CallRates(burstSeconds: 3_600)
 
     @Sendable func upload(
-        _ request: PBUploadRequest,
+        _ request: UploadRequest,
         _ actor: Actor
-    ) async throws -> PBUploadResponse {
+    ) async throws -> UploadResponse {
         let context = cases.context
         guard actor.role.isStaff || actor.role == .requester else {
             throw WireError.forbidden(actor.role, needs: "a requester's or staff's token")
@@ -92,7 +92,7 @@ struct FilesService: Sendable {
 
     /// Returns nil below cluster version 5, whose shards keep no budgets.
     private func budgets(
-        for request: PBUploadRequest,
+        for request: UploadRequest,
         of holder: String,
         isCustomer: Bool
     ) throws -> Upload? {
@@ -111,7 +111,7 @@ struct FilesService: Sendable {
     }
 
     private func shard(
-        for request: PBUploadRequest,
+        for request: UploadRequest,
         _ actor: Actor
     ) async throws -> GroupRoute<ShardMachine> {
         guard request.caseID.isEmpty else {
@@ -222,7 +222,7 @@ extension ServiceContext {
             var content: [UInt8] = []
             content.reserveCapacity(Int(file.byteCount))
             for chunk in 0..<UInt32(file.chunkCount) {
-                let request = PBGetFileRequest.with {
+                let request = GetFileRequest.with {
                     ($0.number, $0.index, $0.chunk) = (entry, index, chunk)
                 }
                 let query = GetFile(
@@ -238,14 +238,14 @@ extension ServiceContext {
     }
 }
 
-extension PBGetFileRequest: CaseRequest {}
+extension GetFileRequest: CaseRequest {}
 
 extension GetFile: CaseRead {
-    typealias Answer = PBGetFileResponse
+    typealias Answer = GetFileResponse
 
     static let method = CasesMethods.getFile
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBGetFileResponse {
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetFileResponse {
         let isStaff = caller.role != .requester
         let missing = WireError(
             code: WireError.Code.notFound,

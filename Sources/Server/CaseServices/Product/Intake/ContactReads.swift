@@ -47,9 +47,9 @@ extension ReadContactLines: ShardQuery {
 }
 
 extension ListRefusedMails: ShardQuery {
-    typealias Answer = PBRefusedResponse
+    typealias Answer = RefusedResponse
 
-    func read(_ shard: ShardReader) throws -> PBRefusedResponse {
+    func read(_ shard: ShardReader) throws -> RefusedResponse {
         let mails = try shard.refusedMails(limit: limit)
         return .with {
             $0.mails = mails.map { at, mail in

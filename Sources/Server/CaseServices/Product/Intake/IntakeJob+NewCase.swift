@@ -58,13 +58,13 @@ extension IntakeJob {
     func create(
         after ended: CaseRecord? = nil,
         by speaker: Speaker = .stranger
-    ) async throws -> PBSubmitResponse {
+    ) async throws -> SubmitResponse {
         let old = ended.flatMap { Self.link(to: $0, by: speaker) }
         let command = await creation(after: ended, by: speaker)
         let receipt = try await propose(command, as: { .onCase($0, scope(key)) }, to: home)
             .refusalAsError.get()
         try await settle(receipt.id, linkedTo: old)
-        let outcome: PBSubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
+        let outcome: SubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
         return try await respond(receipt.id, outcome, duplicate: false)
     }
 
@@ -129,10 +129,10 @@ extension IntakeJob {
 
     /// Adds a link from the ended case to the new case. No link is added if the ended case has been
     /// erased.
-    func linkBack(from old: CaseLink, to new: CaseID) async throws {
+    func linkBack(from old: CaseLinkRecord, to new: CaseID) async throws {
         guard let shard = context.shard(of: old.other) else { return }
         let kind: LinkKind = old.kind == .followUpOf ? .followedUpBy : .relatedTo
-        let link = CaseAction.link(CaseLink(kind: kind, other: new))
+        let link = CaseAction.link(CaseLinkRecord(kind: kind, other: new))
         // Keep the sender and the Message-ID out of this command: use the channel as the actor, and
         // hash `key`. The command is stored with the old case, so erasing the new case would not
         // remove those details.

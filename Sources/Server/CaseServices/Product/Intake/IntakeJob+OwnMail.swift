@@ -10,7 +10,7 @@ extension IntakeJob {
     private static let echoLettersMax = 200
 
     /// Processes the contact, and gives a case to a queue that only this copy of an email names.
-    mutating func runForAllQueues() async throws -> PBSubmitResponse {
+    mutating func runForAllQueues() async throws -> SubmitResponse {
         guard contact.channel == .email, contact.report == nil else { return try await run() }
         if let response = try await ignoreOwnMail() { return response }
         let response = try await run()
@@ -45,7 +45,7 @@ extension IntakeJob {
 
     /// Answers as for a duplicate if we sent the email, and a forwarding rule or a list has brought
     /// it back. Returns nil for any other email.
-    private func ignoreOwnMail() async throws -> PBSubmitResponse? {
+    private func ignoreOwnMail() async throws -> SubmitResponse? {
         let (state, secret) = (context.system.machine.state, self.secret)
         let ids = [contact.externalKey, OutgoingMail.originalID(of: raw) ?? ""]
         guard

@@ -81,8 +81,8 @@ extension IntakeJob {
 
     /// Adds a delivery report that matches none of our sent mails to the list of rejected mails.
     /// Such a report means that someone else has sent mail in our name.
-    func refuseReport() async throws -> PBSubmitResponse {
-        let mail = RefusedMail(from: contact.writtenFrom, reason: "about no mail of ours")
+    func refuseReport() async throws -> SubmitResponse {
+        let mail = RefusedMailRecord(from: contact.writtenFrom, reason: "about no mail of ours")
         let result = try await context.propose(.refuseMail(key: key, mail), to: home)
         return .with {
             $0.outcome = .refused

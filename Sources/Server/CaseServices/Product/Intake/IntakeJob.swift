@@ -68,7 +68,7 @@ struct IntakeJob: Sendable {
     var home: GroupRoute<ShardMachine> { context.shard(of: scope(key)) }
 
     /// Processes the contact, or returns the earlier result if it is a duplicate.
-    mutating func run() async throws -> PBSubmitResponse {
+    mutating func run() async throws -> SubmitResponse {
         if let response = try await createInOneCommand() { return response }
         let known = try await claim()
         let created = scope(key)
@@ -77,7 +77,7 @@ struct IntakeJob: Sendable {
             let links = try await read(receipt.id)?.links ?? []
             let old = links.first { $0.kind == .followUpOf } ?? links.first
             if known == nil { try await settle(receipt.id, linkedTo: old) }
-            let outcome: PBSubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
+            let outcome: SubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
             return try await respond(receipt.id, outcome, duplicate: true)
         }
         if let known, try await holdsContact(known) {
@@ -115,7 +115,7 @@ struct IntakeJob: Sendable {
     /// The fast path for a message that is not a reply: creates its case with a single command.
     /// - Returns: nil if the slower multi-step path is needed, because the message may be a reply
     ///   or a duplicate.
-    private func createInOneCommand() async throws -> PBSubmitResponse? {
+    private func createInOneCommand() async throws -> SubmitResponse? {
         guard contact.references.isEmpty, contact.caseIDHint == nil, contact.report == nil,
             sibling == nil, contact.quotedCaseIDs.isEmpty
         else { return nil }
@@ -224,7 +224,7 @@ struct IntakeJob: Sendable {
 
     /// Completes the setup of a new case. `record` must run last: it marks the incoming message as
     /// handled, so a retry would skip any step after it.
-    func settle(_ id: CaseID, linkedTo old: CaseLink?) async throws {
+    func settle(_ id: CaseID, linkedTo old: CaseLinkRecord?) async throws {
         if let old { try await linkBack(from: old, to: id) }
         try await recordThread(id)
         try await record(id)
@@ -370,7 +370,7 @@ struct IntakeJob: Sendable {
     private func join(
         _ cases: [CaseRecord],
         saying text: String
-    ) async throws -> PBSubmitResponse {
+    ) async throws -> SubmitResponse {
         let joined = scope(key, Self.joinMethod)
         // Check whether an interrupted attempt already added this message. Look at all the cases,
         // because the one that got it may have closed since.
@@ -381,7 +381,7 @@ struct IntakeJob: Sendable {
                 try await reportFailure(on: receipt.id)
                 try await self.record(receipt.id)
                 let isCustomers = self.speaker(on: record, saying: text) == .customer
-                let outcome: PBSubmitOutcome = isCustomers ? .commented : .attached
+                let outcome: SubmitOutcome = isCustomers ? .commented : .attached
                 return try await respond(receipt.id, outcome, duplicate: true)
             }
         }
@@ -427,13 +427,13 @@ struct IntakeJob: Sendable {
 
     /// Returns the link to `record` for a new case that was created by a reply after `record`
     /// ended. Nil if `record` is deleted or the sender is a stranger to it.
-    static func link(to record: CaseRecord, by speaker: Speaker) -> CaseLink? {
+    static func link(to record: CaseRecord, by speaker: Speaker) -> CaseLinkRecord? {
         switch speaker {
         case _ where record.status == .deleted: nil
-        case .customer, .otherAddress, .nobody: CaseLink(kind: .followUpOf, other: record.id)
+        case .customer, .otherAddress, .nobody: CaseLinkRecord(kind: .followUpOf, other: record.id)
         // A third party wrote the message and is the new case's customer. Use a link that only
         // staff can see, so that neither customer learns of the other's case.
-        case .correspondent: CaseLink(kind: .relatedTo, other: record.id)
+        case .correspondent: CaseLinkRecord(kind: .relatedTo, other: record.id)
         case .stranger: nil
         }
     }
@@ -454,7 +454,7 @@ struct IntakeJob: Sendable {
         on record: CaseRecord,
         by speaker: Speaker,
         saying text: String
-    ) -> (actor: Actor, action: CaseAction, outcome: PBSubmitOutcome) {
+    ) -> (actor: Actor, action: CaseAction, outcome: SubmitOutcome) {
         var message = CaseMessage(
             text: text,
             interaction: contact.interaction(raw: raw, beside: text)
@@ -519,11 +519,11 @@ struct IntakeJob: Sendable {
 
     func respond(
         _ id: CaseID,
-        _ outcome: PBSubmitOutcome,
+        _ outcome: SubmitOutcome,
         duplicate: Bool
-    ) async throws -> PBSubmitResponse {
+    ) async throws -> SubmitResponse {
         let record = try await read(id)
-        return PBSubmitResponse.with {
+        return SubmitResponse.with {
             $0.caseID = id.description
             $0.outcome = outcome
             $0.duplicate = duplicate

@@ -31,7 +31,7 @@ struct IntakeService: Sendable {
     private static let refusedMax = 500
 
     @Sendable
-    private func refused(_ request: PBRefusedRequest, _ reply: MessageReply<PBRefusedResponse>) {
+    private func refused(_ request: RefusedRequest, _ reply: MessageReply<RefusedResponse>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role == .supervisor || actor.role == .admin else {
                 throw .forbidden(actor.role, needs: "a supervisor or an admin")
@@ -50,9 +50,9 @@ struct IntakeService: Sendable {
     }
 
     @Sendable private func submit(
-        _ request: PBSubmitRequest,
+        _ request: SubmitRequest,
         _ actor: Actor
-    ) async throws -> PBSubmitResponse {
+    ) async throws -> SubmitResponse {
         guard [.intake, .supervisor, .admin].contains(actor.role) else {
             throw WireError.forbidden(actor.role, needs: "intake, a supervisor or an admin")
         }
@@ -76,7 +76,7 @@ struct IntakeService: Sendable {
         queue: String = "",
         via origin: String,
         isReread: Bool = false
-    ) async throws -> PBSubmitResponse {
+    ) async throws -> SubmitResponse {
         var contact = contact
         let state = context.system.machine.state
         contact.relate(to: state)
@@ -201,7 +201,7 @@ struct IntakeService: Sendable {
     }
 }
 
-extension PBSubmitRequest.Contact {
+extension SubmitRequest.Contact {
     fileprivate var parts: (IncomingContact.Way, [UInt8]) {
         switch self {
         case .mail(let data): (.email, data)
@@ -213,7 +213,7 @@ extension PBSubmitRequest.Contact {
 
 extension IncomingContact {
     /// The channel as a `CaseModel` value.
-    var modelChannel: Channel {
+    var modelChannel: CaseChannel {
         switch channel {
         case .email: .email
         case .chat: .chat

@@ -326,7 +326,7 @@ final class MailSender: ShardListener, MailTransport {
         _ outcome: MailRelay.Outcome,
         of mail: OutgoingMail,
         _ letter: Letter,
-        sentFrom mailbox: Mailbox
+        sentFrom mailbox: MailboxRecord
     ) async {
         if outcome == .taken, letter.isAnswer, letter.copy == 0 {
             sentCopies.add(mail, sentFrom: mailbox)

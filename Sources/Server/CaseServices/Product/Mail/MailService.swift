@@ -29,7 +29,7 @@ struct MailService: Sendable {
     }
 
     @Sendable
-    private func mails(_ request: PBMailsRequest, _ reply: MessageReply<PBMailsResponse>) {
+    private func mails(_ request: MailsRequest, _ reply: MessageReply<MailsResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try Self.require(actor)
             guard request.limit <= Self.pageMax else {
@@ -51,8 +51,7 @@ struct MailService: Sendable {
     }
 
     @Sendable
-    private func retry(_ request: PBRetryMailsRequest, _ reply: MessageReply<PBRetryMailsResponse>)
-    {
+    private func retry(_ request: RetryMailsRequest, _ reply: MessageReply<RetryMailsResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try Self.require(actor)
             var (id, shards): (CaseID?, _) = (nil, cases.context.shards[...])
@@ -70,7 +69,7 @@ struct MailService: Sendable {
         _ id: CaseID?,
         in shards: ArraySlice<GroupRoute<ShardMachine>>,
         count: UInt64,
-        _ reply: MessageReply<PBRetryMailsResponse>
+        _ reply: MessageReply<RetryMailsResponse>
     ) {
         guard let shard = shards.first else { return reply.complete(.with { $0.count = count }) }
         let command = ShardRequest.retryDeliveries(of: id, limit: Self.retriesMax)
@@ -86,18 +85,18 @@ struct MailService: Sendable {
 }
 
 extension ListMails: ShardQuery {
-    typealias Answer = PBMailsResponse
+    typealias Answer = MailsResponse
 
-    func read(_ shard: ShardReader) throws -> PBMailsResponse {
+    func read(_ shard: ShardReader) throws -> MailsResponse {
         let (mails, count) = try shard.waitingDeliveries(limit: limit)
         return .with {
-            $0.mails = mails.map { PBDelivery($0) }
+            $0.mails = mails.map { PendingDelivery($0) }
             $0.count = UInt64(count)
         }
     }
 }
 
-extension PBDelivery {
+extension PendingDelivery {
     init(_ delivery: Delivery) {
         self.init()
         caseID = delivery.caseID.description

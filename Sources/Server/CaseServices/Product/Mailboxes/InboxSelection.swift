@@ -72,7 +72,7 @@ struct InboxSelection: Sendable {
     }
 }
 
-extension Mailbox {
+extension MailboxRecord {
     mutating func choose(_ choice: InboxSelection.Choice) {
         switch choice {
         case .undecided: break
@@ -82,7 +82,7 @@ extension Mailbox {
     }
 }
 
-extension PBInboxCounts {
+extension InboxCounts {
     init(_ backlog: InboxBacklog) {
         self.init()
         (all, unread, today) = (backlog.all, backlog.unread, backlog.today)

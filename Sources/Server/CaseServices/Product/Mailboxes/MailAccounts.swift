@@ -36,7 +36,7 @@ final class MailAccounts: Sendable {
     }
 
     /// Returns the sign-in for reading, or that for sending.
-    func account(of mailbox: Mailbox, forSending: Bool = false) async throws -> MailAccount {
+    func account(of mailbox: MailboxRecord, forSending: Bool = false) async throws -> MailAccount {
         let user = forSending && !mailbox.smtpUser.isEmpty ? mailbox.smtpUser : mailbox.user
         if forSending, !mailbox.smtpSecret.isEmpty {
             return MailAccount(user: user, secret: try await open(mailbox.smtpSecret))
@@ -49,7 +49,7 @@ final class MailAccounts: Sendable {
 
     /// Signs in to the mailbox's IMAP server, unless that has refused the sign-in a short time ago.
     func connect(
-        to mailbox: Mailbox,
+        to mailbox: MailboxRecord,
         isCancelled: @escaping @Sendable () -> Bool = { false }
     ) async throws -> IMAPConnection {
         try await signingIn("imap \(mailbox.address)", mailbox) {
@@ -63,7 +63,7 @@ final class MailAccounts: Sendable {
     /// Runs `send` with the mailbox's SMTP server, or with the cluster's `mail-relay` if the mailbox
     /// is nil or uses that. Throws instead if the server has refused the sign-in a short time ago.
     func sending(
-        from mailbox: Mailbox?,
+        from mailbox: MailboxRecord?,
         _ send: (any MailDestination) async throws -> MailRelay.Outcome
     ) async throws -> MailRelay.Outcome {
         func attempt(_ relay: some MailDestination) async throws -> MailRelay.Outcome {
@@ -101,7 +101,7 @@ final class MailAccounts: Sendable {
     }
 
     /// Ends this node's pauses for a mailbox, because an admin asks for an attempt.
-    func endPauses(of mailbox: Mailbox) {
+    func endPauses(of mailbox: MailboxRecord) {
         let names = [
             "imap \(mailbox.address)", mailbox.usesRelay ? "relay" : "smtp \(mailbox.address)",
         ]
@@ -120,7 +120,7 @@ final class MailAccounts: Sendable {
 
     private func signingIn<Value>(
         _ name: String,
-        _ mailbox: Mailbox,
+        _ mailbox: MailboxRecord,
         _ attempt: () async throws -> Value
     ) async throws -> Value {
         // A refresh token changes by itself, so it does not identify an admin's sign-in.
@@ -162,7 +162,7 @@ final class MailAccounts: Sendable {
         }
     }
 
-    private func accessToken(of mailbox: Mailbox) async throws -> String {
+    private func accessToken(of mailbox: MailboxRecord) async throws -> String {
         let address = mailbox.address
         await renewals.enter(address)
         defer { renewals.leave(address) }
@@ -197,7 +197,7 @@ final class MailAccounts: Sendable {
     /// code or a refresh token.
     func grant(
         _ grant: [String: String],
-        for mailbox: Mailbox
+        for mailbox: MailboxRecord
     ) async throws -> OAuthTokens {
         let provider = try provider(mailbox.provider)
         let form = grant.merging([
@@ -206,7 +206,7 @@ final class MailAccounts: Sendable {
         return try await blocking { try OAuthTokens(from: provider.tokenURL, form) }
     }
 
-    func provider(_ name: String) throws(WireError) -> MailProvider {
+    func provider(_ name: String) throws(WireError) -> MailProviderRecord {
         guard
             let found = context.system.machine.state.mailProviders.first(where: { $0.name == name }
             ), !found.clientID.isEmpty
@@ -220,7 +220,7 @@ final class MailAccounts: Sendable {
     }
 
     /// Changes a mailbox's record, if the mailbox still exists.
-    func update(_ address: String, _ change: (inout Mailbox) -> Void) async throws {
+    func update(_ address: String, _ change: (inout MailboxRecord) -> Void) async throws {
         for attempt in 1... {
             guard let old = context.system.machine.state.mailbox(address) else { return }
             var new = old
@@ -237,7 +237,7 @@ final class MailAccounts: Sendable {
     /// Sets one part of a mailbox's problem. Empty words clear it.
     func report(
         _ words: String,
-        as part: WritableKeyPath<Mailbox, String> & Sendable,
+        as part: WritableKeyPath<MailboxRecord, String> & Sendable,
         of address: String,
         _ log: RateLimitedLogger
     ) async {

@@ -59,7 +59,7 @@ final class MailImporter: Sendable {
     /// - Returns: the folder to move it to, or nil if the email no longer exists.
     func take(
         _ uid: UInt32,
-        from mailbox: Mailbox,
+        from mailbox: MailboxRecord,
         _ connection: IMAPConnection,
         isReread: Bool = false
     ) async throws -> IMAPFolder? {
@@ -129,7 +129,7 @@ final class MailImporter: Sendable {
     private func submit(
         _ mail: [UInt8],
         _ arrivedAt: Timestamp?,
-        _ mailbox: Mailbox,
+        _ mailbox: MailboxRecord,
         isReread: Bool
     ) async throws -> IMAPFolder? {
         do {
@@ -199,7 +199,7 @@ final class MailImporter: Sendable {
     private func giveUp(
         _ begun: BegunMail,
         _ reason: String,
-        _ mailbox: Mailbox
+        _ mailbox: MailboxRecord
     ) async throws -> IMAPFolder {
         let name = "\(mailbox.address) \(begun.uidValidity) \(begun.uid)"
         try await list(SHA256Digest(hashing: Array(name.utf8)), "an email \(reason)", mailbox)
@@ -211,8 +211,9 @@ final class MailImporter: Sendable {
     }
 
     /// Adds an email to the list that `casectl intake refused` and the desk show.
-    private func list(_ key: SHA256Digest, _ reason: String, _ mailbox: Mailbox) async throws {
-        let mail = RefusedMail(
+    private func list(_ key: SHA256Digest, _ reason: String, _ mailbox: MailboxRecord) async throws
+    {
+        let mail = RefusedMailRecord(
             reason: "\(mailbox.address), folder \(IMAPFolder.refused): \(reason)"
         )
         _ = try await context.propose(
@@ -221,7 +222,7 @@ final class MailImporter: Sendable {
         )
     }
 
-    private func refused(by mailbox: Mailbox) -> IMAPFolder {
+    private func refused(by mailbox: MailboxRecord) -> IMAPFolder {
         problems.add(.refused)
         log.notice(
             "email rejected: see the folder Refused",

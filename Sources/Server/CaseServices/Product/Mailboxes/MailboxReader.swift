@@ -55,7 +55,7 @@ final class MailboxReader: @unchecked Sendable {
     init(_ importer: MailImporter) { self.importer = importer }
 
     /// Prepares a new connection for `read`.
-    func open(_ mailbox: Mailbox, _ connection: IMAPConnection) async throws {
+    func open(_ mailbox: MailboxRecord, _ connection: IMAPConnection) async throws {
         if mailbox.needsRereading { try await reread(mailbox, connection) }
         try await select(.inbox, connection)
     }
@@ -64,7 +64,7 @@ final class MailboxReader: @unchecked Sendable {
     /// - Returns: the reason why some emails were left behind, or an empty string; and whether
     ///   every email in the inbox was read.
     func read(
-        _ mailbox: Mailbox,
+        _ mailbox: MailboxRecord,
         _ connection: IMAPConnection
     ) async throws -> (problem: String, isComplete: Bool) {
         var junkProblem = ""
@@ -119,7 +119,7 @@ final class MailboxReader: @unchecked Sendable {
     /// Processes the inbox's emails in order, so that a case is created before any reply to it is
     /// processed.
     private func readInbox(
-        of mailbox: Mailbox,
+        of mailbox: MailboxRecord,
         _ connection: IMAPConnection
     ) async throws -> (problem: String, isComplete: Bool) {
         let selection = InboxSelection(connectedAt: mailbox.connectedAt, context)
@@ -176,7 +176,7 @@ final class MailboxReader: @unchecked Sendable {
 
     /// Moves each email that names one of our Message-IDs from Junk to the inbox. Only a recipient
     /// of our email knows such an ID, so real spam stays where it is.
-    private func readJunk(of mailbox: Mailbox, _ connection: IMAPConnection) async throws {
+    private func readJunk(of mailbox: MailboxRecord, _ connection: IMAPConnection) async throws {
         if junk.map({ $0.listedAt + Self.listInterval < .now }) ?? true {
             let found = try await blocking { try connection.folders(for: .junk) }
             junk = (Array(found.prefix(Self.junkFoldersMax)), .now)
@@ -222,7 +222,7 @@ final class MailboxReader: @unchecked Sendable {
 
     /// Recovers emails that were lost in a restore from a backup, by submitting recently processed
     /// emails again. Emails that are already in a case are skipped as duplicates.
-    private func reread(_ mailbox: Mailbox, _ connection: IMAPConnection) async throws {
+    private func reread(_ mailbox: MailboxRecord, _ connection: IMAPConnection) async throws {
         let cut = context.system.machine.state.restoration?.cut ?? .zero
         try await blocking { try connection.create(.cases) }
         try await blocking { try connection.create(.refused) }

@@ -119,7 +119,7 @@ final class MailboxReaders: MailboxProgress {
 
     /// Returns the mailbox's current record. Nil if this node should no longer read it, or if it
     /// has moved to another server or user.
-    private func current(_ first: Mailbox) -> Mailbox? {
+    private func current(_ first: MailboxRecord) -> MailboxRecord? {
         guard context.system.isLeader, !state.withLock({ $0.isStopping }),
             let now = context.system.machine.version.state.mailbox(first.address),
             (now.imap, now.user, now.connectedAt) == (first.imap, first.user, first.connectedAt)
@@ -127,7 +127,7 @@ final class MailboxReaders: MailboxProgress {
         return now
     }
 
-    private func keepReading(_ first: Mailbox) async {
+    private func keepReading(_ first: MailboxRecord) async {
         let (address, reader) = (first.address, MailboxReader(importer))
         // Each failure adds a second to the pause before the next attempt.
         var failures = 0
@@ -172,7 +172,7 @@ final class MailboxReaders: MailboxProgress {
     }
 
     private func read(
-        _ mailbox: Mailbox,
+        _ mailbox: MailboxRecord,
         _ reader: MailboxReader,
         _ connection: IMAPConnection
     ) async throws {
@@ -210,15 +210,15 @@ final class MailboxReaders: MailboxProgress {
     }
 }
 
-extension Mailbox {
+extension MailboxRecord {
     /// Sets one part of `problem`. Below cluster version 5, only the reader's part is kept.
     mutating func set(
-        _ part: WritableKeyPath<Mailbox, String>,
+        _ part: WritableKeyPath<MailboxRecord, String>,
         to words: String,
         _ version: ClusterVersion
     ) {
         guard version >= 5 else {
-            if part == \Mailbox.readingProblem { problem = words }
+            if part == \MailboxRecord.readingProblem { problem = words }
             return
         }
         self[keyPath: part] = words

@@ -23,13 +23,13 @@ struct MailboxService: Sendable {
         serve(&router, MailboxesMethods.list) { _, _ in
             .with {
                 $0.mailboxes = state.mailboxes.map { mailbox in
-                    var shown = PBMailbox(mailbox)
+                    var shown = Mailbox(mailbox)
                     shown.queue = state.queueID(ofMailbox: mailbox.address).rawValue
                     shown.imports = mailbox.backlog?.imports ?? InboxSelection.Choice.all.rawValue
-                    if let backlog = mailbox.backlog { shown.inbox = PBInboxCounts(backlog) }
+                    if let backlog = mailbox.backlog { shown.inbox = InboxCounts(backlog) }
                     return shown
                 }
-                $0.providers = state.mailProviders.map(PBMailProvider.init)
+                $0.providers = state.mailProviders.map(MailProvider.init)
             }
         }
         serve(&router, MailboxesMethods.put, put)
@@ -48,7 +48,7 @@ struct MailboxService: Sendable {
         context.change(&router, MailboxesMethods.remove) { request, _ in
             SystemChange(
                 command: .removeMailbox(request.name.lowercased()),
-                answer: PBDirectoryReceipt.init
+                answer: DirectoryReceipt.init
             )
         }
     }
@@ -70,9 +70,9 @@ struct MailboxService: Sendable {
     }
 
     @Sendable private func put(
-        _ request: PBPutMailboxRequest,
+        _ request: PutMailboxRequest,
         _ actor: Actor
-    ) async throws -> PBPutMailboxResponse {
+    ) async throws -> PutMailboxResponse {
         let mailbox = try mailbox(request.mailbox)
         guard !mailbox.provider.isEmpty else {
             guard !request.password.isEmpty else {
@@ -120,9 +120,9 @@ struct MailboxService: Sendable {
     }
 
     @Sendable private func authorize(
-        _ request: PBAuthorizeRequest,
+        _ request: AuthorizeRequest,
         _ actor: Actor
-    ) async throws -> PBPutMailboxResponse {
+    ) async throws -> PutMailboxResponse {
         let pending = try PageToken.decode(request.state).flatMap {
             SealedBytes.open($0, key: signInKey)
         }.map { try PendingSignIn(decoding: $0) }
@@ -155,12 +155,12 @@ struct MailboxService: Sendable {
 
     /// Checks that signing in to the mailbox works, creates its folders, and stores it.
     private func connect(
-        _ mailbox: Mailbox,
-        as request: PBPutMailboxRequest,
+        _ mailbox: MailboxRecord,
+        as request: PutMailboxRequest,
         _ account: MailAccount,
         keeping secret: String,
         by actor: Actor
-    ) async throws -> PBPutMailboxResponse {
+    ) async throws -> PutMailboxResponse {
         let choice = try InboxSelection.Choice(field: request.mailbox.imports)
         let known = state.mailbox(mailbox.address)
         let selection = InboxSelection(connectedAt: mailbox.connectedAt, context)
@@ -184,7 +184,7 @@ struct MailboxService: Sendable {
         let queue = name.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(name)
         try await context.proposeSystem(.putMailbox(sealed, queue: queue), by: actor)
         if known != nil { retryWaitingMail() }
-        return .with { if let survey { $0.inbox = PBInboxCounts(survey.backlog) } }
+        return .with { if let survey { $0.inbox = InboxCounts(survey.backlog) } }
     }
 
     /// Sends the replies that waited for a corrected sign-in. If this fails, their own next attempt
@@ -198,9 +198,9 @@ struct MailboxService: Sendable {
     }
 
     @Sendable private func chooseImports(
-        _ request: PBImportMailboxRequest,
+        _ request: ImportMailboxRequest,
         _ actor: Actor
-    ) async throws -> PBDirectoryReceipt {
+    ) async throws -> DirectoryReceipt {
         let choice = try InboxSelection.Choice(field: request.imports)
         guard choice != .undecided else { throw WireError.invalid("imports", "is required") }
         guard let mailbox = state.mailbox(request.address.lowercased()) else {
@@ -210,7 +210,7 @@ struct MailboxService: Sendable {
         return .with { $0.directoryVersion = state.directoryVersion }
     }
 
-    private func mailbox(_ given: PBMailbox) throws -> Mailbox {
+    private func mailbox(_ given: Mailbox) throws -> MailboxRecord {
         guard let address = ContactURI.mail(given.address).flatMap({ ContactURI.address(in: $0) })
         else { throw WireError.invalid("address", "is not a mail address") }
         let provider = given.provider.isEmpty ? nil : try accounts.provider(given.provider)
@@ -223,7 +223,7 @@ struct MailboxService: Sendable {
                 : WireError.invalid("smtp", "is required, unless the setting mail-relay is set")
         }
         _ = try InboxSelection.Choice(field: given.imports)
-        return Mailbox(
+        return MailboxRecord(
             address: address,
             imap: try Self.server(provider?.imap ?? given.imap, "imap"),
             smtp: usesRelay ? "" : try Self.server(smtp, "smtp"),
@@ -254,11 +254,11 @@ struct MailboxService: Sendable {
     }
 
     @Sendable private func putProvider(
-        _ request: PBPutProviderRequest,
+        _ request: PutProviderRequest,
         _ actor: Actor
-    ) async throws -> PBDirectoryReceipt {
+    ) async throws -> DirectoryReceipt {
         let given = request.provider
-        let old = state.mailProviders.first { $0.name == given.name } ?? MailProvider()
+        let old = state.mailProviders.first { $0.name == given.name } ?? MailProviderRecord()
         func value(_ field: String, _ new: String, _ old: String) throws(WireError) -> String {
             let text = new.isEmpty ? old : new
             guard !text.isEmpty else { throw .invalid(field, "is required") }
@@ -267,7 +267,7 @@ struct MailboxService: Sendable {
             }
             return text
         }
-        var provider = try MailProvider(
+        var provider = try MailProviderRecord(
             name: value("name", given.name, ""),
             authorizeURL: value("authorize_url", given.authorizeURL, old.authorizeURL),
             tokenURL: value("token_url", given.tokenURL, old.tokenURL),

@@ -40,7 +40,7 @@ final class SentCopies: Sendable {
         (self.accounts, self.log) = (accounts, log)
     }
 
-    func add(_ mail: OutgoingMail, sentFrom mailbox: Mailbox) {
+    func add(_ mail: OutgoingMail, sentFrom mailbox: MailboxRecord) {
         let host = mailbox.smtp.split { $0 == "/" || $0 == ":" }.dropFirst().first ?? ""
         guard !mailbox.smtpUser.isEmpty || !Self.filingServers.contains(host.lowercased()) else {
             return
@@ -91,7 +91,7 @@ final class SentCopies: Sendable {
     }
 
     /// Also drops the copies of mailboxes that were disconnected.
-    private func mailboxesWithCopies() -> [Mailbox] {
+    private func mailboxesWithCopies() -> [MailboxRecord] {
         let mailboxes = accounts.context.system.machine.state.mailboxes
         return waiting.withLock { copies in
             copies.removeAll { copy in !mailboxes.contains { $0.address == copy.address } }
@@ -100,7 +100,7 @@ final class SentCopies: Sendable {
     }
 
     /// Returns false if a copy could not be stored.
-    private func store(in mailbox: Mailbox) async -> Bool {
+    private func store(in mailbox: MailboxRecord) async -> Bool {
         var problem = ""
         do {
             let connection = try await accounts.connect(to: mailbox) { [self] in

@@ -14,13 +14,13 @@ final class TestMails: Sendable {
 
     private let accounts: MailAccounts
     /// The latest test of each mailbox.
-    private let tests = Mutex<[String: (key: String, progress: PBTestMailboxResponse)]>([:])
+    private let tests = Mutex<[String: (key: String, progress: TestMailboxResponse)]>([:])
 
     init(_ accounts: MailAccounts) { self.accounts = accounts }
 
     /// Returns the progress of a mailbox test. Starts the test first, unless it was already started
     /// or another test of the mailbox is running.
-    func progress(of request: PBTestMailboxRequest) throws(WireError) -> PBTestMailboxResponse {
+    func progress(of request: TestMailboxRequest) throws(WireError) -> TestMailboxResponse {
         let state = accounts.context.system.machine.state
         guard let mailbox = state.mailbox(request.address.lowercased()) else {
             throw .invalid("address", "is not a connected mailbox")
@@ -47,11 +47,11 @@ final class TestMails: Sendable {
         }
     }
 
-    private func note(_ mailbox: Mailbox, _ change: (inout PBTestMailboxResponse) -> Void) {
+    private func note(_ mailbox: MailboxRecord, _ change: (inout TestMailboxResponse) -> Void) {
         tests.withLock { change(&$0[mailbox.address, default: ("", .init())].progress) }
     }
 
-    private func run(_ mailbox: Mailbox, replyTo: String) async throws {
+    private func run(_ mailbox: MailboxRecord, replyTo: String) async throws {
         let start = ContinuousClock.now
         func done(_ name: String) {
             let time = UInt32((ContinuousClock.now - start) / .milliseconds(1))
@@ -94,7 +94,7 @@ final class TestMails: Sendable {
     }
 
     /// Fails the test's last step, which promises an agent's reply, if no agent can see the case.
-    private func requireAgents(for mailbox: Mailbox) throws {
+    private func requireAgents(for mailbox: MailboxRecord) throws {
         let state = accounts.context.system.machine.state
         let queue = state.queueID(ofMailbox: mailbox.address).rawValue
         guard let problem = state.queuesWithoutAgents.first(where: { $0.subject == queue })
@@ -106,7 +106,7 @@ final class TestMails: Sendable {
 
     private func send(
         _ mark: String,
-        _ mailbox: Mailbox,
+        _ mailbox: MailboxRecord,
         isTagged: Bool,
         replyTo: String
     ) async throws -> MailRelay.Outcome {

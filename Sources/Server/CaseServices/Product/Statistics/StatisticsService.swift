@@ -24,7 +24,7 @@ struct StatisticsService: Sendable {
     }
 
     @Sendable
-    private func figures(_ request: PBFiguresRequest, _ reply: MessageReply<PBFiguresResponse>) {
+    private func figures(_ request: FiguresRequest, _ reply: MessageReply<FiguresResponse>) {
         context.answering(reply) { actor throws(WireError) in
             guard [.supervisor, .reviewer, .admin].contains(actor.role) else {
                 throw .forbidden(actor.role, needs: "a supervisor, a reviewer or an admin")
@@ -52,7 +52,7 @@ struct StatisticsService: Sendable {
                     all.countBacklog(periods: bounds.count - 1)
                     guard all.count <= Self.rowsMax else { throw Self.tooMany }
                     let rows = all.map { group, figures in
-                        let row = PBFigures(group, figures, day: days[group.period].name)
+                        let row = Statistics(group, figures, day: days[group.period].name)
                         return (place: row.place, row: row)
                     }
                     return .with { $0.rows = rows.sorted { $0.place < $1.place }.map(\.row) }
@@ -90,7 +90,7 @@ extension [FigureGroup: CaseFigures] {
     }
 }
 
-extension PBFigures {
+extension Statistics {
     fileprivate init(_ group: FigureGroup, _ figures: CaseFigures, day: String) {
         self.init()
         self.day = day
@@ -108,8 +108,8 @@ extension PBFigures {
         ratings = figures.ratings
         promised = figures.promised
         inTime = figures.inTime
-        firstAnswer = PBDurations(figures.firstAnswer)
-        solution = PBDurations(figures.solution)
+        firstAnswer = Durations(figures.firstAnswer)
+        solution = Durations(figures.solution)
         // Clamp the backlog counts to zero. They are summed over shards that are read at different
         // times, so they can be negative.
         waiting = UInt64(clamping: figures.backlog.waiting)
@@ -120,7 +120,7 @@ extension PBFigures {
     fileprivate var place: [String] { [day, queue, team, agent, "\(channel?.rawValue ?? 0)"] }
 }
 
-extension PBDurations {
+extension Durations {
     fileprivate init(_ sketch: DurationSketch) {
         self.init()
         count = sketch.count

@@ -136,7 +136,7 @@ final class WatchService: ShardListener {
         } catch { throw WireError(error) }
     }
 
-    private func list(_ request: PBListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
+    private func list(_ request: ListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         let query = try context.query(request, actor)
         guard query.isByColumns, query.updatedSince == nil, request.order == nil,
             request.pageSize == 0, request.pageToken.isEmpty
@@ -147,9 +147,9 @@ final class WatchService: ShardListener {
         return query
     }
 
-    private func decode(_ bytes: [UInt8]) throws(WireError) -> PBWatchRequest {
+    private func decode(_ bytes: [UInt8]) throws(WireError) -> WatchRequest {
         do {
-            return try PBWatchRequest(request: bytes, refusal: RPCStatus.invalid)
+            return try WatchRequest(request: bytes, refusal: RPCStatus.invalid)
         } catch {
             throw WireError.invalid("request", error.message)
         }

@@ -173,7 +173,7 @@ final class WatchStream: Sendable {
     private func heartbeat() {
         let token = state.withLock { $0.position }.token(context.seal)
         send(
-            PBWatchEvent.with {
+            WatchEvent.with {
                 $0.resumeToken = token
                 $0.heartbeat = true
                 if wish.isDesk { $0.problems = context.problems }
@@ -296,7 +296,7 @@ final class WatchStream: Sendable {
             position.positions[shard] = item.position
             let view = wish.view(of: item, for: actor)
             if view != .hidden {
-                var event = PBWatchEvent(item, view, for: actor)
+                var event = WatchEvent(item, view, for: actor)
                 event.noteHelp(item, for: actor, context.system.machine.state)
                 if !gathers { event.resumeToken = position.token(context.seal) }
                 send(event)
@@ -315,14 +315,14 @@ final class WatchStream: Sendable {
         return .more
     }
 
-    private func send(_ event: PBWatchEvent) {
+    private func send(_ event: WatchEvent) {
         // If the client reads too slowly, the send queue overflows and the writer ends the call
         // itself. Only the cleanup is left to do here.
         if case .closed = call.writer.write(event.encodedBytes) { retire() }
     }
 }
 
-extension PBWatchEvent {
+extension WatchEvent {
     /// Builds the event that `actor` receives for a change, without the resume token.
     fileprivate init(_ item: FeedItem, _ view: FeedView, for actor: Actor) {
         self.init()
@@ -363,7 +363,7 @@ extension PBWatchEvent {
     /// was not visible to the caller.
     private mutating func setPlaceBefore(_ item: FeedItem, for actor: Actor) {
         guard item.before != nil || item.version == 1 else { return }
-        before = PBWatchPlace()
+        before = WatchPlace()
         guard let known = item.before, known.isVisible(to: actor, as: item.caseID) else { return }
         before?.status = known.status
         before?.owner = known.owner?.rawValue ?? ""

@@ -79,7 +79,7 @@ import Testing
     ])
     func decodingErrorsGiveTheReason(bytes: String, reason: String) throws {
         let bytes = try #require(Hex.decode(bytes))
-        let fault = #expect(throws: ProtoDecodingError.self) { try CaseLink(decoding: bytes) }
+        let fault = #expect(throws: ProtoDecodingError.self) { try CaseLinkRecord(decoding: bytes) }
         #expect(fault?.reason == "CaseLink: " + reason)
     }
 

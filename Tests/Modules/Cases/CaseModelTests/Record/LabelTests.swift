@@ -35,7 +35,7 @@ import Testing
                 ]
         )
         #expect(Priority.allCases.map(\.label) == ["low", "normal", "high", "urgent"])
-        #expect(Channel.allCases.map(\.label) == ["email", "chat", "call", "api"])
+        #expect(CaseChannel.allCases.map(\.label) == ["email", "chat", "call", "api"])
         #expect(LinkKind(label: "follow-up-of") == .followUpOf)
         #expect(LinkKind.followedUpBy.label == "followed-up-by")
         for role in Role.allCases { #expect(Role(label: role.label) == role) }

@@ -61,7 +61,7 @@ import Testing
     @Test(arguments: [false, true])
     mutating func noReplyNeededNeverClosesAFollowUp(isTaken: Bool) throws {
         var new = Fixture.newCase()
-        new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
+        new.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)]
         try act(.create(new), by: .requester)
         if isTaken { try act(.assignToMe, by: .agent) }
         try act(.thanks, by: .agent)
@@ -135,7 +135,7 @@ import Testing
     @Test mutating func belowVersion5AThankYouFollowUpIsNotCountedAsACase() throws {
         facts.version = 4
         var new = Fixture.newCase()
-        new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
+        new.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)]
         try act(.create(new), by: .requester)
         try act(.thanks, by: .agent, after: 90_000)
         #expect(record?.status == .closed && record?.owner == nil)

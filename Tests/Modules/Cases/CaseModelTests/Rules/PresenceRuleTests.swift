@@ -79,7 +79,7 @@ import Testing
     /// An agent must explicitly accept an assigned chat, which is "ringing" until then. Mails and
     /// calls do not ring.
     @Test func onlyChatsRing() throws {
-        for channel in Channel.allCases {
+        for channel in CaseChannel.allCases {
             var record = Fixture.record(.new)
             record.channel = channel
             let assigned = try assign(record)

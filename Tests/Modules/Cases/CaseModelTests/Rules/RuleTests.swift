@@ -80,7 +80,7 @@ import Testing
         var new = Fixture.newCase()
         new.title = " "
         let made = Fixture.result(nil, .create(new), by: .requester).value?.record
-        #expect(made?.title == LastMessage.firstLine(new.firstMessage.text))
+        #expect(made?.title == LastMessageRecord.firstLine(new.firstMessage.text))
     }
 
     @Test func tagsAndFieldsAreSorted() {
@@ -132,15 +132,15 @@ import Testing
     @Test func followUpLinkIsAllowedBeyondTheLinkLimit() {
         var record = Fixture.record(.closed)
         record.links = (0..<CaseLimits.linksMax).map {
-            CaseLink(
+            CaseLinkRecord(
                 kind: .relatedTo,
                 other: CaseID(tick: 1, shard: ShardID(0), sequence: UInt64($0))
             )
         }
-        let link = CaseAction.link(CaseLink(kind: .followedUpBy, other: Fixture.otherID))
+        let link = CaseAction.link(CaseLinkRecord(kind: .followedUpBy, other: Fixture.otherID))
         #expect(Fixture.result(record, link, by: .thirdParty).value != nil)
         record.status = .open
-        let more = CaseAction.link(CaseLink(kind: .relatedTo, other: Fixture.otherID))
+        let more = CaseAction.link(CaseLinkRecord(kind: .relatedTo, other: Fixture.otherID))
         #expect(
             Fixture.result(record, more, by: .owner).refusal == .tooLong(field: "links", limit: 256)
         )
@@ -167,7 +167,7 @@ import Testing
             Fixture.result(closed, survey, by: .requester).refusal
                 == .alreadyDone(action: .submitSurvey)
         )
-        let link = CaseAction.link(CaseLink(kind: .followedUpBy, other: Fixture.otherID))
+        let link = CaseAction.link(CaseLinkRecord(kind: .followedUpBy, other: Fixture.otherID))
         closed = Fixture.result(closed, link, by: .system).value?.record ?? closed
         #expect(Fixture.result(closed, link, by: .system).refusal == .alreadyDone(action: .link))
     }

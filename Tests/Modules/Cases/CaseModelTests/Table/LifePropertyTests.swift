@@ -152,7 +152,7 @@ private struct Life {
         )
         new.tags = ["\(Self.secret)-tag"]
         new.fields = [NamedValue("risk", Self.secret)]
-        new.links = [CaseLink(kind: .relatedTo, other: Fixture.otherID)]
+        new.links = [CaseLinkRecord(kind: .relatedTo, other: Fixture.otherID)]
         var command = Fixture.command(.create(new), by: who)
         command.actor.sendsIn = command.actor.queues
         carryOut(command)
@@ -388,7 +388,7 @@ private struct Life {
         case .removeTag: return .removeTag("\(secret)\(values.below(3))")
         case .link:
             let other = CaseID.next(after: nextID, at: now, in: ShardID(UInt16(values.below(8))))
-            return .link(CaseLink(kind: byStaff ? .relatedTo : .followedUpBy, other: other))
+            return .link(CaseLinkRecord(kind: byStaff ? .relatedTo : .followedUpBy, other: other))
         case .attachInteraction:
             let info = [NamedValue("recording", secret)]
             return .attachInteraction(Interaction(channel: .call, info: info), text: secret)

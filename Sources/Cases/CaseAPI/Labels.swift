@@ -57,7 +57,7 @@ extension Priority: SwedishNamed {
     }
 }
 
-extension Channel: SwedishNamed {
+extension CaseChannel: SwedishNamed {
     /// The term used in Swedish contact centres.
     public var swedish: String {
         switch self {
