@@ -173,6 +173,14 @@ let moduleTests = [
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
     suite("Tests/Modules/Cases/CaseModelTests", uses: ["CaseModel", "Primitives", "TestSupport"]),
     suite(
+        "Tests/Modules/Cases/CaseRuntimeTests",
+        uses: [
+            "CaseAPI", "CaseModel", "CaseRuntime", "CaseStore", "DiskSimulator", "Primitives",
+            "RaftCore", "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime",
+            "TestSupport", "NIOCore", "NIOPosix",
+        ]
+    ),
+    suite(
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard",
@@ -208,6 +216,13 @@ let moduleTests = [
         uses: ["DiskSimulator", "Primitives", "RaftCore", "ReplicationLog"]
     ),
     suite(
+        "Tests/Modules/Cluster/ShardRuntimeTests",
+        uses: [
+            "DiskSimulator", "Primitives", "RaftCore", "ReplicaDriver", "ReplicationLog",
+            "ShardRuntime", "TestSupport",
+        ]
+    ),
+    suite(
         "Tests/Modules/Network/HTTP2TransportTests",
         uses: [
             "CNghttp2", "COpenSSL", "HTTP2Transport", "Primitives", "TestSupport", "NIOCore",
@@ -223,15 +238,18 @@ let moduleTests = [
     suite(
         "Tests/Modules/Server/CaseServerTests",
         uses: [
-            "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServer", "CaseServices",
-            "CaseStore", "DiskSimulator", "HTTP2Transport", "Mail", "Primitives", "ProcessSupport",
-            "RPC", "RaftCore", "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime",
-            "TestSupport", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "CaseAPI", "CaseDirectory", "CaseModel", "CaseServer", "CaseServices", "CaseStore",
+            "DiskSimulator", "HTTP2Transport", "Mail", "Primitives", "ProcessSupport", "RPC",
+            "RaftCore", "ReplicaStore", "ReplicationLog", "ShardRuntime", "TestSupport", "Logging",
+            "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
     ),
     suite(
         "Tests/Modules/Server/CaseServicesTests",
-        uses: ["CaseModel", "CaseServices", "Mail", "Primitives", "RPC", "TestSupport"]
+        uses: [
+            "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices", "CaseStore",
+            "Mail", "Primitives", "RPC", "RaftCore", "ReplicaStore", "ShardRuntime", "TestSupport",
+        ]
     ),
     suite(
         "Tests/Modules/Server/MailTests",
@@ -305,8 +323,8 @@ let endToEnd = [
         name: "ProcessTests",
         uses: [
             "CaseAPI", "CaseClient", "CaseServer", "Primitives", "ProcessSupport", "RPC",
-            "ReplicationLog", "ShardRuntime", "caseagent", "casebench", "casectl", "casenode",
-            "casenode-control", "NIOCore", "NIOPosix",
+            "ShardRuntime", "caseagent", "casebench", "casectl", "casenode", "casenode-control",
+            "NIOCore", "NIOPosix",
         ],
         exclude: ["Python"]
     ),

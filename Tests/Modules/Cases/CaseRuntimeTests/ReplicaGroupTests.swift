@@ -9,7 +9,6 @@ import ReplicaStore
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 /// Groups of replicas with real logs and stores, in one process.

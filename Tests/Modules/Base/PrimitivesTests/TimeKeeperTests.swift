@@ -1,8 +1,6 @@
 import Primitives
 import Testing
 
-@testable import CaseServer
-
 @Suite struct TimeKeeperTests {
     private static let start = Timestamp(rawValue: 1_900_000_000_000)
 

@@ -10,7 +10,6 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 /// A state machine that returns each entry's index as its result, and can simulate failures.

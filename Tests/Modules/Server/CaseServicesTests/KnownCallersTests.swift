@@ -5,7 +5,6 @@ import Primitives
 import RaftCore
 import Testing
 
-@testable import CaseServer
 @testable import CaseServices
 
 @Suite struct KnownCallersTests {

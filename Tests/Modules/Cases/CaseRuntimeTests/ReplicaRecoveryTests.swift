@@ -10,7 +10,6 @@ import ReplicationLog
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 /// Tests the state that a replica recovers after each possible interruption.

@@ -7,7 +7,6 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 @Suite struct LogWriterTests {

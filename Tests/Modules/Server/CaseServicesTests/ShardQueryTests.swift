@@ -9,7 +9,6 @@ import ReplicaStore
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import CaseServices
 
 /// Goal: a shard query gives the same result or refusal remotely as it does locally.

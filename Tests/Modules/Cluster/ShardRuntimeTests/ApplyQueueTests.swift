@@ -2,7 +2,6 @@ import Primitives
 import RaftCore
 import Testing
 
-@testable import CaseServer
 @testable import ReplicaDriver
 @testable import ShardRuntime
 

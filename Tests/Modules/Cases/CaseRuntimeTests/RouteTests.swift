@@ -5,7 +5,6 @@ import Primitives
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 @Suite struct RouteTests {

@@ -3,7 +3,6 @@ import CaseStore
 import Primitives
 import Testing
 
-@testable import CaseServer
 @testable import CaseServices
 
 @Suite struct TokenTests {

@@ -1,7 +1,6 @@
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import CaseServices
 @testable import ShardRuntime
 

@@ -2,7 +2,6 @@ import Primitives
 import ReplicaDriver
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 private let zero = TimeSpan(milliseconds: 0)

@@ -2,7 +2,6 @@ import Primitives
 import Testing
 
 @testable import CaseModel
-@testable import CaseServer
 @testable import CaseServices
 @testable import CaseStore
 

@@ -9,7 +9,6 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 @Suite struct ShardMachineTests {

@@ -1,7 +1,6 @@
 import Primitives
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 @Suite struct StalenessTests {

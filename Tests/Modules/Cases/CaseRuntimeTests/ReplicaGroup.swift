@@ -14,7 +14,6 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import CaseServer
 @testable import ShardRuntime
 
 /// Carries messages between the hosts of one process, unless a node is cut off.
