@@ -108,7 +108,7 @@ def main():
         if options.list:
             print(*(f"{group.name:28} {name}" for group in groups for name in group.tests), sep="\n")
         elif build.has_programs:
-            idle = pool.submit(run_lane, groups, "idle")
+            idle = pool.submit(run_lane, groups, "idle", at_a_time=2)
             run_lane(groups, "alone")
             run_lane(groups, "shared", at_a_time=2)
             idle.result()
