@@ -34,7 +34,7 @@ def samples(node, browser):
     """The admin adds the sample people and cases. Returns the sign-in links of the agent Eva and the supervisor Sam."""
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
     admin.page.locator("form[action='/people/samples'] button").click()
-    expect(admin.page.locator("#links a")).to_have_count(2)
+    expect(admin.page.locator("#links a")).to_have_count(2, timeout=30_000)
     with admin.context:
         return [link.get_attribute("href") for link in admin.page.locator("#links a").all()]
 

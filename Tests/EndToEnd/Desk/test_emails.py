@@ -58,16 +58,10 @@ def assert_readable(node, screen, sara, case, name):
     assert fetch(node, screen, f"/cases/{case}/entries/{number}/text").endswith(b"> Which one? https://desk.example/case#[removed]")
 
 
-def sign_in(node, browser):
-    screen = Screen(browser, node.link("sara"))
-    screen.context.set_default_timeout(30_000)
-    return screen
-
-
 @pytest.fixture
 def screen(node, browser):
     node.ctl("agent", "add", "sara", "--role", "supervisor", "--team", "default")
-    return sign_in(node, browser)
+    return Screen(browser, node.link("sara"))
 
 
 def test_html_is_shown_as_written_and_attachments_are_downloaded(node, screen, pictures):
@@ -126,6 +120,6 @@ def test_email_is_read_without_being_parsed_again(cluster, browser):
     with contextlib.closing(sqlite3.connect(next(cluster.work.glob("data-1/store/shard-????.sqlite")))) as file, file:
         assert file.execute("UPDATE raw SET message = x'00' WHERE instr(message, CAST('newer' AS BLOB))").rowcount == 2
     node.start()
-    screen = sign_in(node, browser)
+    screen = Screen(browser, node.link("sara"))
     assert_readable(node, screen, sara, older, "older")
     assert_readable(node, screen, sara, newer, "newer")

@@ -72,9 +72,7 @@ def files(mail):
 
 
 def sign_in(browser, link, **options):
-    made = Screen(browser, link, ignore_https_errors=True, **options)
-    made.context.set_default_timeout(30_000)
-    return made
+    return Screen(browser, link, ignore_https_errors=True, **options)
 
 
 def first_answer(post, node, browser, pictures):

@@ -1,4 +1,4 @@
-# Tests for "promtool test rules", of the alerts that are meant to take longer than Tests/EndToEnd/Operations/try-alerts waits.
+# Tests for "promtool test rules", of the alerts that are meant to take longer than Tests/EndToEnd/Operations/test_alerts.py waits.
 rule_files: [../../Deploy/Monitoring/alerts.yml]
 evaluation_interval: 10m
 tests:

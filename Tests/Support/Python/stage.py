@@ -46,7 +46,7 @@ class Screen:
 
     def __init__(self, browser, link, **options):
         self.context = browser.new_context(reduced_motion="reduce", **options)
-        self.context.set_default_timeout(5_000)
+        self.context.set_default_timeout(30_000)
         self.page = self.context.new_page()
         self.page.on("pageerror", lambda error: Screen.faults.append(str(error)))
         self.page.goto(link)

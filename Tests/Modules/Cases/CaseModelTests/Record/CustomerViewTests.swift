@@ -2,8 +2,8 @@ import CaseModel
 import Primitives
 import Testing
 
-/// Tests where the customer's part of a case begins. `Tests/EndToEnd/Mail/markers.py` tests every route
-/// by which they read it.
+/// Tests where the customer's part of a case begins. `Tests/EndToEnd/Mail/test_markers.py` tests
+/// every route by which they read it.
 @Suite struct CustomerViewTests {
     private static let mail = MailFacts(domain: "example.com")
 

@@ -9,8 +9,8 @@ import Testing
 
 /// Goal: a reply reaches its customer. Otherwise the case shows the reason and returns to its
 /// owner.
-/// Method: run a node with a scripted relay that simulates typical failures. (`Tests/EndToEnd/Mail/soak-mail`
-/// tests whole conversations with Exim and Dovecot.)
+/// Method: run a node with a scripted relay that simulates typical failures.
+/// (`Tests/EndToEnd/Mail/test_conversations.py` tests whole conversations with Exim and Dovecot.)
 @Suite(.timeLimit(.minutes(2))) struct MailTests {
     struct Scene {
         let node: RunningNode
