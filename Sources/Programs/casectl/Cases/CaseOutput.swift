@@ -102,197 +102,21 @@ extension EscalationTarget {
     }
 }
 
-extension PendingDelivery: ListRow {
+extension PendingDelivery {
     /// The delivery as text, such as `entry 4 by email; tried 2 times, again at …: 451 try later`.
     var text: String {
         var text = "entry \(number) by email\(copy > 0 ? ", copy \(copy)" : "")"
         if tries > 0 { text += "; tried \(tries) times, again at \(Times.text(nextAt))" }
         return problem.isEmpty ? text : "\(text): \(problem)"
     }
-
-    var json: JSONValue {
-        .object([
-            .init("case_id", .string(caseID)),
-            .init("entry", .unsigned(number)),
-            .init("copy", .unsigned(UInt64(copy))),
-            .init("since", Times.json(since)),
-            .init("tries", .unsigned(UInt64(tries))),
-            .init("next_at", Times.json(nextAt)),
-            .init("problem", .optional(problem)),
-        ])
-    }
 }
 
-extension RefusedMail: ListRow {
-    var json: JSONValue {
-        .object([
-            .init("at", Times.json(at)), .init("from", .optional(from)),
-            .init("reason", .string(reason)),
-        ])
-    }
-}
+extension Case: JSONConvertible {
+    /// A case of another team has only the keys that the caller may see.
+    var json: JSONValue { isOutline ? outline : whole }
 
-extension Draft {
-    var json: JSONValue {
-        .object([
-            .init("text", .string(text)), .init("by", .string(by)), .init("at", Times.json(at)),
-        ])
-    }
-}
+    var fieldsByName: JSONValue { .object(fields.map { .init($0.name, .string($0.value)) }) }
 
-extension Receipt {
-    var json: JSONValue {
-        .object([
-            .init("id", .string(caseID)),
-            .init("version", .unsigned(version)),
-            .init("status", .string(status.label)),
-            .init("owner", .optional(owner)),
-            .init("at", Times.json(at)),
-            .init("key", .optional(idempotencyKey)),
-        ])
-    }
-}
-
-extension Case {
     /// The earlier of the promised reply and solution deadlines, or 0 if the case has neither.
     var promisedAt: Int64 { [answerDue, solutionDue].filter { $0 > 0 }.min() ?? 0 }
-
-    /// The JSON for a case of another team, limited to the fields that the caller may see.
-    private var outline: JSONValue {
-        .object([
-            .init("id", .string(id)), .init("is_outline", .bool(true)),
-            .init("title", .string(title)), .init("requester", requester.json),
-            .init("created_at", Times.json(createdAt)), .init("closed_at", Times.json(closedAt)),
-        ])
-    }
-
-    var json: JSONValue {
-        guard !isOutline else { return outline }
-        return .object([
-            .init("id", .string(id)),
-            .init("version", .unsigned(version)),
-            .init("status", .string(status.label)),
-            .init("title", .string(title)),
-            .init("requester", requester.json),
-            .init("answers_to", .optional(answersTo)),
-            .init("copies", .array(copies.map { .string($0) })),
-            .init("channel", .string(channel.label)),
-            .init("channel_info", NamedValues.pairs(channelInfo)),
-            .init("created_at", Times.json(createdAt)),
-            .init("updated_at", Times.json(updatedAt)),
-            .init("owner", .optional(owner)),
-            .init("queue", .optional(queue)),
-            .init("team", .optional(team)),
-            .init("priority", .string(priority.label)),
-            .init("tags", .array(tags.map { .string($0) })),
-            .init("fields", NamedValues.json(fields)),
-            .init("links", .array(links.map(\.json))),
-            .init("escalation", escalationJSON),
-            .init("help_calls", .array(helpCalls.map(\.json))),
-            .init("parked_reason", .optional(parkedReason)),
-            .init("external_wait", externalWaitJSON),
-            .init("resolved_at", Times.json(resolvedAt)),
-            .init("due_at", Times.json(dueAt)),
-            .init("silence_solves", .bool(silenceSolves)),
-            .init("no_answer", .bool(noAnswer)),
-            .init("answer_due", Times.json(answerDue)),
-            .init("solution_due", Times.json(solutionDue)),
-            .init("closed_at", Times.json(closedAt)),
-            .init("archived_at", Times.json(archivedAt)),
-            .init("reopen_count", .unsigned(UInt64(reopenCount))),
-            .init("survey", survey?.json ?? .null),
-            .init("review", reviewJSON),
-            .init("senders", sendersJSON),
-            .init("unread", .bool(unread)),
-            .init("entry_count", .unsigned(entryCount)),
-            .init("first_response_at", Times.json(firstResponseAt)),
-            .init("deliveries", .array(deliveries.map(\.json))),
-            .init("draft", draft?.json ?? .null),
-            .init("actions", .array(actions.map { .string($0) })),
-        ])
-    }
-
-    private var escalationJSON: JSONValue {
-        guard let escalation else { return .null }
-        return .object([
-            .init("by", .string(escalation.by.rawValue)),
-            .init("reason", .string(escalation.reason)),
-            .init("target", .optional(escalation.target.text)),
-        ])
-    }
-
-    private var externalWaitJSON: JSONValue {
-        guard let externalWait else { return .null }
-        return .object([
-            .init("party", .string(externalWait.party)),
-            .init("reason", .string(externalWait.reason)),
-        ])
-    }
-}
-
-extension SupervisorAlert {
-    var json: JSONValue {
-        .object([.init("reason", .string(reason.label)), .init("since", Times.json(since))])
-    }
-}
-
-extension Requester {
-    var json: JSONValue {
-        .object([
-            .init("principal", .optional(principal.rawValue)),
-            .init("name", .optional(name)),
-            .init("address", .optional(address)),
-            .init("phone", .optional(phone)),
-        ])
-    }
-}
-
-extension Case {
-    fileprivate var reviewJSON: JSONValue {
-        guard let review else { return .null }
-        return .object([
-            .init("mark", .unsigned(UInt64(review.mark))),
-            .init("remarks", .string(review.remarks)),
-        ])
-    }
-
-    fileprivate var sendersJSON: JSONValue {
-        .array(
-            senders.map {
-                .object([
-                    .init("address", .string($0.address)), .init("kind", .string($0.kind.label)),
-                ])
-            }
-        )
-    }
-}
-
-extension CaseLink {
-    var json: JSONValue {
-        .object([.init("kind", .string(kind.label)), .init("id", .string(caseID))])
-    }
-}
-
-extension Survey {
-    var json: JSONValue {
-        .object([.init("rating", .unsigned(UInt64(rating))), .init("text", .string(text))])
-    }
-}
-
-extension NamedValues {
-    /// Returns an array of name-value pairs in the given order. Names may repeat, for example for
-    /// the recipients of a mail.
-    static func pairs(_ values: [NamedValue]) -> JSONValue {
-        .array(
-            values.map {
-                .object([.init("name", .string($0.name)), .init("value", .string($0.value))])
-            }
-        )
-    }
-
-    /// Returns a JSON object with members in the given order. Used for a case's custom fields,
-    /// whose names are unique.
-    static func json(_ values: [NamedValue]) -> JSONValue {
-        .object(values.map { .init($0.name, .string($0.value)) })
-    }
 }

@@ -4,26 +4,6 @@ import Primitives
 // Output formats for history entries.
 
 extension CaseEntry {
-    var json: JSONValue {
-        .object([
-            .init("number", .unsigned(number)),
-            .init("version", .unsigned(version)),
-            .init("kind", .string(kind.label)),
-            .init("at", Times.json(at)),
-            .init("actor", .optional(actor)),
-            .init("role", .optional(role.label)),
-            .init("link_sent_to", .optional(linkSentTo)),
-            .init("action", .optional(action)),
-            .init("staff_only", .bool(staffOnly)),
-            .init("text", .string(text)),
-            .init("field", .optional(field)),
-            .init("from", .optional(from)),
-            .init("to", .optional(to)),
-            .init("attachments", .array(attachments.map(\.json))),
-            .init("interaction", NamedValues.pairs(interaction)),
-            .init("has_raw", .bool(hasRaw)),
-        ])
-    }
 
     /// The name of the entry's action, or the entry's kind if it has no action.
     var title: String {
@@ -76,16 +56,5 @@ extension CaseEntry {
             parts.append("[\(attachments.map(\.fileName).joined(separator: ", "))]")
         }
         return parts.joined(separator: "  ")
-    }
-}
-
-extension Attachment {
-    var json: JSONValue {
-        .object([
-            .init("file_name", .string(fileName)),
-            .init("media_type", .string(mediaType)),
-            .init("bytes", .unsigned(byteCount)),
-            .init("sha256", .string(sha256.description)),
-        ])
     }
 }

@@ -333,13 +333,11 @@ struct VerifyCommand: SessionCommand {
     func run(_ session: Session) async throws {
         let found = try await session.client.verify(caseID)
         let head = Hex.encode(found.head)
-        let json = JSONValue.object([
-            .init("valid", .bool(found.valid)),
-            .init("links", .unsigned(found.links)),
-            .init("broken_version", found.valid ? .null : .unsigned(found.brokenVersion)),
-            .init("erased", .unsigned(found.erased)),
-            .init("head", .optional(head)),
-        ])
+        let json: JSONValue = [
+            "valid": found.valid, "links": found.links,
+            "broken_version": found.valid ? JSONValue.null : found.brokenVersion.json,
+            "erased": found.erased, "head": JSONValue.optional(head),
+        ]
         let verdict =
             found.valid ? "holds" : "is BROKEN at version \(found.brokenVersion)"
         try session.show(

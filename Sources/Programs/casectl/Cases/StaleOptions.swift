@@ -56,8 +56,7 @@ extension Duration {
 extension JSONValue {
     /// Returns this object with an `age_ms` member added, if `age` is not nil.
     func aged(_ age: Duration?) -> JSONValue {
-        guard let age, case .object(let members) = self else { return self }
-        return .object(members + [Member("age_ms", .number(age.wholeMilliseconds))])
+        age.map { self + ["age_ms": $0.wholeMilliseconds] } ?? self
     }
 }
 

@@ -211,30 +211,4 @@ extension BackupStatus {
         for problem in problems { lines.add("PROBLEM", "node \(problem.node): \(problem.reason)") }
         return lines.text
     }
-
-    fileprivate var json: JSONValue {
-        .object([
-            .init("target", .optional(target?.location ?? "")),
-            .init("encrypted", .bool(encrypted)),
-            .init("keep_ms", .number(keep)),
-            .init("restorable_from", Times.json(restorableFrom)),
-            .init("restorable_until", Times.json(restorableUntil)),
-            .init(
-                "problems",
-                .array(
-                    problems.map {
-                        .object([
-                            .init("node_id", .unsigned($0.node.rawValue)),
-                            .init("reason", .string($0.reason)),
-                        ])
-                    }
-                )
-            ),
-            .init("gap_from", Times.json(gapFrom)), .init("gap_until", Times.json(gapUntil)),
-            .init("damaged_before", Times.json(damagedBefore)),
-            .init("verified_at", Times.json(verifiedAt)), .init("drill_running", .bool(isDrilling)),
-            .init("drill_cases", .unsigned(drill.cases)),
-            .init("drill_problem", .optional(drill.problem)),
-        ])
-    }
 }

@@ -62,10 +62,7 @@ struct ClockCommand: AsyncParsableCommand {
             }
             let time = try await session.client.judgeClock(isRight: isRight, step)
             try session.show(
-                .object([
-                    .init("accepted", .bool(isRight)),
-                    .init("time", Times.json(time)),
-                ]),
+                ["accepted": isRight, "time": Times.json(time)],
                 isRight
                     ? "time goes on from \(Times.text(time))\n"
                     : "time goes on as before, from \(Times.text(time)): set the machine's clock right\n"
@@ -74,7 +71,7 @@ struct ClockCommand: AsyncParsableCommand {
     }
 }
 
-extension ClockJump {
+extension ClockJump: JSONConvertible {
     /// The description of the clock jump in the output of `cluster status`.
     var text: String {
         // Round to the nearest minute, because the two clocks are not read at the same instant.
@@ -88,11 +85,9 @@ extension ClockJump {
     }
 
     var json: JSONValue {
-        .object([
-            .init("time", Times.json(time)),
-            .init("machine_time", Times.json(time + aheadMs)),
-            .init("ahead_ms", .unsigned(UInt64(max(0, aheadMs)))),
-            .init("refused", .bool(refused)),
-        ])
+        [
+            "time": Times.json(time), "machine_time": Times.json(time + aheadMs),
+            "ahead_ms": max(0, aheadMs), "refused": refused,
+        ]
     }
 }

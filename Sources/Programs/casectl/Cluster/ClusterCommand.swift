@@ -92,51 +92,9 @@ struct ClusterCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.nights(count: count),
-                columns: "number",
-                "boundary",
-                "shards_done",
-                "finished"
+                columns: ["number", "boundary", "shards_done", "finished"]
             )
         }
-    }
-}
-
-extension Night: ListRow {
-    var json: JSONValue {
-        .object([
-            .init("number", .unsigned(number)),
-            .init("boundary", Times.json(boundary)),
-            .init("shards_done", .unsigned(UInt64(shardsDone))),
-            .init("finished", .bool(finished)),
-            .init(
-                "erase_after_years",
-                eraseAfterYears == 0 ? .null : .unsigned(UInt64(eraseAfterYears))
-            ),
-        ])
-    }
-}
-
-extension Problem {
-    var json: JSONValue {
-        .object([
-            .init("kind", .optional(kind?.label ?? "")),
-            .init("subject", .optional(subject)),
-            .init("node", node == 0 ? .null : .unsigned(node)),
-            .init("summary", .string(headline.english)),
-            .init("reason", .string(reason)),
-        ])
-    }
-}
-
-extension NodeStatus {
-    var json: JSONValue {
-        .object([
-            .init("node_id", .unsigned(nodeID)),
-            .init("address", .string(address)),
-            .init("peer_address", .string(peerAddress)),
-            .init("alive", .bool(alive)),
-            .init("drained", .bool(drained)),
-        ])
     }
 }
 
@@ -167,19 +125,10 @@ extension StatusResponse {
                 "\(leads) of \(groups.count)" + (node.drained ? ", DRAINED" : "")
             )
         }
-        var replicas = Table(
-            "GROUP",
-            "LEADER",
-            "TERM",
-            "COMMIT",
-            "APPLIED",
-            "LAG",
-            "CHECKPOINT",
-            "VOTERS",
-            "LEARNERS",
-            "CASES",
-            "NEXT DUE"
-        )
+        var replicas = Table([
+            "GROUP", "LEADER", "TERM", "COMMIT", "APPLIED", "LAG", "CHECKPOINT", "VOTERS",
+            "LEARNERS", "CASES", "NEXT DUE",
+        ])
         for group in groups {
             // Leave these columns empty if the responding node has no replica of the group. Only
             // members know the values.
@@ -201,43 +150,7 @@ extension StatusResponse {
         return [lines.text, members.text, replicas.text].joined(separator: "\n")
     }
 
-    var json: JSONValue {
-        .object([
-            .init("cluster_id", .string(clusterID)),
-            .init("node_id", .unsigned(nodeID)),
-            .init("version", .string(version)),
-            .init("uptime_ms", .unsigned(uptimeMs)),
-            .init("coordinator", coordinator == 0 ? .null : .unsigned(coordinator)),
-            .init("incarnation", .unsigned(incarnation)),
-            .init("shard_count", .unsigned(UInt64(shardCount))),
-            .init("directory_version", .unsigned(directoryVersion)),
-            .init("stage", .string(restoreStage.name)),
-            .init("log_bytes", .unsigned(logBytes)),
-            .init("clock_step", clockStep?.json ?? .null),
-            .init("problems", .array(problems.map(\.json))),
-            .init("nodes", .array(nodes.map(\.json))),
-            .init("groups", .array(groups.map(Self.json))),
-        ])
-    }
-
     private static func list(_ nodes: [UInt64]) -> String {
         nodes.map { "\($0)" }.joined(separator: " ")
-    }
-
-    private static func json(_ group: GroupStatus) -> JSONValue {
-        .object([
-            .init("group", .unsigned(UInt64(group.group))),
-            .init("leader", group.leader == 0 ? .null : .unsigned(group.leader)),
-            .init("term", .unsigned(group.term)),
-            .init("commit_index", .unsigned(group.commitIndex)),
-            .init("applied_index", .unsigned(group.appliedIndex)),
-            .init("checkpoint_index", .unsigned(group.checkpointIndex)),
-            .init("time", Times.json(group.time)),
-            .init("next_due_at", Times.json(group.nextDueAt)),
-            .init("cases_by_status", .array(group.casesByStatus.map { .unsigned($0) })),
-            .init("voters", .array(group.voters.map { .unsigned($0) })),
-            .init("learners", .array(group.learners.map { .unsigned($0) })),
-            .init("held", .bool(group.held)),
-        ])
     }
 }

@@ -42,14 +42,11 @@ struct OpenCommand: AsyncParsableCommand {
                 "\($0) can't be read: see casectl mailbox list. Its lost mail follows once it can\n"
             }
             try session.show(
-                .object([
-                    .init("stage", .string(now.stage.name)),
-                    .init("restored_to", Times.json(before.restoredTo)),
-                    .init("waiting_mails", .unsigned(before.waitingMails)),
-                    .init("new_mails", .unsigned(before.newMails)),
-                    .init("held_timers", .unsigned(before.heldTimers)),
-                    .init("mailboxes_to_read", .array(now.mailboxes.map { .string($0) })),
-                ]),
+                [
+                    "stage": now.stage.name, "restored_to": Times.json(before.restoredTo),
+                    "waiting_mails": before.waitingMails, "new_mails": before.newMails,
+                    "held_timers": before.heldTimers, "mailboxes_to_read": now.mailboxes,
+                ],
                 "the cluster is \(now.stage.name)\n"
                     + (now.stage == nil ? unread.joined() : "")
             )
@@ -77,7 +74,7 @@ struct OpenCommand: AsyncParsableCommand {
         )
         let mails = try await session.client.mails(limit: Self.mailsShownMax)
         guard mails.count > 0 else { return }
-        try session.show(mails.waiting, columns: "case_id", "entry", "since", "tries", "problem")
+        try session.show(mails.waiting, columns: ["case_id", "entry", "since", "tries", "problem"])
         if mails.count > mails.waiting.count {
             try Terminal.write("casectl email list shows more\n")
         }

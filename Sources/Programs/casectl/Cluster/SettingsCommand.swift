@@ -25,10 +25,7 @@ struct SettingsCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.settings(),
-                columns: "name",
-                "value",
-                "default",
-                "description"
+                columns: ["name", "value", "default", "description"]
             )
         }
     }
@@ -63,16 +60,5 @@ struct SettingsCommand: AsyncParsableCommand {
                 try session.show(setting.json, "\(setting.name) = \(setting.value)\n")
             }
         }
-    }
-}
-
-extension Setting: ListRow {
-    var json: JSONValue {
-        .object([
-            .init("name", .string(name)),
-            .init("value", .string(value)),
-            .init("default", .string(defaultValue)),
-            .init("description", .string(description)),
-        ])
     }
 }

@@ -40,24 +40,19 @@ struct UpgradeCommand: SessionCommand {
                 "\(current); not all nodes know \(newest)"
             }
         var table = Table("NODE", "ADDRESS", "KNOWS", "STATE")
-        let nodes = status.nodes.map { node -> JSONValue in
+        for node in status.nodes {
             table.add(
                 "\(node.nodeID)",
                 node.address,
                 "\(node.versionKnown)",
                 node.alive ? "up" : "down"
             )
-            return .object([
-                .init("node_id", .unsigned(node.nodeID)),
-                .init("version_known", .unsigned(UInt64(node.versionKnown))),
-                .init("alive", .bool(node.alive)),
-            ])
         }
         try session.show(
-            .object([
-                .init("version", .unsigned(UInt64(raises ? common : current))),
-                .init("raised", .bool(raises)), .init("nodes", .array(nodes)),
-            ]),
+            [
+                "version": raises ? common : current, "raised": raises,
+                "nodes": status.nodes.map(\.versions),
+            ],
             "\(table.text)cluster version: \(verdict)\n"
         )
         guard dryRun || raises || behind.isEmpty else {

@@ -71,12 +71,10 @@ struct AuditCommand: AsyncParsableCommand {
             let isValid = found.broken == 0
             let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
             try session.show(
-                .object([
-                    .init("valid", .bool(isValid)),
-                    .init("changes", .unsigned(found.count)),
-                    .init("broken", isValid ? .null : .unsigned(found.broken)),
-                    .init("head", .string(head)),
-                ]),
+                [
+                    "valid": isValid, "changes": found.count,
+                    "broken": isValid ? JSONValue.null : found.broken.json, "head": head,
+                ],
                 "the chain \(verdict): \(found.count) changes, head \(head)\n"
             )
             guard isValid else { throw Failure(.someFailed) }
@@ -95,30 +93,6 @@ extension DirectoryChange {
         func shown(_ value: String) -> String { value.isEmpty ? "(none)" : value }
         return fields.map { "\($0.name): \(shown($0.before)) -> \(shown($0.after))" }
             .joined(separator: "; ")
-    }
-
-    fileprivate var json: JSONValue {
-        .object([
-            .init("number", .unsigned(number)),
-            .init("at", Times.json(at)),
-            .init("by", .string(by)),
-            .init("role", .string(role.label)),
-            .init("origin", .optional(origin)),
-            .init("subject", .string(subject)),
-            .init("name", .optional(name)),
-            .init("removed", .bool(removed)),
-            .init(
-                "fields",
-                .array(
-                    fields.map {
-                        .object([
-                            .init("name", .string($0.name)), .init("before", .optional($0.before)),
-                            .init("after", .optional($0.after)),
-                        ])
-                    }
-                )
-            ),
-        ])
     }
 }
 

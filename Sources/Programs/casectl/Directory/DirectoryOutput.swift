@@ -28,7 +28,7 @@ extension Session {
 
     /// Updates a directory entry: reads it, applies `edit`, and writes it back if the directory has
     /// not changed meanwhile. Prints each field that changed.
-    func change<Entry: ListRow & Equatable & Sendable>(
+    func change<Entry: JSONConvertible & Equatable & Sendable>(
         _ name: String,
         read: () async throws -> Entry?,
         edit: (inout Entry) -> Void,
@@ -65,15 +65,10 @@ extension Session {
             text += "\(name): \(old.title) \(shown(old.value)) -> \(shown(new.value))\n"
         }
         let changed = changes.map { old, new in
-            JSONValue.object([
-                .init("field", .string(old.name)), .init("before", old.value),
-                .init("after", new.value),
-            ])
+            ["field": old.name, "before": old.value, "after": new.value] as JSONValue
         }
         try show(
-            .object([
-                .init("directory_version", .unsigned(version)), .init("changed", .array(changed)),
-            ]),
+            ["directory_version": version, "changed": changed],
             printable(text, keepLines: true)
         )
     }
@@ -81,7 +76,7 @@ extension Session {
     /// Prints the result of a directory change.
     func show(directoryVersion version: UInt64, _ text: String) throws {
         try show(
-            .object([.init("directory_version", .unsigned(version))]),
+            ["directory_version": version],
             printable("\(text) (directory version \(version))\n", keepLines: true)
         )
     }
@@ -90,7 +85,7 @@ extension Session {
     func show(rows: [JSONValue], _ table: Table) throws { try format.show(rows, table) }
 
     /// Prints a list. `columns` names the fields that appear in table output.
-    func show(_ list: [some ListRow], columns: String...) throws {
+    func show(_ list: [some JSONConvertible], columns: [String]) throws {
         try format.show(list.map(\.json), columns: columns)
     }
 }
@@ -112,18 +107,7 @@ extension OutputFormat {
     }
 }
 
-/// A value that can be printed as a row of a list. The `set` commands also use its JSON to print
-/// the fields that changed.
-protocol ListRow {
-    var json: JSONValue { get }
-}
-
 extension JSONValue {
-    /// The members of an object. Empty for any other JSON value.
-    var members: [Member] {
-        guard case .object(let members) = self else { return [] }
-        return members
-    }
 
     /// The value formatted as a table cell.
     fileprivate var cell: String {
@@ -147,77 +131,4 @@ extension [String] {
     /// The values of a repeatable option, without empty strings. A `set` command replaces the
     /// stored list with these values, so passing only an empty string clears the list.
     var given: [String] { filter { !$0.isEmpty } }
-}
-
-extension Principal: ListRow {
-    var json: JSONValue {
-        .object([
-            .init("name", .string(name)),
-            .init("role", .string(role.label)),
-            .init("presence", .optional(presence.label)),
-            .init("takes_cases", .bool(takesCases)),
-            .init("display_name", .optional(displayName)),
-            .init("teams", .array(teams.map { .string($0) })),
-            .init("queues", .array(queues.map { .string($0) })),
-            .init("addresses", .array(addresses.map { .string($0) })),
-            .init("phones", .array(phones.map { .string($0) })),
-            .init("maximum", maximum == 0 ? .null : .unsigned(UInt64(maximum))),
-            .init("skills", .array(skills.map { .string($0) })),
-        ])
-    }
-}
-
-extension Team: ListRow {
-    var json: JSONValue {
-        .object([.init("name", .string(name)), .init("display_name", .optional(displayName))])
-    }
-}
-
-extension Queue: ListRow {
-    var json: JSONValue {
-        .object([
-            .init("name", .string(name)),
-            .init("team", .string(team)),
-            .init("display_name", .optional(displayName)),
-            .init("addresses", .array(addresses.map { .string($0) })),
-            .init("comment_pends", .bool(commentPends)),
-            .init("acknowledges", .bool(acknowledges)),
-            .init("signature", .optional(signature)),
-            .init("skills", .array(skills.map { .string($0) })),
-            .init("offer_time", .string(offerTime)),
-            .init("ai_first", .bool(aiFirst)),
-            .init("ai_sends_unseen", .bool(aiSendsUnseen)),
-            .init("service_levels", .array(serviceLevels.map { .string($0) })),
-            .init("hours", .optional(hours)),
-            .init("holidays", .array(holidays.map { .string($0) })),
-            .init("zone", .optional(zone)),
-            .init("calls_for_help", .bool(callsForHelp)),
-            .init("helpers", .array(helpers.map { .string($0) })),
-            .init("absent_time", .string(absentTime)),
-            .init("remind_after", .string(remindAfter)),
-            .init("reminder", .optional(reminder)),
-            .init("silence_after", .string(silenceAfter)),
-            .init("silence_solves", .bool(silenceSolves)),
-            .init("silence_message", .optional(silenceMessage)),
-        ])
-    }
-}
-
-extension Token: ListRow {
-    var json: JSONValue {
-        .object([
-            .init("id", .string(tokenID)),
-            .init("principal", .string(principal)),
-            .init("kind", .string(kind.label)),
-            .init("created_at", Times.json(createdAt)),
-            .init("expires_at", Times.json(expiresAt)),
-            .init("revoked", .bool(revoked)),
-        ])
-    }
-}
-
-extension SavedReply: ListRow {
-    var json: JSONValue {
-        .object([.init("name", .string(name)), .init("text", .string(text))])
-    }
 }

@@ -4,7 +4,7 @@ import CaseClient
 /// The options that the `add` and `set` commands share for one kind of directory entry. An omitted
 /// option leaves its field unchanged.
 protocol EntryOptions: ParsableArguments {
-    associatedtype Entry: ListRow, Equatable, Sendable
+    associatedtype Entry: JSONConvertible, Equatable, Sendable
 
     /// The name of this kind of entry in help texts and messages, such as "a queue".
     static var noun: String { get }

@@ -174,13 +174,9 @@ private struct QueueOptions: EntryOptions {
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.queues(),
-            columns: "name",
-            "team",
-            "addresses",
-            "service_levels",
-            "hours",
-            "zone",
-            "display_name"
+            columns: [
+                "name", "team", "addresses", "service_levels", "hours", "zone", "display_name",
+            ]
         )
     }
 

@@ -52,7 +52,7 @@ struct ReplyCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try session.show(try await session.client.replies(), columns: "name", "text")
+            try session.show(try await session.client.replies(), columns: ["name", "text"])
         }
     }
 

@@ -47,6 +47,6 @@ private struct RequesterOptions: EntryOptions {
 
     static func list(_ session: Session) async throws {
         let people = try await session.client.principals().filter { $0.role == .requester }
-        try session.show(people, columns: "name", "addresses", "phones", "display_name")
+        try session.show(people, columns: ["name", "addresses", "phones", "display_name"])
     }
 }

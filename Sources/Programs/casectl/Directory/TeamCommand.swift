@@ -30,7 +30,7 @@ private struct TeamOptions: EntryOptions {
     }
 
     static func list(_ session: Session) async throws {
-        try session.show(try await session.client.teams(), columns: "name", "display_name")
+        try session.show(try await session.client.teams(), columns: ["name", "display_name"])
     }
 
     static func put(

@@ -69,13 +69,11 @@ struct TokenCommand: AsyncParsableCommand {
                     )
                 }
                 if let to { try Files.create(to, with: token.secret + "\n") }
-                let json = JSONValue.object([
-                    .init("id", .string(token.tokenID)),
-                    .init("principal", .string(principal)),
-                    .init("secret", to == nil ? .string(token.secret) : .null),
-                    .init("file", to.map { .string($0) } ?? .null),
-                    .init("expires_at", Times.json(token.expiresAt)),
-                ])
+                let json: JSONValue = [
+                    "id": token.tokenID, "principal": principal,
+                    "secret": JSONValue.optional(to == nil ? token.secret : ""), "file": to,
+                    "expires_at": Times.json(token.expiresAt),
+                ]
                 let ends = token.expiresAt == 0 ? "never" : Times.text(token.expiresAt)
                 try session.show(
                     json,
@@ -101,12 +99,7 @@ struct TokenCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.tokens(),
-                columns: "id",
-                "principal",
-                "kind",
-                "created_at",
-                "expires_at",
-                "revoked"
+                columns: ["id", "principal", "kind", "created_at", "expires_at", "revoked"]
             )
         }
     }

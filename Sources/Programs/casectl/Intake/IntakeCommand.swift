@@ -44,7 +44,7 @@ struct IntakeCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let mails = try await session.client.refusedMails(limit: limit)
-            try session.show(mails, columns: "at", "from", "reason")
+            try session.show(mails, columns: ["at", "from", "reason"])
         }
     }
 

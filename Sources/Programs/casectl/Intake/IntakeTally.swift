@@ -29,7 +29,9 @@ struct IntakeTally {
             case nil: attached += 1
             }
         }
-        if session.format == .json { try Terminal.write(receipt.json(name).text + "\n") }
+        if session.format == .json {
+            try Terminal.write((["name": name] + receipt.json).text + "\n")
+        }
     }
 
     /// Records a contact that could not be submitted.
@@ -39,7 +41,7 @@ struct IntakeTally {
             failures.append(reason.hasPrefix(name) ? reason : "\(name): \(reason)")
         }
         guard session.format == .json else { return }
-        let json = JSONValue.object([.init("name", .string(name)), .init("error", .string(reason))])
+        let json: JSONValue = ["name": name, "error": reason]
         try Terminal.write(json.text + "\n")
     }
 
@@ -49,19 +51,6 @@ struct IntakeTally {
         return "\(total) taken (\(created) created, \(commented) commented, \(attached) attached, "
             + "\(followUps) follow-ups, \(duplicates) known before"
             + "\(refused == 0 ? "" : ", \(refused) refused")), \(failed) failed"
-    }
-}
-
-extension SubmitResponse {
-    func json(_ name: String) -> JSONValue {
-        .object([
-            .init("name", .string(name)),
-            .init("id", .string(caseID)),
-            .init("outcome", .string(outcome.label)),
-            .init("duplicate", .bool(duplicate)),
-            .init("key", .string(externalKey)),
-            .init("status", .string(status.label)),
-        ])
     }
 }
 

@@ -33,12 +33,7 @@ struct MailCommand: AsyncParsableCommand {
             let mails = try await session.client.mails(limit: limit)
             try session.show(
                 mails.waiting,
-                columns: "case_id",
-                "entry",
-                "since",
-                "tries",
-                "next_at",
-                "problem"
+                columns: ["case_id", "entry", "since", "tries", "next_at", "problem"]
             )
             guard session.format == .table, mails.count > mails.waiting.count else { return }
             try Terminal.write("\(mails.waiting.count) of \(mails.count)\n")
@@ -59,7 +54,7 @@ struct MailCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let count = try await session.client.retryMails(of: id)
             try session.show(
-                .object([.init("count", .unsigned(count))]),
+                ["count": count],
                 "\(count) \(count == 1 ? "email is" : "emails are") tried now\n"
             )
         }

@@ -67,10 +67,10 @@ struct MailboxCommand: AsyncParsableCommand {
                 ones since yesterday do: casectl mailbox import \(address) all|unread|today
                 """
             try session.show(
-                .object([
-                    .init("address", .string(address)), .init("inbox", inbox.json),
-                    .init("question", .optional(isAsked ? question : "")),
-                ]),
+                [
+                    "address": address, "inbox": inbox,
+                    "question": JSONValue.optional(isAsked ? question : ""),
+                ],
                 isAsked ? text + question + "\n" : text
             )
         }
@@ -92,9 +92,7 @@ struct MailboxCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try await session.client.importMail(emails.rawValue, from: address)
             try session.show(
-                .object([
-                    .init("address", .string(address)), .init("imports", .string(emails.rawValue)),
-                ]),
+                ["address": address, "imports": emails.rawValue],
                 "\(address) imports: \(emails.rawValue)\n"
             )
         }
@@ -110,13 +108,9 @@ struct MailboxCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.mailboxes().mailboxes,
-                columns: "address",
-                "queue",
-                "imap",
-                "provider",
-                "takes_tags",
-                "imports",
-                "problem"
+                columns: [
+                    "address", "queue", "imap", "provider", "takes_tags", "imports", "problem",
+                ]
             )
         }
     }
@@ -142,10 +136,7 @@ struct MailboxCommand: AsyncParsableCommand {
                 )
                 for step in progress.steps.dropFirst(shown) {
                     try session.show(
-                        .object([
-                            .init("step", .string(step.name)),
-                            .init("milliseconds", .unsigned(UInt64(step.milliseconds))),
-                        ]),
+                        step.json,
                         "\(Double(step.milliseconds / 100) / 10) s  \(step.words.english)\n"
                     )
                 }
@@ -170,7 +161,7 @@ struct MailboxCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try await session.client.removeMailbox(address)
             try session.show(
-                .object([.init("address", .string(address))]),
+                ["address": address],
                 "\(address) is removed\n"
             )
         }
@@ -205,32 +196,13 @@ struct MailboxCommand: AsyncParsableCommand {
                 clientSecret: clientSecretFile.map(Files.secret) ?? ""
             )
             try session.show(
-                .object([.init("name", .string(name))]),
+                ["name": name],
                 "\(name) is stored; sign in under \"Mailboxes\" on the desk\n"
             )
         }
     }
 }
 
-extension Mailbox: ListRow {
-    var json: JSONValue {
-        .object([
-            .init("address", .string(address)), .init("queue", .string(queue)),
-            .init("imap", .string(imap)), .init("smtp", .string(smtp)),
-            .init("user", .string(user)), .init("provider", .optional(provider)),
-            .init("connected_at", Times.json(connectedAt)), .init("takes_tags", .bool(takesTags)),
-            .init("smtp_user", .optional(smtpUser)), .init("uses_relay", .bool(usesRelay)),
-            .init("imports", .string(imports.isEmpty && inbox.all > 0 ? "undecided" : imports)),
-            .init("inbox", inbox.json), .init("problem", .optional(problem)),
-        ])
-    }
-}
-
-extension InboxCounts {
-    fileprivate var json: JSONValue {
-        .object([
-            .init("all", .unsigned(UInt64(all))), .init("unread", .unsigned(UInt64(unread))),
-            .init("today", .unsigned(UInt64(today))),
-        ])
-    }
+extension Mailbox {
+    var importState: String { imports.isEmpty && inbox.all > 0 ? "undecided" : imports }
 }

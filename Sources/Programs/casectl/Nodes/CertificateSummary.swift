@@ -63,14 +63,10 @@ struct CertificateSummary {
     }
 
     var json: JSONValue {
-        .object([
-            .init("subject", .string(subject)),
-            .init("issuer", .string(issuer)),
-            .init("names", .array(names.map { .string($0) })),
-            .init("not_before", Times.json(notBefore)),
-            .init("not_after", Times.json(notAfter)),
-            .init("authority", .bool(isAuthority)),
-            .init("sha256", .string(fingerprint)),
-        ])
+        [
+            "subject": subject, "issuer": issuer, "names": names,
+            "not_before": Times.json(notBefore), "not_after": Times.json(notAfter),
+            "authority": isAuthority, "sha256": fingerprint,
+        ]
     }
 }

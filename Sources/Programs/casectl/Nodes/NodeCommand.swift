@@ -182,12 +182,10 @@ private struct NodeEntry {
 
     func show(_ session: Session) async throws {
         try session.show(
-            .object([
-                .init("node_id", .unsigned(id)),
-                .init("cluster_id", .string(added.clusterID)),
-                .init("join", .string(join)),
-                .init("folder", .optional(folder ?? "")),
-            ]),
+            [
+                "node_id": id, "cluster_id": added.clusterID, "join": join,
+                "folder": JSONValue.optional(folder ?? ""),
+            ],
             folder.map {
                 """
                 node \(id) may join. \($0) has all that it needs, its key too: bring it to the node's machine, and \
@@ -218,7 +216,9 @@ private struct NodeFollower {
         var shown = ""
         while true {
             if let progress = try await look() {
-                let text = session.format == .json ? progress.json(node).text : progress.text(node)
+                let text =
+                    session.format == .json
+                    ? (["node_id": node] + progress.json).text : progress.text(node)
                 if text != shown { try Terminal.write(text + "\n") }
                 shown = text
                 if progress.done { return }
@@ -263,17 +263,6 @@ extension NodeProgressResponse {
 
     /// The maximum number of groups named in a line, so that the line fits a terminal.
     private static let groupsShown = 4
-
-    fileprivate func json(_ node: UInt64) -> JSONValue {
-        .object([
-            .init("node_id", .unsigned(node)),
-            .init("alive", .bool(alive)),
-            .init("done", .bool(done)),
-            .init("waits_for_third", .bool(waitsForThird)),
-            .init("replacing", replacing == 0 ? .null : .unsigned(replacing)),
-            .init("groups", .array(groups.map(\.json))),
-        ])
-    }
 }
 
 extension GroupProgress {
@@ -289,15 +278,5 @@ extension GroupProgress {
         case .voter: "\(name) voter"
         case nil: "\(name) unknown"
         }
-    }
-
-    fileprivate var json: JSONValue {
-        .object([
-            .init("group", .unsigned(UInt64(group))),
-            .init("role", .string(role.label)),
-            .init("wanted", .string(wanted.label)),
-            .init("lag", .unsigned(lag)),
-            .init("caught_up", .bool(caughtUp)),
-        ])
     }
 }

@@ -63,7 +63,7 @@ extension NodeCommand {
         func run(_ session: Session) async throws {
             let left = try await session.client.removeNode(id)
             try session.show(
-                .object([.init("nodes", .array(left.map(\.json)))]),
+                ["nodes": left],
                 "node \(id) is no member any more; left: "
                     + left.map { "\($0.nodeID)" }.joined(separator: ", ") + "\n"
             )

@@ -43,7 +43,7 @@ extension NodeCommand {
                 }
             }
             try session.show(
-                .object([.init("node_id", .unsigned(id)), .init("drained", .bool(true))]),
+                ["node_id": id, "drained": true],
                 "node \(id) leads nothing and is safe to stop; afterwards: casectl node undrain \(id)\n"
             )
         }
@@ -63,7 +63,7 @@ extension NodeCommand {
         func run(_ session: Session) async throws {
             try await session.client.drainNode(id, undo: true)
             try session.show(
-                .object([.init("node_id", .unsigned(id)), .init("drained", .bool(false))]),
+                ["node_id": id, "drained": false],
                 "node \(id) may take calls and lead shards again\n"
             )
         }

@@ -1,3 +1,6 @@
+import CaseClient
+import Primitives
+
 /// A JSON document with its keys in a fixed order, so that outputs can be compared as text.
 ///
 /// Protobuf's JSON mapping is not used because it drops empty fields, writes 64-bit numbers as
@@ -25,9 +28,16 @@ indirect enum JSONValue: Hashable, Sendable {
         }
     }
 
-    /// Returns a JSON string, or null if `text` is empty. The protocol uses an empty string for
-    /// "not set".
-    static func optional(_ text: String) -> JSONValue { text.isEmpty ? .null : .string(text) }
+    /// Returns null for an empty text and for 0, which mean "not set" in the protocol.
+    static func optional(_ value: some JSONConvertible) -> JSONValue {
+        [.string(""), .unsigned(0)].contains(value.json) ? .null : value.json
+    }
+
+    /// The members of an object. Empty for any other value.
+    var members: [Member] { if case .object(let members) = self { members } else { [] } }
+
+    /// Joins the members of two objects.
+    static func + (left: Self, right: Self) -> Self { .object(left.members + right.members) }
 
     /// The value serialized on a single line.
     var text: String {
@@ -81,4 +91,40 @@ indirect enum JSONValue: Hashable, Sendable {
         }
         out += "\""
     }
+}
+
+/// A value with a JSON form. The protocol's messages get theirs from Protocol/Generator/swift_json.py.
+protocol JSONConvertible {
+    var json: JSONValue { get }
+}
+
+extension JSONValue: JSONConvertible, ExpressibleByDictionaryLiteral {
+    init(dictionaryLiteral members: (String, any JSONConvertible)...) {
+        self = .object(members.map { Member($0, $1.json) })
+    }
+
+    var json: JSONValue { self }
+}
+
+extension JSONConvertible where Self: UnsignedInteger {
+    var json: JSONValue { .unsigned(UInt64(self)) }
+}
+
+extension UInt8: JSONConvertible {}
+extension UInt32: JSONConvertible {}
+extension UInt64: JSONConvertible {}
+extension Int: JSONConvertible { var json: JSONValue { .number(Int64(self)) } }
+extension Int64: JSONConvertible { var json: JSONValue { .number(self) } }
+extension Double: JSONConvertible { var json: JSONValue { .decimal(self) } }
+extension Bool: JSONConvertible { var json: JSONValue { .bool(self) } }
+extension String: JSONConvertible { var json: JSONValue { .string(self) } }
+extension CaseID: JSONConvertible { var json: JSONValue { .string(description) } }
+extension PrincipalID: JSONConvertible { var json: JSONValue { .string(rawValue) } }
+
+extension Optional: JSONConvertible where Wrapped: JSONConvertible {
+    var json: JSONValue { self?.json ?? .null }
+}
+
+extension Array: JSONConvertible where Element: JSONConvertible {
+    var json: JSONValue { .array(map(\.json)) }
 }

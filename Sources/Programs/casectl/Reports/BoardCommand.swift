@@ -51,50 +51,18 @@ extension BoardResponse {
                 line.team.isEmpty ? "supervisors" : line.team,
                 "\(line.waiting)",
                 Times.length(UInt64(max(0, now.rawValue - line.oldestAt))),
-                line.obstacle.words
+                line.obstacleText
             )
         }
         return people.text + "\n" + (lines.isEmpty ? "no case is unassigned\n" : queues.text)
     }
-
-    fileprivate var json: JSONValue {
-        .object([
-            .init(
-                "agents",
-                .array(
-                    agents.map {
-                        .object([
-                            .init("name", .string($0.name)),
-                            .init("presence", .string($0.presence.label)),
-                            .init("in_hand", .unsigned(UInt64($0.inHand))),
-                            .init("maximum", .unsigned(UInt64($0.maximum))),
-                        ])
-                    }
-                )
-            ),
-            .init(
-                "waiting",
-                .array(
-                    lines.map {
-                        .object([
-                            .init("queue", .string($0.queue)),
-                            .init("team", .optional($0.team)),
-                            .init("count", .unsigned(UInt64($0.waiting))),
-                            .init("oldest_at", Times.json($0.oldestAt)),
-                            .init("obstacle", .optional($0.obstacle.words)),
-                        ])
-                    }
-                )
-            ),
-        ])
-    }
 }
 
-extension Obstacle? {
+extension BoardLine {
     /// The reason why the waiting cases are not being assigned. Empty if nothing prevents
     /// assignment.
-    fileprivate var words: String {
-        switch self {
+    var obstacleText: String {
+        switch obstacle {
         case nil: ""
         case .nobody: "nobody is there for them"
         case .skills: "nobody has the skills"

@@ -61,15 +61,7 @@ struct ExportCommand: SessionCommand {
         for try await entry in client.entries(of: id, wholeTexts: true) {
             // Skip entries that were added after the case was read. They belong to a later version.
             guard entry.version <= record.version else { break }
-            try Terminal.write(entry.json.of(id).text + "\n")
+            try Terminal.write((["case_id": id] + entry.json).text + "\n")
         }
-    }
-}
-
-extension JSONValue {
-    /// Returns this object with a `case_id` member added.
-    fileprivate func of(_ caseID: String) -> JSONValue {
-        guard case .object(let members) = self else { return self }
-        return .object([Member("case_id", .string(caseID))] + members)
     }
 }

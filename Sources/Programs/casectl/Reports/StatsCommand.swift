@@ -55,7 +55,7 @@ struct StatsCommand: SessionCommand {
         }
         switch session.format {
         case .table: try Terminal.write(lines + table.text)
-        case .json: for row in rows { try Terminal.write(row.json(by).text + "\n") }
+        case .json: for row in rows { try Terminal.write(row.json(by: by).text + "\n") }
         }
     }
 
@@ -90,36 +90,17 @@ extension Statistics {
         ]
     }
 
-    private var numbers: [(name: String, value: UInt64)] {
-        [
-            ("created", created), ("resolved", resolved), ("closed", closed),
-            ("reopened", reopened), ("thanks", thanks),
-            ("solved_at_once", solvedAtOnce), ("surveys", surveys), ("ratings", ratings),
-            ("promised", promised), ("in_time", inTime),
-            ("waiting", waiting), ("open", open), ("pending", pending),
-            ("first_answers", firstAnswer.count),
-            ("first_answer_average_ms", firstAnswer.averageMs),
-            ("first_answer_median_ms", firstAnswer.medianMs),
-            ("first_answer_p90_ms", firstAnswer.p90Ms),
-            ("solution_average_ms", solution.averageMs), ("solution_median_ms", solution.medianMs),
-            ("solution_p90_ms", solution.p90Ms),
-        ]
-    }
-
-    fileprivate func json(_ parts: [StatisticsDimension]) -> JSONValue {
-        .object(
-            [.init("day", .string(day))] + parts.map { .init($0.label, .string(part($0))) }
-                + numbers.map { .init($0.name, .unsigned($0.value)) }
-        )
+    fileprivate func json(by parts: [StatisticsDimension]) -> JSONValue {
+        ["day": day] + .object(parts.map { .init($0.label, .string(part($0))) }) + json
     }
 
     /// Formats the rows as CSV with a header line. Names are quoted because they may contain commas
     /// (RFC 4180).
     fileprivate static func csv(_ rows: [Statistics], _ parts: [StatisticsDimension]) -> String {
-        let header = ["day"] + parts.map(\.label) + Statistics().numbers.map(\.name)
+        let header = ["day"] + parts.map(\.label) + Statistics().json.members.map(\.name)
         let lines = rows.map { row in
             let names = parts.map { "\"\(row.part($0).replacing("\"", with: "\"\""))\"" }
-            return ([row.day] + names + row.numbers.map { "\($0.value)" }).joined(separator: ",")
+            return ([row.day] + names + row.json.members.map(\.value.text)).joined(separator: ",")
         }
         return ([header.joined(separator: ",")] + lines).joined(separator: "\n") + "\n"
     }

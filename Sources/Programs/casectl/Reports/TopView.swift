@@ -24,23 +24,10 @@ extension TopFigures {
     }
 
     private var nodeTable: Table {
-        var table = Table(
-            "NODE",
-            "ADDRESS",
-            "STATE",
-            "UP",
-            "LEADS",
-            "CALLS/S",
-            "OPEN",
-            "CMDS/S",
-            "COMMIT MS",
-            "SYNCS/S",
-            "SYNC MS",
-            "CPU %",
-            "MEMORY",
-            "LOG",
-            "DISK FREE"
-        )
+        var table = Table([
+            "NODE", "ADDRESS", "STATE", "UP", "LEADS", "CALLS/S", "OPEN", "CMDS/S", "COMMIT MS",
+            "SYNCS/S", "SYNC MS", "CPU %", "MEMORY", "LOG", "DISK FREE",
+        ])
         for node in nodes {
             guard let load = node.load else {
                 table.add(
@@ -71,16 +58,9 @@ extension TopFigures {
     }
 
     private var groupTable: Table {
-        var table = Table(
-            "GROUP",
-            "LEADER",
-            "TERM",
-            "COMMIT",
-            "COMMITS/S",
-            "LAG",
-            "BEHIND",
-            "STORE"
-        )
+        var table = Table([
+            "GROUP", "LEADER", "TERM", "COMMIT", "COMMITS/S", "LAG", "BEHIND", "STORE",
+        ])
         for group in groups {
             table.add(
                 group.name,
@@ -98,59 +78,33 @@ extension TopFigures {
 
     /// The sample as a JSON object, which is printed on one line.
     var json: JSONValue {
-        .object([
-            .init("cluster_id", .string(status.clusterID)),
-            .init(
-                "coordinator",
-                status.coordinator == 0 ? .null : .unsigned(status.coordinator)
-            ),
-            .init("nodes", .array(nodes.map(Self.json))),
-            .init("groups", .array(groups.map(Self.json))),
-        ])
+        [
+            "cluster_id": status.clusterID, "coordinator": JSONValue.optional(status.coordinator),
+            "nodes": nodes.map(Self.json), "groups": groups.map(Self.json),
+        ]
     }
 
     private static func json(_ node: Node) -> JSONValue {
         let load = node.load
-        return .object([
-            .init("node_id", .unsigned(node.id)),
-            .init("address", .string(node.address)),
-            .init("answers", .bool(load != nil)),
-            .init("objections", .array((load?.objections ?? []).map { .string($0) })),
-            .init("uptime_ms", optional(load?.uptimeMs)),
-            .init("leads", .unsigned(UInt64(node.leads))),
-            .init("calls_per_second", optional(node.rates?.calls)),
-            .init("calls_open", optional(load?.callsOpen)),
-            .init("connections", optional(load?.connections)),
-            .init("commands_per_second", optional(node.rates?.commands)),
-            .init("commit_ms", optional(node.rates?.commitMilliseconds)),
-            .init("syncs_per_second", optional(node.rates?.syncs)),
-            .init("sync_ms", optional(node.rates?.syncMilliseconds)),
-            .init("processor_percent", optional(node.rates?.processorPercent)),
-            .init("resident_bytes", optional(load?.residentBytes)),
-            .init("log_bytes", optional(load?.logBytes)),
-            .init("disk_free_bytes", optional(load?.diskFreeBytes)),
-            .init("disk_size_bytes", optional(load?.diskSizeBytes)),
-        ])
+        return [
+            "node_id": node.id, "address": node.address, "answers": load != nil,
+            "objections": load?.objections ?? [], "uptime_ms": load?.uptimeMs, "leads": node.leads,
+            "calls_per_second": node.rates?.calls, "calls_open": load?.callsOpen,
+            "connections": load?.connections, "commands_per_second": node.rates?.commands,
+            "commit_ms": node.rates?.commitMilliseconds, "syncs_per_second": node.rates?.syncs,
+            "sync_ms": node.rates?.syncMilliseconds,
+            "processor_percent": node.rates?.processorPercent,
+            "resident_bytes": load?.residentBytes, "log_bytes": load?.logBytes,
+            "disk_free_bytes": load?.diskFreeBytes, "disk_size_bytes": load?.diskSizeBytes,
+        ]
     }
 
     private static func json(_ group: Group) -> JSONValue {
-        .object([
-            .init("group", .unsigned(UInt64(group.group))),
-            .init("leader", group.leader == 0 ? .null : .unsigned(group.leader)),
-            .init("term", .unsigned(group.term)),
-            .init("commit_index", .unsigned(group.commitIndex)),
-            .init("commits_per_second", optional(group.commitsPerSecond)),
-            .init("lag_entries", optional(group.lag)),
-            .init("store_bytes", .unsigned(group.storeBytes)),
-        ])
-    }
-
-    private static func optional(_ number: UInt64?) -> JSONValue {
-        number.map { .unsigned($0) } ?? .null
-    }
-
-    private static func optional(_ number: Double?) -> JSONValue {
-        number.map { .decimal($0) } ?? .null
+        [
+            "group": group.group, "leader": JSONValue.optional(group.leader), "term": group.term,
+            "commit_index": group.commitIndex, "commits_per_second": group.commitsPerSecond,
+            "lag_entries": group.lag, "store_bytes": group.storeBytes,
+        ]
     }
 
     // MARK: Numbers for people

@@ -79,19 +79,3 @@ struct WatchCommand: SessionCommand {
         )
     }
 }
-
-extension WatchEvent {
-    var json: JSONValue {
-        .object([
-            .init("token", .string(resumeToken)),
-            .init("id", .string(caseID)),
-            .init("version", .unsigned(version)),
-            .init("at", Times.json(at)),
-            .init("action", .optional(action)),
-            .init("status", .optional(status.label)),
-            .init("owner", .optional(owner)),
-            .init("actor", .optional(actor)),
-            .init("gone", .bool(gone)),
-        ])
-    }
-}

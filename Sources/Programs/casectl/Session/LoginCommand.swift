@@ -55,10 +55,7 @@ struct LoginCommand: SessionCommand {
         (profiles.saved[saved], profiles.current) = (profile, saved)
         try profiles.save()
         try session.show(
-            .object([
-                .init("profile", .string(saved)), .init("name", .string(owner)),
-                .init("server", .string(profile.server)),
-            ]),
+            ["profile": saved, "name": owner, "server": profile.server],
             printable(text, keepLines: true)
         )
         let environment = ProcessInfo.processInfo.environment
@@ -111,12 +108,7 @@ struct WhoamiCommand: SessionCommand {
         lines.add("server", connection.settings.server)
         lines.add("token from", connection.tokenSource)
         try session.show(
-            .object(
-                me.json.members + [
-                    .init("server", .string(connection.settings.server)),
-                    .init("token_from", .string(connection.tokenSource)),
-                ]
-            ),
+            me.json + ["server": connection.settings.server, "token_from": connection.tokenSource],
             lines.text
         )
     }
@@ -154,10 +146,8 @@ struct ProfileCommand: ParsableCommand {
         func run() throws {
             let profiles = try Profiles.load()
             let rows = profiles.saved.sorted { $0.key < $1.key }.map {
-                JSONValue.object([
-                    .init("name", .string($0.key)), .init("server", .string($0.value.server)),
-                    .init("current", .bool($0.key == profiles.current)),
-                ])
+                ["name": $0.key, "server": $0.value.server, "current": $0.key == profiles.current]
+                    as JSONValue
             }
             try format.output.show(rows, columns: ["name", "server", "current"])
         }

@@ -57,6 +57,17 @@ import Testing
         }
     }
 
+    /// Scripts pick values out of these lines with patterns that depend on the order of the keys.
+    @Test func generatedJSONRenamesKeysAndWritesUnsetValuesAsNull() {
+        let night = Night.with { ($0.number, $0.shardsDone) = (3, 2) }
+        #expect(
+            night.json.text
+                == #"{"number":3,"boundary":null,"shards_done":2,"finished":false,"erase_after_years":null}"#
+        )
+        let setting = Setting.with { ($0.name, $0.defaultValue) = ("a", "b") }
+        #expect(setting.json.text == #"{"name":"a","value":"","default":"b","description":""}"#)
+    }
+
     @Test func times() throws {
         #expect(Times.text(0) == "")
         #expect(Times.utc(1_738_324_800_000) == "2025-01-31T12:00:00.000Z")

@@ -1,0 +1,103 @@
+"""Writes casectl's JSON output for the messages of casecluster/v1. Types, labels and times come from the .proto files.
+
+usage: swift_json.py [--check]
+
+KEYS lists each message's keys in their order. Scripts rely on them: add keys, but never rename or remove one.
+    name            the field of that name
+    key=a.b         the field b of the field a
+    key=@property   a Swift property that casectl computes
+    name?           null instead of an empty text or 0
+An int64 is a time, unless its key ends in _ms. `Message.property` names a second form of a message.
+"""
+import sys
+
+from swift_types import PB, TYPES, block, generated, listed, source, write
+
+KEYS = {
+    "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
+        priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
+        no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread entry_count
+        first_response_at deliveries draft actions""",
+    "Case.outline": "id is_outline title requester created_at closed_at",
+    "Requester": "principal? name? address? phone?",
+    "NamedValue": "name value",
+    "CaseLink": "kind id=case_id",
+    "Escalation": "by reason target=@target.text",
+    "HelpCall": "reason since",
+    "ExternalWait": "party reason",
+    "Survey": "rating text",
+    "Review": "mark remarks",
+    "Sender": "address kind",
+    "Delivery": "case_id entry=number copy since tries next_at problem?",
+    "Draft": "text by at",
+    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only text field? from? to? attachments interaction has_raw",
+    "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description",
+    "Receipt": "id=case_id version status owner? at key=idempotency_key?",
+    "WatchEvent": "token=resume_token id=case_id version at action? status? owner? actor? gone",
+    "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings promised in_time waiting open pending
+        first_answers=first_answer.count first_answer_average_ms=first_answer.average_ms first_answer_median_ms=first_answer.median_ms
+        first_answer_p90_ms=first_answer.p90_ms solution_average_ms=solution.average_ms solution_median_ms=solution.median_ms
+        solution_p90_ms=solution.p90_ms""",
+    "BoardResponse": "agents waiting=lines",
+    "BoardAgent": "name presence in_hand maximum",
+    "BoardLine": "queue team? count=waiting oldest_at obstacle=@obstacleText?",
+
+    "SubmitResponse": "id=case_id outcome duplicate key=external_key status",
+    "RefusedMail": "at from? reason",
+    "Mailbox": "address queue imap smtp user provider? connected_at takes_tags smtp_user? uses_relay imports=@importState inbox problem?",
+    "InboxCounts": "all unread today",
+    "TestStep": "step=name milliseconds",
+
+    "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills",
+    "Team": "name display_name?",
+    "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills offer_time ai_first ai_sends_unseen
+        service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after reminder? silence_after silence_solves
+        silence_message?""",
+    "Token": "id=token_id principal kind created_at expires_at revoked",
+    "Reply": "name text",
+    "Setting": "name value default=default_value description",
+    "DirectoryChange": "number at by role origin? subject name? removed fields",
+    "FieldChange": "name before? after?",
+
+    "StatusResponse": """cluster_id node_id version uptime_ms coordinator? incarnation shard_count directory_version
+        stage=@restoreStage.name log_bytes clock_step problems nodes groups""",
+    "NodeStatus": "node_id address peer_address alive drained",
+    "NodeStatus.versions": "node_id version_known alive",
+    "GroupStatus": "group leader? term commit_index applied_index checkpoint_index time next_due_at cases_by_status voters learners held",
+    "Problem": "kind? subject? node? summary=@headline.english reason",
+    "Night": "number boundary shards_done finished erase_after_years?",
+    "NodeProgressResponse": "alive done waits_for_third replacing? groups",
+    "GroupProgress": "group role wanted lag caught_up",
+    "BackupStatus": """target=@target?.location? encrypted keep_ms=keep restorable_from restorable_until problems gap_from gap_until
+        damaged_before verified_at drill_running=@isDrilling drill_cases=drill.cases drill_problem=drill.problem?""",
+    "BackupProblem": "node_id=@node.rawValue reason",
+}
+
+
+def value(message, key, path):
+    """The Swift expression for the field at `path`."""
+    if path.startswith("@"):
+        return path[1:]
+    names = []
+    for name in path.split("."):
+        field = next((f for f in message.fields if f.described.name == name), None) or sys.exit(f"{message.swift}: has no field {name}")
+        names.append(field.name)
+        message = field.target
+    expression = ".".join(names)
+    if field.described.type == PB.TYPE_INT64 and not key.endswith("_ms"):
+        return f"Times.json({expression})"
+    return expression + ".label" * (field.described.type == PB.TYPE_ENUM)
+
+
+def extension(name, keys):
+    name, _, form = name.partition(".")
+    message, members = TYPES[f".casecluster.v1.{name}"], []
+    for item in keys.split():
+        key, _, path = item.removesuffix("?").partition("=")
+        expression = value(message, key, path or key)
+        members.append(f'"{key}": ' + (f"JSONValue.optional({expression})" if item.endswith("?") else expression))
+    head = f"extension {message.swift}{'' if form else ': JSONConvertible'} {{"
+    return block(head, block(f"var {form or 'json'}: JSONValue {{", listed("[", members, "]")))
+
+
+write([(generated("casectl", "JSON"), source("casecluster/v1", ["CaseClient"], [extension(*row) for row in KEYS.items()]))])

@@ -1,0 +1,609 @@
+// Written by Protocol/generate from casecluster/v1. Do not edit.
+
+import CaseClient
+
+extension Case {
+    var whole: JSONValue {
+        [
+            "id": id,
+            "version": version,
+            "status": status.label,
+            "title": title,
+            "requester": requester,
+            "answers_to": JSONValue.optional(answersTo),
+            "copies": copies,
+            "channel": channel.label,
+            "channel_info": channelInfo,
+            "created_at": Times.json(createdAt),
+            "updated_at": Times.json(updatedAt),
+            "owner": JSONValue.optional(owner),
+            "queue": JSONValue.optional(queue),
+            "team": JSONValue.optional(team),
+            "priority": priority.label,
+            "tags": tags,
+            "fields": fieldsByName,
+            "links": links,
+            "escalation": escalation,
+            "help_calls": helpCalls,
+            "parked_reason": JSONValue.optional(parkedReason),
+            "external_wait": externalWait,
+            "resolved_at": Times.json(resolvedAt),
+            "due_at": Times.json(dueAt),
+            "silence_solves": silenceSolves,
+            "no_answer": noAnswer,
+            "answer_due": Times.json(answerDue),
+            "solution_due": Times.json(solutionDue),
+            "closed_at": Times.json(closedAt),
+            "archived_at": Times.json(archivedAt),
+            "reopen_count": reopenCount,
+            "survey": survey,
+            "review": review,
+            "senders": senders,
+            "unread": unread,
+            "entry_count": entryCount,
+            "first_response_at": Times.json(firstResponseAt),
+            "deliveries": deliveries,
+            "draft": draft,
+            "actions": actions
+        ]
+    }
+}
+
+extension Case {
+    var outline: JSONValue {
+        [
+            "id": id,
+            "is_outline": isOutline,
+            "title": title,
+            "requester": requester,
+            "created_at": Times.json(createdAt),
+            "closed_at": Times.json(closedAt)
+        ]
+    }
+}
+
+extension Requester: JSONConvertible {
+    var json: JSONValue {
+        [
+            "principal": JSONValue.optional(principal),
+            "name": JSONValue.optional(name),
+            "address": JSONValue.optional(address),
+            "phone": JSONValue.optional(phone)
+        ]
+    }
+}
+
+extension NamedValue: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "value": value
+        ]
+    }
+}
+
+extension CaseLink: JSONConvertible {
+    var json: JSONValue {
+        [
+            "kind": kind.label,
+            "id": caseID
+        ]
+    }
+}
+
+extension Escalation: JSONConvertible {
+    var json: JSONValue {
+        [
+            "by": by,
+            "reason": reason,
+            "target": target.text
+        ]
+    }
+}
+
+extension SupervisorAlert: JSONConvertible {
+    var json: JSONValue {
+        [
+            "reason": reason.label,
+            "since": Times.json(since)
+        ]
+    }
+}
+
+extension ExternalWait: JSONConvertible {
+    var json: JSONValue {
+        [
+            "party": party,
+            "reason": reason
+        ]
+    }
+}
+
+extension Survey: JSONConvertible {
+    var json: JSONValue {
+        [
+            "rating": rating,
+            "text": text
+        ]
+    }
+}
+
+extension Review: JSONConvertible {
+    var json: JSONValue {
+        [
+            "mark": mark,
+            "remarks": remarks
+        ]
+    }
+}
+
+extension Sender: JSONConvertible {
+    var json: JSONValue {
+        [
+            "address": address,
+            "kind": kind.label
+        ]
+    }
+}
+
+extension PendingDelivery: JSONConvertible {
+    var json: JSONValue {
+        [
+            "case_id": caseID,
+            "entry": number,
+            "copy": copy,
+            "since": Times.json(since),
+            "tries": tries,
+            "next_at": Times.json(nextAt),
+            "problem": JSONValue.optional(problem)
+        ]
+    }
+}
+
+extension Draft: JSONConvertible {
+    var json: JSONValue {
+        [
+            "text": text,
+            "by": by,
+            "at": Times.json(at)
+        ]
+    }
+}
+
+extension CaseEntry: JSONConvertible {
+    var json: JSONValue {
+        [
+            "number": number,
+            "version": version,
+            "kind": kind.label,
+            "at": Times.json(at),
+            "actor": JSONValue.optional(actor),
+            "role": JSONValue.optional(role.label),
+            "link_sent_to": JSONValue.optional(linkSentTo),
+            "action": JSONValue.optional(action),
+            "staff_only": staffOnly,
+            "text": text,
+            "field": JSONValue.optional(field),
+            "from": JSONValue.optional(from),
+            "to": JSONValue.optional(to),
+            "attachments": attachments,
+            "interaction": interaction,
+            "has_raw": hasRaw
+        ]
+    }
+}
+
+extension Attachment: JSONConvertible {
+    var json: JSONValue {
+        [
+            "file_name": fileName,
+            "media_type": mediaType,
+            "bytes": byteCount,
+            "sha256": sha256.description
+        ]
+    }
+}
+
+extension Receipt: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": caseID,
+            "version": version,
+            "status": status.label,
+            "owner": JSONValue.optional(owner),
+            "at": Times.json(at),
+            "key": JSONValue.optional(idempotencyKey)
+        ]
+    }
+}
+
+extension WatchEvent: JSONConvertible {
+    var json: JSONValue {
+        [
+            "token": resumeToken,
+            "id": caseID,
+            "version": version,
+            "at": Times.json(at),
+            "action": JSONValue.optional(action),
+            "status": JSONValue.optional(status.label),
+            "owner": JSONValue.optional(owner),
+            "actor": JSONValue.optional(actor),
+            "gone": gone
+        ]
+    }
+}
+
+extension Statistics: JSONConvertible {
+    var json: JSONValue {
+        [
+            "created": created,
+            "resolved": resolved,
+            "closed": closed,
+            "reopened": reopened,
+            "thanks": thanks,
+            "solved_at_once": solvedAtOnce,
+            "surveys": surveys,
+            "ratings": ratings,
+            "promised": promised,
+            "in_time": inTime,
+            "waiting": waiting,
+            "open": open,
+            "pending": pending,
+            "first_answers": firstAnswer.count,
+            "first_answer_average_ms": firstAnswer.averageMs,
+            "first_answer_median_ms": firstAnswer.medianMs,
+            "first_answer_p90_ms": firstAnswer.p90Ms,
+            "solution_average_ms": solution.averageMs,
+            "solution_median_ms": solution.medianMs,
+            "solution_p90_ms": solution.p90Ms
+        ]
+    }
+}
+
+extension BoardResponse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "agents": agents,
+            "waiting": lines
+        ]
+    }
+}
+
+extension BoardAgent: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "presence": presence.label,
+            "in_hand": inHand,
+            "maximum": maximum
+        ]
+    }
+}
+
+extension BoardLine: JSONConvertible {
+    var json: JSONValue {
+        [
+            "queue": queue,
+            "team": JSONValue.optional(team),
+            "count": waiting,
+            "oldest_at": Times.json(oldestAt),
+            "obstacle": JSONValue.optional(obstacleText)
+        ]
+    }
+}
+
+extension SubmitResponse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": caseID,
+            "outcome": outcome.label,
+            "duplicate": duplicate,
+            "key": externalKey,
+            "status": status.label
+        ]
+    }
+}
+
+extension RefusedMail: JSONConvertible {
+    var json: JSONValue {
+        [
+            "at": Times.json(at),
+            "from": JSONValue.optional(from),
+            "reason": reason
+        ]
+    }
+}
+
+extension Mailbox: JSONConvertible {
+    var json: JSONValue {
+        [
+            "address": address,
+            "queue": queue,
+            "imap": imap,
+            "smtp": smtp,
+            "user": user,
+            "provider": JSONValue.optional(provider),
+            "connected_at": Times.json(connectedAt),
+            "takes_tags": takesTags,
+            "smtp_user": JSONValue.optional(smtpUser),
+            "uses_relay": usesRelay,
+            "imports": importState,
+            "inbox": inbox,
+            "problem": JSONValue.optional(problem)
+        ]
+    }
+}
+
+extension InboxCounts: JSONConvertible {
+    var json: JSONValue {
+        [
+            "all": all,
+            "unread": unread,
+            "today": today
+        ]
+    }
+}
+
+extension TestStep: JSONConvertible {
+    var json: JSONValue {
+        [
+            "step": name,
+            "milliseconds": milliseconds
+        ]
+    }
+}
+
+extension Principal: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "role": role.label,
+            "presence": JSONValue.optional(presence.label),
+            "takes_cases": takesCases,
+            "display_name": JSONValue.optional(displayName),
+            "teams": teams,
+            "queues": queues,
+            "addresses": addresses,
+            "phones": phones,
+            "maximum": JSONValue.optional(maximum),
+            "skills": skills
+        ]
+    }
+}
+
+extension Team: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "display_name": JSONValue.optional(displayName)
+        ]
+    }
+}
+
+extension Queue: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "team": team,
+            "display_name": JSONValue.optional(displayName),
+            "addresses": addresses,
+            "comment_pends": commentPends,
+            "acknowledges": acknowledges,
+            "signature": JSONValue.optional(signature),
+            "skills": skills,
+            "offer_time": offerTime,
+            "ai_first": aiFirst,
+            "ai_sends_unseen": aiSendsUnseen,
+            "service_levels": serviceLevels,
+            "hours": JSONValue.optional(hours),
+            "holidays": holidays,
+            "zone": JSONValue.optional(zone),
+            "calls_for_help": callsForHelp,
+            "helpers": helpers,
+            "absent_time": absentTime,
+            "remind_after": remindAfter,
+            "reminder": JSONValue.optional(reminder),
+            "silence_after": silenceAfter,
+            "silence_solves": silenceSolves,
+            "silence_message": JSONValue.optional(silenceMessage)
+        ]
+    }
+}
+
+extension Token: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": tokenID,
+            "principal": principal,
+            "kind": kind.label,
+            "created_at": Times.json(createdAt),
+            "expires_at": Times.json(expiresAt),
+            "revoked": revoked
+        ]
+    }
+}
+
+extension SavedReply: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "text": text
+        ]
+    }
+}
+
+extension Setting: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "value": value,
+            "default": defaultValue,
+            "description": description
+        ]
+    }
+}
+
+extension DirectoryChange: JSONConvertible {
+    var json: JSONValue {
+        [
+            "number": number,
+            "at": Times.json(at),
+            "by": by,
+            "role": role.label,
+            "origin": JSONValue.optional(origin),
+            "subject": subject,
+            "name": JSONValue.optional(name),
+            "removed": removed,
+            "fields": fields
+        ]
+    }
+}
+
+extension FieldChange: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "before": JSONValue.optional(before),
+            "after": JSONValue.optional(after)
+        ]
+    }
+}
+
+extension StatusResponse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "cluster_id": clusterID,
+            "node_id": nodeID,
+            "version": version,
+            "uptime_ms": uptimeMs,
+            "coordinator": JSONValue.optional(coordinator),
+            "incarnation": incarnation,
+            "shard_count": shardCount,
+            "directory_version": directoryVersion,
+            "stage": restoreStage.name,
+            "log_bytes": logBytes,
+            "clock_step": clockStep,
+            "problems": problems,
+            "nodes": nodes,
+            "groups": groups
+        ]
+    }
+}
+
+extension NodeStatus: JSONConvertible {
+    var json: JSONValue {
+        [
+            "node_id": nodeID,
+            "address": address,
+            "peer_address": peerAddress,
+            "alive": alive,
+            "drained": drained
+        ]
+    }
+}
+
+extension NodeStatus {
+    var versions: JSONValue {
+        [
+            "node_id": nodeID,
+            "version_known": versionKnown,
+            "alive": alive
+        ]
+    }
+}
+
+extension GroupStatus: JSONConvertible {
+    var json: JSONValue {
+        [
+            "group": group,
+            "leader": JSONValue.optional(leader),
+            "term": term,
+            "commit_index": commitIndex,
+            "applied_index": appliedIndex,
+            "checkpoint_index": checkpointIndex,
+            "time": Times.json(time),
+            "next_due_at": Times.json(nextDueAt),
+            "cases_by_status": casesByStatus,
+            "voters": voters,
+            "learners": learners,
+            "held": held
+        ]
+    }
+}
+
+extension Problem: JSONConvertible {
+    var json: JSONValue {
+        [
+            "kind": JSONValue.optional(kind.label),
+            "subject": JSONValue.optional(subject),
+            "node": JSONValue.optional(node),
+            "summary": headline.english,
+            "reason": reason
+        ]
+    }
+}
+
+extension Night: JSONConvertible {
+    var json: JSONValue {
+        [
+            "number": number,
+            "boundary": Times.json(boundary),
+            "shards_done": shardsDone,
+            "finished": finished,
+            "erase_after_years": JSONValue.optional(eraseAfterYears)
+        ]
+    }
+}
+
+extension NodeProgressResponse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "alive": alive,
+            "done": done,
+            "waits_for_third": waitsForThird,
+            "replacing": JSONValue.optional(replacing),
+            "groups": groups
+        ]
+    }
+}
+
+extension GroupProgress: JSONConvertible {
+    var json: JSONValue {
+        [
+            "group": group,
+            "role": role.label,
+            "wanted": wanted.label,
+            "lag": lag,
+            "caught_up": caughtUp
+        ]
+    }
+}
+
+extension BackupStatus: JSONConvertible {
+    var json: JSONValue {
+        [
+            "target": JSONValue.optional(target?.location),
+            "encrypted": encrypted,
+            "keep_ms": keep,
+            "restorable_from": Times.json(restorableFrom),
+            "restorable_until": Times.json(restorableUntil),
+            "problems": problems,
+            "gap_from": Times.json(gapFrom),
+            "gap_until": Times.json(gapUntil),
+            "damaged_before": Times.json(damagedBefore),
+            "verified_at": Times.json(verifiedAt),
+            "drill_running": isDrilling,
+            "drill_cases": drill.cases,
+            "drill_problem": JSONValue.optional(drill.problem)
+        ]
+    }
+}
+
+extension BackupProblem: JSONConvertible {
+    var json: JSONValue {
+        [
+            "node_id": node.rawValue,
+            "reason": reason
+        ]
+    }
+}
