@@ -237,11 +237,11 @@ enum Directory {
     @Test func secretFilesAreReadableOnlyByTheirOwner() throws {
         try Directory.with { directory in
             let path = "\(directory)/token"
-            try Files.writeSecret("secret\n", to: path)
+            try Files.create(path, with: "secret\n")
             #expect(try GlobalOptions.read(path) == "secret")
             let attributes = try FileManager.default.attributesOfItem(atPath: path)
             #expect((attributes[.posixPermissions] as? NSNumber)?.intValue == 0o600)
-            #expect(throws: Failure.self) { try Files.writeSecret("other", to: path) }
+            #expect(throws: Failure.self) { try Files.create(path, with: "other") }
         }
     }
 }
