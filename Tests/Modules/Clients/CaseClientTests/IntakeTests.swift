@@ -238,7 +238,7 @@ enum Directory {
         try Directory.with { directory in
             let path = "\(directory)/token"
             try Files.create(path, with: "secret\n")
-            #expect(try GlobalOptions.read(path) == "secret")
+            #expect(try Files.token(in: path) == "secret")
             let attributes = try FileManager.default.attributesOfItem(atPath: path)
             #expect((attributes[.posixPermissions] as? NSNumber)?.intValue == 0o600)
             #expect(throws: Failure.self) { try Files.create(path, with: "other") }
