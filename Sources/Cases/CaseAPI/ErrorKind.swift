@@ -49,7 +49,7 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case diskFull = "disk-full"
     case feedTooOld = "feed-too-old"
     case keyReused = "key-reused"
-    case noRoomForFiles = "no-room-for-files"
+    case attachmentCapacityExceeded = "no-room-for-files"
     case notLeader = "not-leader"
     case outcomeUnknown = "outcome-unknown"
     case overloaded

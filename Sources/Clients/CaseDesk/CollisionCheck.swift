@@ -20,27 +20,28 @@ struct CollisionCheck {
     init(_ form: FormValues, for action: String, by writer: String) {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
-        isWritten = action == "thanks" || Move.named(action)?.fields.isEmpty != true
+        isWritten = action == "thanks" || ActionButton.named(action)?.fields.isEmpty != true
         self.writer = writer
     }
 
     func contains(_ entry: CaseEntry) -> Bool {
         guard entry.version > begun, entry.actor != writer else { return false }
-        let isMove = [.status, .assignment].contains(entry.kind) && entry.to != writer
+        let isTransition = [.status, .assignment].contains(entry.kind) && entry.to != writer
         switch entry.role {
         case .agent, .supervisor, .aiAgent:
             // The user must see a change of requester before submitting. Otherwise their reply
             // could go to the wrong customer.
             let isExchange = entry.kind == .field && entry.field == "requester"
-            return isMove || isExchange || (isWritten && [.comment, .note].contains(entry.kind))
+            return isTransition || isExchange
+                || (isWritten && [.comment, .note].contains(entry.kind))
         case .requester:
-            return entry.version > seen && (isMove || (isWritten && entry.kind == .comment))
+            return entry.version > seen && (isTransition || (isWritten && entry.kind == .comment))
         // Show new mail from a third party before the user's text is submitted. Skip the help
         // desk's automatic acknowledgements, whose `from` is empty.
         case .intake:
             return entry.version > seen && isWritten && entry.kind == .comment
                 && !entry.from.isEmpty
-        case .system: return entry.kind == .assignment && !entry.to.isEmpty && isMove
+        case .system: return entry.kind == .assignment && !entry.to.isEmpty && isTransition
         default: return false
         }
     }
@@ -63,7 +64,7 @@ extension Desk {
         on caseID: String,
         _ form: FormValues
     ) async throws {
-        let news = CollisionCheck(form, for: name, by: session.me.name)
+        let collision = CollisionCheck(form, for: name, by: session.me.name)
         // An internal note cannot conflict with other replies, so skip the version check.
         var version = name == "note" ? nil : UInt64(form["version"])
         var key = form["key"]
@@ -83,7 +84,8 @@ extension Desk {
                 else { throw error }
                 let record = try await client.get(caseID, options: options)
                 let entries = try await entries(of: record)
-                guard !entries.contains(where: { $0.version <= now && news.contains($0) }) else {
+                guard !entries.contains(where: { $0.version <= now && collision.contains($0) })
+                else {
                     throw error
                 }
                 changes += 1

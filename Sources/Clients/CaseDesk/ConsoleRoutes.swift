@@ -114,9 +114,9 @@ struct ConsoleRoutes: Sendable {
             }
         }
         page(router, "my") { session, request, _ in
-            let place = request.uri.queryParameters["from"].map(String.init) ?? ""
+            let cursor = request.uri.queryParameters["from"].map(String.init) ?? ""
             return html(
-                try await CustomerDesk(client: client, session: session).list(from: place)
+                try await CustomerDesk(client: client, session: session).list(from: cursor)
             )
         }
         page(router, "my/:case") { session, _, context in
@@ -136,7 +136,7 @@ struct ConsoleRoutes: Sendable {
             do {
                 return html(try await desk.change(what, form, at: host))
             } catch let error as CaseClientError where Self.isForms(error) {
-                return html(try await desk.page(fault: error), status: Self.status(of: error))
+                return html(try await desk.page(failure: error), status: Self.status(of: error))
             }
         }
         page(router, "backup") { session, _, _ in
@@ -387,7 +387,7 @@ struct ConsoleRoutes: Sendable {
             let isGone =
                 name == "transfer-to-queue"
                 ? try await desk.actions(on: caseID)?.contains("take-back") != true
-                : Move.named(name)?.leavesDesk == true
+                : ActionButton.named(name)?.leavesDesk == true
             return .redirect(to: "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")")
         } catch let error as CaseClientError {
             // Treat an update that changes nothing as successful.
@@ -400,7 +400,7 @@ struct ConsoleRoutes: Sendable {
                 content: try await desk.load(view, caseID),
                 client: client
             )
-            page.fault = DeskPage.Fault(error: error, action: name, form: form)
+            page.rejection = DeskPage.RejectedForm(error: error, action: name, form: form)
             return html(page.html, status: Self.status(of: error))
         }
     }

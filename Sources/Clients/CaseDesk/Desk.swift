@@ -215,19 +215,19 @@ struct Desk: Sendable {
         }
     }
 
-    /// Loads the data for a web page with one query. `place` is the page token of the case list.
+    /// Loads the data for a web page with one query. `cursor` is the page token of the case list.
     /// `onlyCase` omits the list and the counts.
     func load(
         _ view: DeskView,
         _ caseID: String?,
-        from place: String = "",
+        from cursor: String = "",
         whole: Bool = false,
         onlyCase: Bool = false
     ) async throws -> Content {
         let counted: [DeskView] = session.me.role == .supervisor ? [.mine, .help] : [.mine]
         let query = DeskRequest.with {
             if !onlyCase {
-                ($0.lists, $0.counts) = (lists(of: view, from: place), counted.map(\.query))
+                ($0.lists, $0.counts) = (lists(of: view, from: cursor), counted.map(\.query))
             }
             // Load the principals only when needed. In a large contact centre, that list is bigger
             // than all other data on the page.
@@ -243,7 +243,7 @@ struct Desk: Sendable {
         return Content(
             view: view,
             isOnlyCase: onlyCase,
-            isFirstPage: place.isEmpty,
+            isFirstPage: cursor.isEmpty,
             counts: counts,
             queues: page.queues?.queues.filter { counts[.queue($0.name)] != nil } ?? [],
             allQueues: page.queues?.queues ?? [],
@@ -257,12 +257,12 @@ struct Desk: Sendable {
 
     /// Returns the filters that select a view's cases. "My cases" also includes ended cases that
     /// have an unread customer comment.
-    private func lists(of view: DeskView, from place: String) -> [ListRequest] {
+    private func lists(of view: DeskView, from cursor: String) -> [ListRequest] {
         let list = view.query.with {
             $0.pageSize = view.order == .stage ? Self.ownRows : Self.listRows
-            $0.pageToken = place
+            $0.pageToken = cursor
         }
-        guard view == .mine, place.isEmpty else { return [list] }
+        guard view == .mine, cursor.isEmpty else { return [list] }
         let unread = list.with {
             ($0.statuses, $0.unread, $0.pageSize) = ([.closed, .archived], true, Self.listRows)
         }

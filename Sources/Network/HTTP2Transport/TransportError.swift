@@ -42,12 +42,12 @@ package enum TransportError: Error, Equatable, Sendable {
 extension TransportError {
     /// A fixed label for the kind of peer misbehaviour that ended the connection, or nil for other
     /// errors.
-    package var peersFault: String? {
+    package var peerViolation: String? {
         switch self {
         case .protocolViolation: "protocol violation"
         case .abusive(let what): what
-        case .handshakeTimeout: "no handshake in time"
-        case .writeStalled: "reads nothing"
+        case .handshakeTimeout: "handshake timeout"
+        case .writeStalled: "write stalled"
         default: nil
         }
     }

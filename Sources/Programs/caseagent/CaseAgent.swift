@@ -82,7 +82,7 @@ struct CaseAgent: AsyncParsableCommand {
             throw ValidationError("--silence: '\(self.silence)' is not a time: write 12h or 3d")
         }
         let known = try Texts(folder: texts)
-        let token = try Fault.reading(tokenFile)
+        let token = try AgentError.reading(tokenFile)
             .filter { !$0.isWhitespace }
         let standard = "casenode-data/tls/ca.pem"
         let ca = ca ?? (FileManager.default.fileExists(atPath: standard) ? standard : nil)
@@ -102,7 +102,7 @@ struct CaseAgent: AsyncParsableCommand {
             )
         }
         for path in model == nil ? known.withoutWords : [] {
-            Worker.say("\(path) is never suggested: its first line needs two words of four letters")
+            Worker.log("\(path) is never suggested: its first line needs two words of four letters")
         }
         let worker = Worker(client: client, texts: known, model: model, silence: silence)
         do {
@@ -118,7 +118,7 @@ struct CaseAgent: AsyncParsableCommand {
             guard work.isCancelled else { return try result.get() }
             try await worker.end()
         } catch let error as CaseClientError {
-            Worker.say("\(error)")
+            Worker.log("\(error)")
             throw ExitCode(1)
         }
     }

@@ -66,16 +66,16 @@ struct LanguageModel {
         let text = try Self.text(in: bytes)
         if text.uppercased().contains(Self.handOver) { return .person(Texts.noAnswer) }
         guard text.contains(where: { !$0.isWhitespace }), text.utf8.count <= Texts.bytesMax else {
-            throw Fault("its answer is empty, or longer than \(Texts.bytesMax) bytes")
+            throw AgentError("its answer is empty, or longer than \(Texts.bytesMax) bytes")
         }
         return .text(text)
     }
 
-    private static func text(in bytes: [UInt8]) throws(Fault) -> String {
+    private static func text(in bytes: [UInt8]) throws(AgentError) -> String {
         do {
             let answer = try JSONDecoder().decode(Answered.self, from: Data(bytes))
             return answer.choices.first?.message.content ?? ""
-        } catch { throw Fault("its answer can't be read") }
+        } catch { throw AgentError("its answer can't be read") }
     }
 
     private func post(_ body: [UInt8]) throws -> [UInt8] {
@@ -85,7 +85,7 @@ struct LanguageModel {
         var headers = ["content-type: application/json"]
         if !key.isEmpty { headers.append("authorization: Bearer \(key)") }
         let reply = Curl.request(handle, headers: headers, body: body, bytesMax: Self.bytesMax)
-        guard reply.code == CURLE_OK else { throw Fault(Curl.reason(reply.code)) }
+        guard reply.code == CURLE_OK else { throw AgentError(Curl.reason(reply.code)) }
         return reply.body
     }
 }

@@ -1,16 +1,16 @@
 import FoundationEssentials
 
 /// An error with a human-readable description.
-struct Fault: Error, CustomStringConvertible {
+struct AgentError: Error, CustomStringConvertible {
     let description: String
 
     init(_ description: String) { self.description = description }
 
     /// Reads a whole UTF-8 text file.
-    static func reading(_ path: String) throws(Fault) -> String {
+    static func reading(_ path: String) throws(AgentError) -> String {
         do {
             return try String(contentsOfFile: path, encoding: .utf8)
-        } catch { throw Fault("\(path) can't be read as a text") }
+        } catch { throw AgentError("\(path) can't be read as a text") }
     }
 }
 
@@ -30,7 +30,7 @@ struct Texts {
     /// to match.
     private static let wordsMin = 2
     /// The minimum length of a word that counts for matching.
-    private static let letters = 4
+    private static let wordLengthMin = 4
 
     private let texts: [Text]
 
@@ -44,24 +44,24 @@ struct Texts {
         let names: [String]
         do {
             names = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
-        } catch { throw Fault("--texts: there is no folder \(folder) that can be read") }
+        } catch { throw AgentError("--texts: there is no folder \(folder) that can be read") }
         texts = try names.filter { !$0.hasPrefix(".") }.map { name in
             let path = "\(folder)/\(name)"
-            let text = try Fault.reading(path)
+            let text = try AgentError.reading(path)
             let lines = text.split(separator: "\n", maxSplits: 1, omittingEmptySubsequences: false)
             let answer = lines.dropFirst().first?.drop(while: \.isWhitespace)
                 .reversed().drop(while: \.isWhitespace).reversed()
             guard let about = lines.first, about.contains(where: { !$0.isWhitespace }),
                 let answer, !answer.isEmpty
             else {
-                throw Fault("\(path): needs a line of words, and an answer below it")
+                throw AgentError("\(path): needs a line of words, and an answer below it")
             }
             guard text.utf8.count <= Self.bytesMax else {
-                throw Fault("\(path): has more than \(Self.bytesMax) bytes")
+                throw AgentError("\(path): has more than \(Self.bytesMax) bytes")
             }
             return Text(path: path, words: Self.words(in: String(about)), answer: String(answer))
         }
-        guard !texts.isEmpty else { throw Fault("\(folder): there is no text in it") }
+        guard !texts.isEmpty else { throw AgentError("\(folder): there is no text in it") }
     }
 
     /// Returns the prepared reply that shares the most keywords with the question, or nil if there
@@ -85,7 +85,7 @@ struct Texts {
     private static func words(in text: String) -> Set<String> {
         var words: Set<String> = []
         for word in text.lowercased().split(whereSeparator: { !$0.isLetter && !$0.isNumber }) {
-            let isLong = word.count >= letters || word.contains { $0.isNumber }
+            let isLong = word.count >= wordLengthMin || word.contains { $0.isNumber }
             if isLong, !common.contains(word) { words.insert(String(word)) }
         }
         return words

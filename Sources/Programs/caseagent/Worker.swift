@@ -10,13 +10,13 @@ import Primitives
 /// send.
 struct Worker {
     /// How long the agent tries to reconnect after losing its connection.
-    private static let patience = Duration.seconds(3_600)
+    private static let reconnectTimeout = Duration.seconds(3_600)
     /// The interval between checks for customers who have not replied.
-    private static let silenceLook = Duration.seconds(600)
+    private static let noReplyPollInterval = Duration.seconds(600)
     /// The maximum number of attempts to save a draft while other users are changing the case.
     private static let triesMax = 10
     /// The actions after which a case may need a new suggested reply.
-    private static let news: Set<String> = [
+    private static let relevantActions: Set<String> = [
         "create", "comment", "reject-solution", "transfer-to-queue",
     ]
 
@@ -26,7 +26,7 @@ struct Worker {
     let silence: TimeSpan
 
     /// Prints a line and flushes it, so that it appears immediately even in a file or a pipe.
-    static func say(_ line: String) {
+    static func log(_ line: String) {
         print(line)
         fflush(nil)
     }
@@ -35,28 +35,28 @@ struct Worker {
     func run() async throws {
         let me = try await client.me()
         guard me.role == .aiAgent else {
-            throw Fault("\(me.name) is not an AI agent: use an AI agent's token")
+            throw AgentError("\(me.name) is not an AI agent: use an AI agent's token")
         }
-        var changes = try client.watch(patience: Self.patience, includesHeartbeats: true)
+        var changes = try client.watch(patience: Self.reconnectTimeout, includesHeartbeats: true)
             .makeAsyncIterator()
         // Wait for the first event, which proves that the change stream is open, before listing
         // cases. Otherwise a change made between the listing and the start of the stream would be
         // missed.
         _ = try await changes.next()
         try await client.setPresence(.available)
-        Self.say("\(me.name) serves \(me.queues.joined(separator: ", ")) with \(texts.count) texts")
+        Self.log("\(me.name) serves \(me.queues.joined(separator: ", ")) with \(texts.count) texts")
         let unanswered = ListRequest.with {
             $0.statuses = [.new, .assigned, .open]
             $0.order = .created
         }
         for try await record in client.cases(unanswered) { try await work(on: record.id, me) }
-        var nextLook = ContinuousClock.now
+        var nextPoll = ContinuousClock.now
         while let event = try await changes.next() {
             if event.heartbeat {
-                guard nextLook <= .now else { continue }
-                try await handOverTheSilent(me)
-                nextLook = .now + min(Self.silenceLook, .milliseconds(silence.milliseconds))
-            } else if !event.gone, Self.news.contains(event.action) {
+                guard nextPoll <= .now else { continue }
+                try await handOverUnanswered(me)
+                nextPoll = .now + min(Self.noReplyPollInterval, .milliseconds(silence.milliseconds))
+            } else if !event.gone, Self.relevantActions.contains(event.action) {
                 try await work(on: event.caseID, me)
             }
         }
@@ -97,7 +97,7 @@ struct Worker {
             case .person(let reason):
                 // `escalate` is not available if the case has an owner or was already escalated.
                 guard record.actions.contains("escalate") else {
-                    return Self.say("\(id): no draft: \(reason)")
+                    return Self.log("\(id): no draft: \(reason)")
                 }
                 try await handOver(record, because: reason)
             }
@@ -109,7 +109,7 @@ struct Worker {
     private func unlessRefused(_ id: String, _ work: () async throws -> Void) async throws {
         do { try await work() } catch let error as CaseClientError
             where error.refused || error.code == .notFound
-        { Self.say("\(id): left alone: \(error.message)") }
+        { Self.log("\(id): left alone: \(error.message)") }
     }
 
     /// Handles a case that this AI agent already owns. This is needed if the customer wrote again,
@@ -139,7 +139,7 @@ struct Worker {
         try await whole {
             do {
                 try await client.execute(.requestInfo(answer), on: record.id)
-                Self.say("\(record.id): answered")
+                Self.log("\(record.id): answered")
             } catch let error as CaseClientError where error.code == .invalidArgument {
                 let taken = try await client.get(record.id)
                 try await handOver(taken, because: "The answer was refused: \(error.message)")
@@ -153,7 +153,7 @@ struct Worker {
         for _ in 0..<Self.triesMax {
             do {
                 try await client.execute(.draft(answer), on: record.id, expecting: record.version)
-                return Self.say("\(record.id): draft written")
+                return Self.log("\(record.id): draft written")
             } catch {
                 guard error.kind == "stale-version" else { throw error }
             }
@@ -184,7 +184,7 @@ struct Worker {
                 expecting: record.version
             )
         }
-        Self.say("\(record.id): handed over: \(reason)")
+        Self.log("\(record.id): handed over: \(reason)")
     }
 
     /// Runs `work` to completion even if the task is cancelled. At shutdown, the AI agent passes
@@ -193,7 +193,7 @@ struct Worker {
         try await Task(operation: work).value
     }
 
-    private func handOverTheSilent(_ me: Principal) async throws {
+    private func handOverUnanswered(_ me: Principal) async throws {
         let now = Int64(Date().timeIntervalSince1970 * 1_000)
         let pending = ListRequest.with {
             $0.owner = me.name

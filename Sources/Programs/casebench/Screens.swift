@@ -9,7 +9,7 @@ import Synchronization
 /// found in the stream without parsing the surrounding HTML.
 final class Screens: Sendable {
     /// How long to wait for a change to reach all browsers.
-    static let patience = TimeAmount.seconds(10)
+    static let timeout = TimeAmount.seconds(10)
 
     struct Change: Sendable {
         let caller: Int
@@ -71,7 +71,7 @@ final class Screens: Sendable {
                 arrived: arrived
             )
         }
-        group.any().scheduleTask(in: Self.patience) { arrived.finish() }
+        group.any().scheduleTask(in: Self.timeout) { arrived.finish() }
         return Change(caller: caller, arrivals: arrivals)
     }
 
@@ -109,19 +109,19 @@ private final class Browser: ChannelInboundHandler {
     private enum Phase { case signingIn, opening, listening }
 
     /// The parser's position within a `~<caller>.<number>.` marker.
-    private enum Place { case outside, caller, number }
+    private enum ParserState { case outside, caller, number }
 
     private let token: String
     private let isOpen: EventLoopPromise<Void>
     private let found: (_ caller: Int, _ number: Int) -> Void
     private var phase = Phase.signingIn
     private var answer = ""
-    private var place = Place.outside
+    private var parserState = ParserState.outside
     private var caller = 0
     private var number = 0
     /// Each benchmark worker (caller) numbers its changes. This holds the last number seen per
     /// worker, so that a change delivered twice is counted once.
-    private var heard: [Int: Int] = [:]
+    private var received: [Int: Int] = [:]
 
     init(
         token: String,
@@ -188,20 +188,20 @@ private final class Browser: ChannelInboundHandler {
 
     private func scan(_ bytes: ByteBuffer) {
         for byte in bytes.readableBytesView {
-            switch (place, byte) {
-            case (_, UInt8(ascii: "~")): (place, caller, number) = (.caller, 0, 0)
+            switch (parserState, byte) {
+            case (_, UInt8(ascii: "~")): (parserState, caller, number) = (.caller, 0, 0)
             case (.outside, _): break
             case (.caller, UInt8(ascii: "0")...UInt8(ascii: "9")):
                 caller = caller * 10 + Int(byte - UInt8(ascii: "0"))
-            case (.caller, UInt8(ascii: ".")): place = .number
+            case (.caller, UInt8(ascii: ".")): parserState = .number
             case (.number, UInt8(ascii: "0")...UInt8(ascii: "9")):
                 number = number * 10 + Int(byte - UInt8(ascii: "0"))
             case (.number, UInt8(ascii: ".")):
-                place = .outside
-                guard heard[caller] ?? 0 < number else { break }
-                heard[caller] = number
+                parserState = .outside
+                guard received[caller] ?? 0 < number else { break }
+                received[caller] = number
                 found(caller, number)
-            default: place = .outside
+            default: parserState = .outside
             }
         }
     }

@@ -110,9 +110,9 @@ struct RestoreCommand: AsyncParsableCommand {
     private func restore(_ configuration: NodeConfiguration) throws {
         let time = try time(members: configuration.initialMembers.count)
         // Fail on a mistyped target or key before the data directory is touched.
-        _ = try repository(isPatient: false).manifest()
+        _ = try repository(retriesLonger: false).manifest()
         let report = try Restore(configuration, needsData: false, progress: showProgress).run(
-            from: repository(isPatient: true),
+            from: repository(retriesLonger: true),
             at: time,
             secretKeys: secretKeys,
             replaces: replace,
@@ -130,7 +130,7 @@ struct RestoreCommand: AsyncParsableCommand {
         try report.show(lines, as: output)
     }
 
-    private func repository(isPatient: Bool) throws -> Repository {
+    private func repository(retriesLonger: Bool) throws -> Repository {
         let environment = ProcessInfo.processInfo.environment
         var key = ""
         if let keyFile {
@@ -151,7 +151,7 @@ struct RestoreCommand: AsyncParsableCommand {
             ),
             secret: environment["AWS_SECRET_ACCESS_KEY"] ?? "",
             key: key,
-            isPatient: isPatient
+            retriesLonger: retriesLonger
         )
     }
 

@@ -143,7 +143,7 @@ package struct Restorer: Sendable {
             for start in stride(from: 0, to: day.count, by: BackupLimits.fetchesMax) {
                 guard plans.contains(where: { $0.reached.time < time }) else { return false }
                 try progress("reading the entries of \(day[start].time)")
-                try scratch.requireRoom()
+                try scratch.requireFreeSpace()
                 let segments: [Result<BackupSegment, Damage>] = try day[start...].prefix(
                     BackupLimits.fetchesMax
                 ).map(threads: BackupLimits.fetchesMax) { try repository.attempt($0.path) }
@@ -202,7 +202,7 @@ package struct Restorer: Sendable {
             as: StoreKind(group),
             at: location
         ) { name in
-            try scratch.requireRoom()
+            try scratch.requireFreeSpace()
             return try Damage.inCopy(of: group) {
                 try repository.get("blocks/\(group.rawValue)/\(name)")
             }
@@ -210,7 +210,7 @@ package struct Restorer: Sendable {
         let file = try spool(of: group)
         try Self.replay(group, at: location) { _ in
             guard let length = try file.read(upToCount: MemoryLayout<Int>.size) else { return nil }
-            try scratch.requireRoom()
+            try scratch.requireFreeSpace()
             let run = try EntryRun(
                 decoding: Array(
                     try file.read(

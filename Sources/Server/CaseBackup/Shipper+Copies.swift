@@ -25,7 +25,7 @@ extension Shipper {
         var known = try reusableBlocks(of: group)
         let size =
             try FileManager.default.attributesOfItem(atPath: machine.storePath)[.size] as? UInt64
-        try scratch.requireRoom(for: size ?? 0)
+        try scratch.requireFreeSpace(for: size ?? 0)
 
         // Read a snapshot file, because a reader of the live store would block its checkpoints.
         let location = StoreLocation(directory: scratch.path, name: "copy")

@@ -45,7 +45,7 @@ package final class Node: Service, Sendable {
     /// The address that serves health probes and metrics, or nil if they are not served.
     package let operationsAddress: String?
     /// The table that tracks and limits connections to the web UI.
-    package var deskConnections: ConnectionTable { parts.places.desk }
+    package var deskConnections: ConnectionTable { parts.listenerLimits.desk }
 
     private let parts: NodeAssembly
     private let network: PeerNetwork?
@@ -225,7 +225,7 @@ package final class Node: Service, Sendable {
             metrics: parts.metrics,
             logger: parts.logger
         )
-        factory.hear(features.listeners + [coordinator])
+        factory.setListeners(features.listeners + [coordinator])
         replicaManager.start()
         var router = RPCRouter(refusal: RPCStatus.invalid)
         features.register(in: &router)
@@ -243,7 +243,7 @@ package final class Node: Service, Sendable {
             port: configuration.listenPort,
             tls: try NodeTLS.context(parts)
         )
-        listening.connections = parts.places.calls
+        listening.connections = parts.listenerLimits.calls
         listening.http2.memory = MemoryBudget(bytesMax: Self.connectionBytesMax)
         parts.certificates.add(listening.tls)
         listening.observer = parts.calls
@@ -291,7 +291,7 @@ package final class Node: Service, Sendable {
                     health: operations.health,
                     certificates: parts.certificates,
                     backup: features.backup,
-                    connections: { [server, desk = parts.places.desk] in
+                    connections: { [server, desk = parts.listenerLimits.desk] in
                         server.connections + desk.count
                     },
                     watches: { [features] in features.watchCount },
@@ -325,7 +325,7 @@ package final class Node: Service, Sendable {
             delay: .milliseconds(LogWriter.idleMarkMilliseconds)
         ) { _ in
             log.tick()
-            steps.look()
+            steps.poll()
             guard let behind = clock.changedAlarm() else { return }
             if behind > TimeSpan(milliseconds: 0) {
                 logger.error(

@@ -24,7 +24,7 @@ package final class FileFaults: Sendable {
 
     package func set(_ change: (inout State) -> Void) { state.withLock { change(&$0) } }
 
-    fileprivate func requireRoom(_ path: String) throws(LogError) {
+    fileprivate func requireFreeSpace(_ path: String) throws(LogError) {
         if state.withLock({ $0.isFull }) { throw .diskFull(file: path) }
     }
 
@@ -65,7 +65,7 @@ package struct FaultyFileSystem: LogFileSystem {
     package func list(_ directory: String) throws(LogError) -> [String] { try base.list(directory) }
 
     package func create(_ path: String) throws(LogError) -> any LogFile {
-        try faults.requireRoom(path)
+        try faults.requireFreeSpace(path)
         return FaultyFile(try base.create(path), faults, path)
     }
 
@@ -113,7 +113,7 @@ private final class FaultyFile: LogFile {
     func synchronize() throws(LogError) { try faults.sync(base, path) }
 
     func preallocate(bytes: UInt64) throws(LogError) {
-        try faults.requireRoom(path)
+        try faults.requireFreeSpace(path)
         try base.preallocate(bytes: bytes)
     }
 

@@ -16,7 +16,7 @@ struct LiveUpdates: Sendable {
 
     private let client: CaseClient
     private let connections: WatchConnections
-    private let places = RecentPlaces()
+    private let cursors = RecentCursors()
     private let rows: LiveRows
     /// Lets users share one read of a queue's case count. The count is the same for all users who
     /// can see the queue.
@@ -30,18 +30,18 @@ struct LiveUpdates: Sendable {
 
     func shutdown() async { await connections.shutdown() }
 
-    /// Streams events to one browser until it disconnects. `place` is the ID of its last event, or
+    /// Streams events to one browser until it disconnects. `cursor` is the ID of its last event, or
     /// empty for a new page.
     func follow(
         _ session: Session,
-        after place: String,
+        after cursor: String,
         _ writer: inout any ResponseBodyWriter
     ) async throws {
         let client = try connections.take()
         defer { connections.giveBack(client) }
-        var place = place.isEmpty ? places.start() : place
+        var cursor = cursor.isEmpty ? cursors.start() : cursor
         do {
-            while try await !hasEnded(client, session, after: place, &writer) { place = "" }
+            while try await !hasEnded(client, session, after: cursor, &writer) { cursor = "" }
         } catch let error as CaseClientError where error.kind == "watch-replaced" {
             try await writer.write(ServerEvent("over").bytes)
         }
@@ -53,28 +53,28 @@ struct LiveUpdates: Sendable {
     private func hasEnded(
         _ client: CaseClient,
         _ session: Session,
-        after place: String,
+        after cursor: String,
         _ writer: inout any ResponseBodyWriter
     ) async throws -> Bool {
         let request = WatchRequest.with {
-            $0.resumeToken = place
+            $0.resumeToken = cursor
             $0.gatherMs = Self.gatherMilliseconds
             $0.desk = true
         }
         var changes = try client.watch(request, includesHeartbeats: true, token: session.token)
             .makeAsyncIterator()
-        var hasMissed = place.isEmpty
-        var news: [WatchEvent] = []
+        var hasMissed = cursor.isEmpty
+        var events: [WatchEvent] = []
         var problems: [Problem]?
         do {
             while let event = try await changes.next() {
                 guard event.heartbeat else {
-                    news.append(event)
-                    if news.count > Self.changesMax { return false }
+                    events.append(event)
+                    if events.count > Self.changesMax { return false }
                     continue
                 }
-                places.note(event.resumeToken)
-                var text = try await tell(news, session)
+                cursors.note(event.resumeToken)
+                var text = try await render(events, session)
                 // Only the heartbeats of agents and supervisors carry the problems.
                 if problems != event.problems, [.agent, .supervisor].contains(session.me.role) {
                     problems = event.problems
@@ -82,8 +82,8 @@ struct LiveUpdates: Sendable {
                     text.writeImmutableBuffer(ServerEvent("problems", banner).bytes)
                 }
                 if hasMissed { text.writeImmutableBuffer(ServerEvent("page").bytes) }
-                text.writeImmutableBuffer(ServerEvent(place: event.resumeToken).bytes)
-                (news, hasMissed) = ([], false)
+                text.writeImmutableBuffer(ServerEvent(cursor: event.resumeToken).bytes)
+                (events, hasMissed) = ([], false)
                 try await writer.write(text)
             }
         } catch let error as CaseClientError where error.code == .outOfRange {
@@ -92,19 +92,19 @@ struct LiveUpdates: Sendable {
         return true
     }
 
-    private func tell(_ news: [WatchEvent], _ session: Session) async throws -> ByteBuffer {
-        guard !news.isEmpty else { return ByteBuffer() }
+    private func render(_ events: [WatchEvent], _ session: Session) async throws -> ByteBuffer {
+        guard !events.isEmpty else { return ByteBuffer() }
         // For a customer, reload the whole page instead of updating single rows. This is cheap,
         // because a customer has few cases.
         guard session.me.role != .requester else {
-            return ServerEvent("page", "\(news.last?.caseID ?? "")").bytes
+            return ServerEvent("page", "\(events.last?.caseID ?? "")").bytes
         }
         var text = ByteBuffer()
         var latest: [String: WatchEvent] = [:]
-        for event in news { latest[event.caseID] = event }
+        for event in events { latest[event.caseID] = event }
         let changes = Array(latest.values)
         let reads = changes.map { $0.gone ? nil : rows.read($0, session) }
-        let counted = begin(counting: news, session)
+        let counted = begin(counting: events, session)
         for (event, reading) in zip(changes, reads) {
             let row =
                 event.gone
@@ -112,7 +112,7 @@ struct LiveUpdates: Sendable {
                 : try await rows.row(of: event, reading, session)
             if let row { text.writeImmutableBuffer(row) }
         }
-        for (caseID, why) in alerts(news, session) {
+        for (caseID, why) in alerts(events, session) {
             guard let record = rows.record(caseID) else { continue }
             let markup: HTML = """
                 <li data-case="\(caseID)"><b>\(why)</b><span>\(record.title)</span></li>
@@ -139,10 +139,10 @@ struct LiveUpdates: Sendable {
     /// A user is alerted when a case is assigned to them, needs their help or gets a customer
     /// reply. Agents who pick cases manually are also alerted to new cases. Supervisors who pick
     /// cases manually are also alerted to escalated cases.
-    private func alerts(_ news: [WatchEvent], _ session: Session) -> [String: String] {
+    private func alerts(_ events: [WatchEvent], _ session: Session) -> [String: String] {
         let (me, phrases) = (session.me, session.phrases)
         var found: [String: String] = [:]
-        for event in news where event.actor != me.name && !event.gone {
+        for event in events where event.actor != me.name && !event.gone {
             if event.needsYourHelp, event.before?.needsYourHelp == false {
                 found[event.caseID] = phrases.needsHelp
             } else if event.owner == me.name {
@@ -169,11 +169,11 @@ struct LiveUpdates: Sendable {
 
     /// Starts recounting each of the user's views that a case has entered or left.
     private func begin(
-        counting news: [WatchEvent],
+        counting events: [WatchEvent],
         _ session: Session
     ) -> [(DeskView, Task<UInt64, any Error>)] {
         var moved: Set<DeskView> = []
-        for event in news {
+        for event in events {
             guard let before = event.before else { continue }
             let after = WatchPlace.with {
                 $0.status = event.status
@@ -183,12 +183,12 @@ struct LiveUpdates: Sendable {
                 $0.needsYourHelp = event.needsYourHelp
             }
             if event.needsYourHelp != before.needsYourHelp { moved.insert(.help) }
-            for place in event.gone ? [before] : [before, after] {
-                if place.owner == session.me.name { moved.insert(.mine) }
-                guard place.status == .new || place.status == .escalated,
-                    session.hasView(ofTeam: place.team)
+            for side in event.gone ? [before] : [before, after] {
+                if side.owner == session.me.name { moved.insert(.mine) }
+                guard side.status == .new || side.status == .escalated,
+                    session.hasView(ofTeam: side.team)
                 else { continue }
-                moved.insert(.queue(place.queue))
+                moved.insert(.queue(side.queue))
             }
         }
         return moved.map { view in

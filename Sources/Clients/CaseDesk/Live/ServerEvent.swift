@@ -16,5 +16,5 @@ struct ServerEvent {
 
     /// Creates an event whose ID is the position at which the stream resumes after a lost
     /// connection.
-    init(place: String) { bytes = ByteBuffer(string: "id: \(place)\ndata:\n\n") }
+    init(cursor: String) { bytes = ByteBuffer(string: "id: \(cursor)\ndata:\n\n") }
 }

@@ -27,9 +27,9 @@ final class WatchConnections: Sendable {
     /// new connection if all existing ones are full.
     func take() throws(CaseClientError) -> CaseClient {
         let result: Result<CaseClient, CaseClientError> = lines.withLock { lines in
-            if let place = lines.firstIndex(where: { $0.watches < Self.watchesMax }) {
-                lines[place].watches += 1
-                return .success(lines[place].client)
+            if let index = lines.firstIndex(where: { $0.watches < Self.watchesMax }) {
+                lines[index].watches += 1
+                return .success(lines[index].client)
             }
             do throws(CaseClientError) {
                 let client = try CaseClient(beside: pages)
@@ -46,8 +46,8 @@ final class WatchConnections: Sendable {
     /// watch.
     func giveBack(_ client: CaseClient) {
         lines.withLock { lines in
-            guard let place = lines.firstIndex(where: { $0.client === client }) else { return }
-            lines[place].watches -= 1
+            guard let index = lines.firstIndex(where: { $0.client === client }) else { return }
+            lines[index].watches -= 1
         }
     }
 

@@ -13,16 +13,16 @@ struct ActionForms {
     let content: Desk.Content
     let record: Case
     let client: CaseClient
-    let fault: DeskPage.Fault?
+    let rejection: DeskPage.RejectedForm?
 
     var html: HTML {
-        let moves = Move.all.filter { move in
-            record.actions.contains(move.action) && (move.action != "assign-to-me" || mayTake)
-                && (!move.fields.contains(.agent) || !agents(for: move).isEmpty)
-                && (!move.fields.contains(.queue) || !queues.isEmpty)
+        let buttons = ActionButton.all.filter { spec in
+            record.actions.contains(spec.action) && (spec.action != "assign-to-me" || mayTake)
+                && (!spec.fields.contains(.agent) || !agents(for: spec).isEmpty)
+                && (!spec.fields.contains(.queue) || !queues.isEmpty)
         }
-        let rest = moves.dropFirst(Self.shown)
-        let isOpen = rest.contains { $0.action == fault?.action }
+        let rest = buttons.dropFirst(Self.shown)
+        let isOpen = rest.contains { $0.action == rejection?.action }
         let more: HTML =
             rest.isEmpty
             ? .nothing
@@ -30,7 +30,7 @@ struct ActionForms {
             <details class="move more"\(isOpen ? " open" as HTML : .nothing)><summary title="\(phrases.more)" aria-label="\(phrases.more)">\
             \(Icon.more.html())</summary><div>\(rest.map { button($0) })</div></details>
             """
-        return "\(moves.prefix(Self.shown).map { button($0) })\(more)"
+        return "\(buttons.prefix(Self.shown).map { button($0) })\(more)"
     }
 
     /// True if no colleague owns the case, or if its owner is offline or an AI agent.
@@ -63,12 +63,12 @@ struct ActionForms {
     /// action is not available.
     func fields(of action: String) -> HTML? {
         guard record.actions.contains(action),
-            let move = Move.named(action),
-            !move.fields.contains(.queue) || !queues.isEmpty
+            let spec = ActionButton.named(action),
+            !spec.fields.contains(.queue) || !queues.isEmpty
         else { return nil }
-        let title = move.title(phrases)
+        let title = spec.title(phrases)
         return
-            #"\#(move.fields.map { field($0, of: move, nil) })<button class="primary">\#(title)</button>"#
+            #"\#(spec.fields.map { field($0, of: spec, nil) })<button class="primary">\#(title)</button>"#
     }
 
     /// The queues that the case can be transferred to. Queues whose team has no members are
@@ -80,44 +80,44 @@ struct ActionForms {
 
     /// The colleagues who can receive the case. Supervisors may choose from all teams, agents only
     /// from their own.
-    private func agents(for move: Move) -> [Principal] {
+    private func agents(for spec: ActionButton) -> [Principal] {
         content.colleagues.filter { colleague in
             colleague.name != record.owner
                 && (colleague.role == .agent || colleague.role == .supervisor)
-                && (move.action == "reassign" || colleague.teams.contains(record.team))
+                && (spec.action == "reassign" || colleague.teams.contains(record.team))
         }
     }
 
-    private func button(_ move: Move) -> HTML {
-        let key: HTML = move.key.isEmpty ? .nothing : " <kbd>\(move.key)</kbd>"
-        let title = move.title(phrases)
-        let label: HTML = "\(move.icon.html())<span>\(title)</span>\(key)"
-        let looks = !move.isNext ? "" : move.fields.isEmpty ? "next primary" : "next"
-        let hint: HTML = #"class="\#(looks)" data-key="\#(move.key)" title="\#(title)""#
-        let target = "/cases/\(record.id)/\(move.action)"
+    private func button(_ spec: ActionButton) -> HTML {
+        let key: HTML = spec.key.isEmpty ? .nothing : " <kbd>\(spec.key)</kbd>"
+        let title = spec.title(phrases)
+        let label: HTML = "\(spec.icon.html())<span>\(title)</span>\(key)"
+        let cssClass = !spec.isNext ? "" : spec.fields.isEmpty ? "next primary" : "next"
+        let hint: HTML = #"class="\#(cssClass)" data-key="\#(spec.key)" title="\#(title)""#
+        let target = "/cases/\(record.id)/\(spec.action)"
         let frame = Self.frame(record, content.view, client)
-        guard !move.fields.isEmpty else {
+        guard !spec.fields.isEmpty else {
             return """
                 <form method="post" action="\(target)" data-live>\(frame)\(Frame.hidden("from", record.owner))
                 <button \(hint)>\(label)</button></form>
                 """
         }
-        let isRefused = fault?.action == move.action
+        let isRefused = rejection?.action == spec.action
         // The script resolves an answered case with one click, unless the agent has typed something.
         let atOnce: HTML =
-            move.action == "propose-solution" && record.messageIsOptional
+            spec.action == "propose-solution" && record.messageIsOptional
             ? " data-at-once" : .nothing
         return """
             <details class="move" name="move"\(isRefused ? " open" : "" as HTML)><summary \(hint)\(atOnce)>\(label)</summary>
-            <form method="post" action="\(target)" id="do-\(move.action)" data-live>\(frame)
-            \(move.fields.map { field($0, of: move, isRefused ? fault?.form : nil) })
-            <button class="primary">\(title)</button>\(move.fields.contains(.message) || move.fields.contains(.text) ? MessageBody.filePicker(phrases) : .nothing)</form></details>
+            <form method="post" action="\(target)" id="do-\(spec.action)" data-live>\(frame)
+            \(spec.fields.map { field($0, of: spec, isRefused ? rejection?.form : nil) })
+            <button class="primary">\(title)</button>\(spec.fields.contains(.message) || spec.fields.contains(.text) ? MessageBody.filePicker(phrases) : .nothing)</form></details>
             """
     }
 
     private func field(
-        _ field: Move.Field,
-        of move: Move,
+        _ field: ActionButton.Field,
+        of spec: ActionButton,
         _ typed: FormValues?
     ) -> HTML {
         let value = typed?[field.rawValue] ?? ""
@@ -146,7 +146,7 @@ struct ActionForms {
             return record.noWay
                 ? .nothing : "\(text)\(people.html(id: .nothing))"
         case .note:
-            guard move.fields.contains(.message) else {
+            guard spec.fields.contains(.message) else {
                 return area(phrases.closeNotes, isRequired: true)
             }
             return area(phrases.solutionNote, isRequired: false)
@@ -182,7 +182,7 @@ struct ActionForms {
         case .sure:
             return #"<label><input type="checkbox" required> \#(phrases.noWayBack)</label>"#
         case .agent:
-            return select(phrases.whom, agents(for: move).map { ($0.name, $0.title) })
+            return select(phrases.whom, agents(for: spec).map { ($0.name, $0.title) })
         case .queue:
             return select(phrases.queue, queues.map { ($0.name, $0.title) })
         case .target:

@@ -17,7 +17,7 @@ struct BackupPage {
             phrases,
             title: title,
             reader: session.me,
-            body: Navigation(session: session, place: .backup).body(
+            body: Navigation(session: session, destination: .backup).body(
                 title,
                 #"<main class="page narrow"><header><h1>\#(title)</h1></header>\#(status.target.map { [extent(at: $0.location), drill] } ?? [advice])</main>"#
             )

@@ -23,7 +23,7 @@ struct BoardPage {
         let stuck = board.lines.filter { $0.obstacle != nil }.reduce(0) { $0 + $1.waiting }
         let present = board.agents.count { $0.presence == .available }
         let inHand = board.agents.reduce(0) { $0 + $1.inHand }
-        let figures: [(UInt32, String)] = [
+        let statistics: [(UInt32, String)] = [
             (waiting, phrases.waiting), (stuck, phrases.stuck), (inHand, phrases.inHand),
             (UInt32(present), phrases.available),
         ]
@@ -40,13 +40,13 @@ struct BoardPage {
             reader: session.me,
             body: Navigation(
                 session: session,
-                place: .board,
+                destination: .board,
                 queues: queues.filter { session.hasView(ofTeam: $0.team) }
             ).body(
                 phrases.board,
                 """
                 <main class="page"><header><h1>\(phrases.board)</h1></header><div id="board">
-                <dl class="figures">\(figures.map { "<div><dt>\($0.1)</dt><dd>\($0.0)</dd></div>" as HTML })</dl>
+                <dl class="figures">\(statistics.map { "<div><dt>\($0.1)</dt><dd>\($0.0)</dd></div>" as HTML })</dl>
                 <section><h2>\(phrases.waiting)</h2><div class="wide"><table><thead><tr><th>\(phrases.queue)</th>
                 <th>\(phrases.whom)</th><th class="number">\(phrases.waiting)</th><th>\(phrases.since)</th>
                 <th>\(phrases.obstacle)</th></tr></thead><tbody>\(lines)</tbody></table></div></section>

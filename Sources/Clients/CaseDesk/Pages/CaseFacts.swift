@@ -8,7 +8,7 @@ struct CaseFacts {
     let content: Desk.Content
     let opened: Desk.Opened
     let client: CaseClient
-    let moves: ActionForms
+    let actionForms: ActionForms
 
     private var phrases: Phrases { session.phrases }
     private var record: Case { opened.record }
@@ -70,9 +70,10 @@ struct CaseFacts {
     }
 
     private var priority: HTML {
-        let looks =
+        let cssClass =
             record.priority == .urgent ? "late" : record.priority == .high ? "soon" : ""
-        let value: HTML = #"<span class="\#(looks)">\#(phrases.word(for: record.priority))</span>"#
+        let value: HTML =
+            #"<span class="\#(cssClass)">\#(phrases.word(for: record.priority))</span>"#
         let choices = [Priority.urgent, .high, .normal, .low].map { priority -> HTML in
             let mark: HTML = priority == record.priority ? #" aria-current="true""# : .nothing
             return """
@@ -85,7 +86,7 @@ struct CaseFacts {
     /// The queue field. Choosing another queue transfers the case.
     private var queue: HTML {
         let title = content.allQueues.first { $0.name == record.queue }?.title ?? record.queue
-        guard let fields = moves.fields(of: "transfer-to-queue") else { return "\(title)" }
+        guard let fields = actionForms.fields(of: "transfer-to-queue") else { return "\(title)" }
         return change("transfer-to-queue", "queue", "\(title)", fields)
     }
 

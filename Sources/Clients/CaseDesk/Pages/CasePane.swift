@@ -7,7 +7,7 @@ struct CasePane {
     let content: Desk.Content
     let opened: Desk.Opened
     let client: CaseClient
-    let fault: DeskPage.Fault?
+    let rejection: DeskPage.RejectedForm?
 
     private var phrases: Phrases { session.phrases }
     private var record: Case { opened.record }
@@ -33,7 +33,7 @@ struct CasePane {
             content: content,
             opened: opened,
             client: client,
-            moves: moves
+            actionForms: actionForms
         )
         let cut: HTML =
             opened.entries.first.map { $0.number > 1 } ?? false
@@ -50,13 +50,13 @@ struct CasePane {
 
     // MARK: Above the conversation
 
-    private var moves: ActionForms {
+    private var actionForms: ActionForms {
         ActionForms(
             phrases: phrases,
             content: content,
             record: record,
             client: client,
-            fault: fault
+            rejection: rejection
         )
     }
 
@@ -69,7 +69,7 @@ struct CasePane {
             <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
             <div class="facts">\(channel)\(Frame.status(record.status, phrases)) · <b class="cut">\(owner)</b>
             \(record.noAnswer ? #"<span class="soon">\#(phrases.noReplyCame)</span>"# as HTML : .nothing)
-            \(record.helpCalls.isEmpty ? CaseRow.promise(record, phrases, at: session.now) : CaseRow.help(record, phrases))</div><div class="moves">\(moves.html)</div></div>
+            \(record.helpCalls.isEmpty ? CaseRow.slaDeadline(record, phrases, at: session.now) : CaseRow.help(record, phrases))</div><div class="moves">\(actionForms.html)</div></div>
             <a class="button icon bare about-case" href="#about" aria-label="\(phrases.customerLabel)" title="\(phrases.customerLabel)">\
             \(Icon.person.html())</a>\(readers)</header>
             """
@@ -86,18 +86,19 @@ struct CasePane {
 
     /// Shows why a form was rejected, next to the unsent text.
     private func notice(_ log: ConversationLog) -> HTML {
-        guard let fault else { return #"<div id="notice" role="alert" hidden></div>"# }
-        let isStale = fault.error.kind == "stale-version"
+        guard let rejection else { return #"<div id="notice" role="alert" hidden></div>"# }
+        let isStale = rejection.error.kind == "stale-version"
         let text =
-            isStale ? news(fault, log) : "<b>\(phrases.refusal(fault.error))</b>"
+            isStale ? collisionNotice(rejection, log) : "<b>\(phrases.refusal(rejection.error))</b>"
         return #"<div id="notice" role="alert">\#(text)</div>"#
     }
 
     /// Shows the changes that others made while the agent was typing, and a button to submit
     /// anyway.
-    private func news(_ fault: DeskPage.Fault, _ log: ConversationLog) -> HTML {
-        let news = CollisionCheck(fault.form, for: fault.action, by: session.me.name)
-        let entries = opened.entries.filter { news.contains($0) }
+    private func collisionNotice(_ rejection: DeskPage.RejectedForm, _ log: ConversationLog) -> HTML
+    {
+        let collision = CollisionCheck(rejection.form, for: rejection.action, by: session.me.name)
+        let entries = opened.entries.filter { collision.contains($0) }
         func names(_ isTheirs: (CaseEntry) -> Bool) -> String {
             let all = entries.filter(isTheirs).map(log.author)
             return Set(all).sorted().joined(separator: ", ")
@@ -107,12 +108,12 @@ struct CasePane {
             (names { $0.kind == .comment && !$0.isByStaff }, phrases.wroteMeanwhile),
             (names { $0.kind != .comment && $0.isByStaff }, phrases.changedMeanwhile),
         ].filter { !$0.0.isEmpty }.map { "\($0.0) \($0.1)" }
-        let isText = ["comment", "request-info"].contains(fault.action)
-        let form = isText ? "composer" : "do-\(fault.action)"
+        let isText = ["comment", "request-info"].contains(rejection.action)
+        let form = isText ? "composer" : "do-\(rejection.action)"
         let anyway: HTML =
-            record.actions.contains(fault.action)
+            record.actions.contains(rejection.action)
             ? """
-            <button class="primary" form="\(form)" formaction="/cases/\(record.id)/\(fault.action)">\
+            <button class="primary" form="\(form)" formaction="/cases/\(record.id)/\(rejection.action)">\
             \(isText ? phrases.sendAnyway : phrases.doAnyway)</button>
             """ : .nothing
         return """
@@ -130,9 +131,9 @@ struct CasePane {
         let mayNote = record.actions.contains("note")
         guard mayReply || mayNote else { return Frame.keptDrafts(phrases) }
         let written =
-            fault.map { ["comment", "note", "request-info"].contains($0.action) } ?? false
-        let text = written ? fault?.form["text"] ?? "" : ""
-        let isNote = !mayReply || (written && fault?.action == "note")
+            rejection.map { ["comment", "note", "request-info"].contains($0.action) } ?? false
+        let text = written ? rejection?.form["text"] ?? "" : ""
+        let isNote = !mayReply || (written && rejection?.action == "note")
         let wait: HTML =
             record.actions.contains("request-info")
             ? #"<button class="as-reply" formaction="/cases/\#(record.id)/request-info">\#(phrases.sendAndWait)</button>"#
@@ -174,7 +175,7 @@ struct CasePane {
             record: record,
             view: content.view,
             client: client,
-            typed: fault?.form
+            typed: rejection?.form
         )
     }
 

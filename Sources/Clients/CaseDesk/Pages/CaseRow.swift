@@ -39,7 +39,7 @@ struct CaseRow {
             hasEnded
             ? Icon.solved.html(phrases.word(for: record.status)) : #"<span class="dot"></span>"#
         return """
-            <li id="case-\(record.id)"\(places) class="\(isWaiting && isTurn ? "unread" : "")">\
+            <li id="case-\(record.id)"\(listAttributes) class="\(isWaiting && isTurn ? "unread" : "")">\
             <a href="/desk/\(view.address)/\(record.id)"\(mark)>\(state)<b class="cut">\(record.title)</b>\(due)\
             \(Icon.of(record.channel).html(phrases.word(for: record.channel)))<p class="cut">\(who)\(last.text)</p>\(urgency)</a></li>
             """
@@ -48,7 +48,7 @@ struct CaseRow {
     /// The row for a customer's case that belongs to another team. The user cannot open it.
     private var outline: HTML {
         """
-        <li id="case-\(record.id)"\(places)><a title="\(phrases.otherTeams)">\(Icon.people.html(phrases.otherTeams))\
+        <li id="case-\(record.id)"\(listAttributes)><a title="\(phrases.otherTeams)">\(Icon.people.html(phrases.otherTeams))\
         <b class="cut">\(record.title)</b>\(due)<p class="cut">\(phrases.customer(of: record))</p></a></li>
         """
     }
@@ -56,7 +56,7 @@ struct CaseRow {
     // MARK: Its place
 
     /// Data attributes that name the lists containing the case, and its sort keys.
-    private var places: HTML {
+    private var listAttributes: HTML {
         let ranks = DeskView.Order.allCases.compactMap { order -> HTML? in
             rank(in: order).map { #" data-\#(order.rawValue)="\#($0)""# }
         }
@@ -65,22 +65,22 @@ struct CaseRow {
     }
 
     private var lists: [String] {
-        let promised =
+        let sla =
             (rank(in: .due) == nil ? [] : [DeskView.due.address])
             + (callsReader ? [DeskView.help.address] : [])
         switch record.status {
         case .new, .escalated:
-            return promised + [DeskView.waiting.address, DeskView.queue(record.queue).address]
+            return sla + [DeskView.waiting.address, DeskView.queue(record.queue).address]
         case .assigned, .open, .parked, .pending:
-            return promised + [DeskView.owner(record.owner).address]
+            return sla + [DeskView.owner(record.owner).address]
         case .resolved, .closed:
             let own = record.unread ? [DeskView.owner(record.owner).address] : []
-            return promised + own + [Self.solved(by: record.owner)]
+            return sla + own + [Self.solved(by: record.owner)]
         case .archived where record.unread: return [DeskView.owner(record.owner).address]
         // The recycle bin lists only cases that can be restored. A deleted case without a due time
         // has been permanently erased.
         case .deleted: return record.dueAt > 0 ? [DeskView.bin.address] : []
-        default: return promised
+        default: return sla
         }
     }
 
@@ -130,8 +130,8 @@ struct CaseRow {
             // Cases with a service-level deadline come first, earliest deadline on top.
             guard let stage else { return nil }
             let latest = Self.digits(-record.updatedAt)
-            return "\(stage.rawValue)\(promise.map { "0\(Self.digits($0))" } ?? "1\(latest)")"
-        case .due: return promise.map(Self.digits)
+            return "\(stage.rawValue)\(slaDeadline.map { "0\(Self.digits($0))" } ?? "1\(latest)")"
+        case .due: return slaDeadline.map(Self.digits)
         case .found:
             let hasEnded = record.closedAt > 0
             return hasEnded
@@ -149,7 +149,7 @@ struct CaseRow {
     }
 
     /// The earlier of the reply deadline and the solution deadline.
-    private var promise: Int64? {
+    private var slaDeadline: Int64? {
         [record.answerDue, record.solutionDue].filter { $0 > 0 }.min()
     }
 
@@ -161,11 +161,11 @@ struct CaseRow {
     // MARK: The row's status line
 
     /// Renders the next service-level deadline for the case page.
-    static func promise(_ record: Case, _ phrases: Phrases, at now: Date) -> HTML {
-        let promises = [
+    static func slaDeadline(_ record: Case, _ phrases: Phrases, at now: Date) -> HTML {
+        let slaTargets = [
             (record.answerDue, phrases.answerBy), (record.solutionDue, phrases.solveBy),
         ]
-        guard let (at, words) = promises.filter({ $0.0 > 0 }).min(by: { $0.0 < $1.0 }) else {
+        guard let (at, words) = slaTargets.filter({ $0.0 > 0 }).min(by: { $0.0 < $1.0 }) else {
             return .nothing
         }
         return """
@@ -197,9 +197,9 @@ struct CaseRow {
             ? Icon.escalated.html("\(phrases.word(for: record.status)): \(reason)") : .nothing
         let marks: HTML = "\(call ?? .nothing)\(handedUp)"
         guard record.priority == .urgent || record.priority == .high else { return marks }
-        let looks = record.priority == .urgent ? "late" : "soon"
+        let cssClass = record.priority == .urgent ? "late" : "soon"
         return
-            #"<span class="\#(looks)">\#(phrases.word(for: record.priority)) \#(marks)</span>"#
+            #"<span class="\#(cssClass)">\#(phrases.word(for: record.priority)) \#(marks)</span>"#
     }
 
     /// The time at the right of the row: the due time if there is one, otherwise the last activity.
@@ -214,11 +214,11 @@ struct CaseRow {
         case .deleted where record.dueAt > 0: return until(phrases.erased)
         default:
             let isOffer = record.status == .assigned && isOwners && record.dueAt > 0
-            guard let at = isOffer ? record.dueAt : promise else {
+            guard let at = isOffer ? record.dueAt : slaDeadline else {
                 return #"<span class="due">\#(Frame.time(record.shownAt, .short))</span>"#
             }
-            let looks = Self.isLate(at, now) ? "late" : "soon"
-            return #"<span class="due \#(looks)">\#(Frame.time(at, .due))</span>"#
+            let cssClass = Self.isLate(at, now) ? "late" : "soon"
+            return #"<span class="due \#(cssClass)">\#(Frame.time(at, .due))</span>"#
         }
     }
 }

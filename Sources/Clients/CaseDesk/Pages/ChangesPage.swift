@@ -28,7 +28,7 @@ struct ChangesPage: Sendable {
             phrases,
             title: phrases.changes,
             reader: session.me,
-            body: Navigation(session: session, place: .changes).body(
+            body: Navigation(session: session, destination: .changes).body(
                 phrases.changes,
                 """
                 <main class="page"><header><h1>\(phrases.changes)</h1></header><div class="wide"><table>

@@ -25,7 +25,7 @@ struct ConversationLog {
         case notes
         case machine
 
-        var looks: String {
+        var cssClass: String {
             switch self {
             case .theirs: ""
             case .ours: " us"
@@ -96,7 +96,7 @@ struct ConversationLog {
         let author = author(entry)
         let body = MessageBody(phrases: phrases, caseID: record.id, entry: entry)
         return """
-            <li class="entry\(side.looks)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAt > 0 ? entry.arrivedAt : entry.at))
+            <li class="entry\(side.cssClass)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAt > 0 ? entry.arrivedAt : entry.at))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
             \(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
             """
@@ -191,9 +191,9 @@ struct ConversationLog {
         guard let mail = record.deliveries.first(where: { $0.number == entry.number }) else {
             return .nothing
         }
-        let looks = mail.problem.isEmpty ? "" : "soon "
+        let cssClass = mail.problem.isEmpty ? "" : "soon "
         return """
-            <span class="\(looks)push" title="\(mail.problem)">\(Icon.clock.html()) \(phrases.onItsWay)</span>
+            <span class="\(cssClass)push" title="\(mail.problem)">\(Icon.clock.html()) \(phrases.onItsWay)</span>
             """
     }
 

@@ -37,10 +37,10 @@ struct CustomerDesk: Sendable {
     }
 
     /// Lists the customer's cases with their dates: active cases first, then ended cases.
-    func list(from place: String = "") async throws -> HTML {
+    func list(from cursor: String = "") async throws -> HTML {
         let query = ListRequest.with {
             $0.order = .liveFirst
-            $0.pageToken = place
+            $0.pageToken = cursor
         }
         let page = try await client.list(query, options: options)
         let rows = page.cases.map { record -> HTML in

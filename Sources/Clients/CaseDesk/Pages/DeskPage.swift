@@ -5,7 +5,7 @@ import Foundation
 /// them.
 struct DeskPage {
     /// A rejected form submission: the error and the values that the user typed.
-    struct Fault {
+    struct RejectedForm {
         let error: CaseClientError
         let action: String
         let form: FormValues
@@ -14,7 +14,7 @@ struct DeskPage {
     let session: Session
     let content: Desk.Content
     let client: CaseClient
-    var fault: Fault?
+    var rejection: RejectedForm?
 
     private var phrases: Phrases { session.phrases }
 
@@ -28,7 +28,7 @@ struct DeskPage {
                     content: content,
                     opened: $0,
                     client: client,
-                    fault: fault
+                    rejection: rejection
                 ).html
             } ?? empty
         let desk: HTML = """
@@ -43,11 +43,11 @@ struct DeskPage {
                 ? "<body>\(desk)</body>"
                 : Navigation(
                     session: session,
-                    place: .view(content.view),
+                    destination: .view(content.view),
                     queues: content.queues,
                     counts: content.counts,
                     // Show the deadlines view only if some queue has service levels.
-                    isPromising: content.allQueues.contains { !$0.serviceLevels.isEmpty }
+                    hasSLA: content.allQueues.contains { !$0.serviceLevels.isEmpty }
                 ).body(self.title(of: content.view), desk, isReading: content.opened != nil)
         )
     }
@@ -100,8 +100,8 @@ struct DeskPage {
             markup = (headings + markup).sorted { $0.rank < $1.rank }
         }
         if view.order == .found {
-            let place = markup.firstIndex { $0.rank >= CaseRow.endedRank } ?? markup.endIndex
-            markup.insert((CaseRow.endedRank, CaseRow.ended(phrases)), at: place)
+            let index = markup.firstIndex { $0.rank >= CaseRow.endedRank } ?? markup.endIndex
+            markup.insert((CaseRow.endedRank, CaseRow.ended(phrases)), at: index)
         }
         // Record the first and last sort key on this page, so that live updates insert no rows
         // outside that range. A search can return an empty page. The bounds are then "~" and "0",

@@ -65,10 +65,10 @@ enum Frame {
     /// Renders an avatar with the initials of `name`.
     static func face(_ name: String, isOurs: Bool, isLarge: Bool = false) -> HTML {
         let words = name.split { !$0.isLetter && !$0.isNumber }
-        let letters = (words.prefix(1) + words.dropFirst().suffix(1)).compactMap(\.first)
-        let looks = "\(isOurs ? " us" : "")\(isLarge ? " big" : "")"
+        let initials = (words.prefix(1) + words.dropFirst().suffix(1)).compactMap(\.first)
+        let cssClass = "\(isOurs ? " us" : "")\(isLarge ? " big" : "")"
         return
-            #"<span class="face\#(looks)" aria-hidden="true">\#(String(letters).uppercased())</span>"#
+            #"<span class="face\#(cssClass)" aria-hidden="true">\#(String(initials).uppercased())</span>"#
     }
 
     /// Shows a problem, or nothing if `text` is empty.
@@ -131,13 +131,13 @@ enum SignInPage {
             isForCustomers
             ? #"<input name="token" type="hidden">"#
             : #"<label>\#(phrases.signInAs)<input name="token" type="password" required autocomplete="off"></label>"#
-        let fault: HTML =
+        let alertMarkup: HTML =
             isWrong ? #"<p class="late" role="alert">\#(phrases.tokenUnknown)</p>"# : .nothing
         return Frame.page(
             phrases,
             title: title,
             body: """
-                <body class="mine"><main><h1>\(title)</h1>\(fault)
+                <body class="mine"><main><h1>\(title)</h1>\(alertMarkup)
                 <form class="ask-you" method="post" action="/signin" id="signin"><p>\(hint)</p>\(field)\(Frame.hidden("key", key))
                 <button class="primary">\(isForCustomers ? phrases.openIt : phrases.signIn)</button></form></main></body>
                 """

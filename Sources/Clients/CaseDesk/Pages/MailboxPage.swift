@@ -64,7 +64,7 @@ struct MailboxPage: Sendable {
             phrases,
             title: title,
             reader: session.me,
-            body: Navigation(session: session, place: .mailboxes).body(
+            body: Navigation(session: session, destination: .mailboxes).body(
                 title,
                 """
                 <main class="page narrow"><header><h1>\(title)</h1></header>\(Frame.alert(problem))

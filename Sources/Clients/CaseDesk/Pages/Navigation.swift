@@ -4,18 +4,18 @@ import Foundation
 /// The sidebar on every staff page. It lists only the views that the user may open.
 struct Navigation {
     /// A navigation target: a list of cases or another page.
-    enum Place: Hashable {
+    enum Destination: Hashable {
         case view(DeskView)
         case new, board, people, mailboxes, backup, changes
     }
 
     let session: Session
     /// The current page.
-    let place: Place
+    let destination: Destination
     /// The queues that have their own view.
     var queues: [Queue] = []
     var counts: [DeskView: UInt64] = [:]
-    var isPromising = false
+    var hasSLA = false
     /// Newer problems than the session's, for a page that has just changed them.
     var problems: [Problem]?
 
@@ -50,13 +50,13 @@ struct Navigation {
         return """
             <nav class="nav" id="nav" aria-label="\(phrases.views)"><header>\(find)\(new)
             <a class="button icon bare close" href="#" aria-label="\(phrases.hide)">\(Icon.close.html())</a></header>
-            <div id="views">\(hasCases ? lists : .nothing)\(places)</div>\(hasCases ? alerts : .nothing)\(me)</nav>
+            <div id="views">\(hasCases ? lists : .nothing)\(links)</div>\(hasCases ? alerts : .nothing)\(me)</nav>
             """
     }
 
     /// The current search terms. They stay in the search field so that the user can edit them.
     private var words: String {
-        if case .view(.find(let words)) = place { words } else { "" }
+        if case .view(.find(let words)) = destination { words } else { "" }
     }
 
     private var lists: HTML {
@@ -66,7 +66,7 @@ struct Navigation {
             \(ownsCases ? link(.view(.mine), phrases.myCases, .inbox, counts[.mine]) : .nothing)
             \(role == .supervisor ? link(.view(.help), phrases.needsHelp, .warning, counts[.help]) : .nothing)
             \(link(.view(.waiting), phrases.waiting, .people, counts.isEmpty ? nil : waiting))
-            \(isPromising ? link(.view(.due), phrases.promised, .clock) : .nothing)
+            \(hasSLA ? link(.view(.due), phrases.promised, .clock) : .nothing)
             \(ownsCases ? link(.view(.solved), phrases.solved, .check) : .nothing)
             \(role == .reviewer ? link(.view(.allSolved), phrases.solved, .check) : .nothing)
             \(role == .supervisor ? link(.view(.bin), phrases.bin, .bin) : .nothing)
@@ -75,7 +75,7 @@ struct Navigation {
             """
     }
 
-    private var places: HTML {
+    private var links: HTML {
         let admins: HTML =
             role == .admin
             ? "\(link(.people, phrases.people, .gear))\(link(.mailboxes, phrases("Mailboxes", "Brevlådor"), .mail))\(link(.backup, phrases("Backup", "Säkerhetskopia"), .undo))\(link(.changes, phrases.changes, .changes))"
@@ -84,13 +84,13 @@ struct Navigation {
     }
 
     private func link(
-        _ place: Place,
+        _ destination: Destination,
         _ title: String,
         _ icon: Icon?,
         _ count: UInt64? = nil
     ) -> HTML {
         let (address, number): (String, HTML) =
-            switch place {
+            switch destination {
             case .view(let view):
                 ("/desk/\(view.address)", count.map { Self.count(view, $0) } ?? .nothing)
             case .new: ("/new", .nothing)
@@ -100,7 +100,7 @@ struct Navigation {
             case .backup: ("/backup", .nothing)
             case .changes: ("/changes", .nothing)
             }
-        let mark: HTML = place == self.place ? #" aria-current="page""# : .nothing
+        let mark: HTML = destination == self.destination ? #" aria-current="page""# : .nothing
         return """
             <a class="view" href="\(address)"\(mark)>\(icon?.html() ?? .nothing)<span class="cut">\(title)</span>\(number)</a>
             """
@@ -178,7 +178,7 @@ struct Navigation {
     }
 
     private var viewAddress: String {
-        if case .view(let view) = place { view.address } else { DeskView.mine.address }
+        if case .view(let view) = destination { view.address } else { DeskView.mine.address }
     }
 
     /// The switch that turns automatic case assignment on or off.

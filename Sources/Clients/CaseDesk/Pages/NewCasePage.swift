@@ -29,14 +29,14 @@ struct NewCasePage: Sendable {
     /// Renders the form. After a failed submission, it shows the typed values and the error.
     func html(
         _ form: FormValues = FormValues(),
-        _ fault: CaseClientError? = nil
+        _ failure: CaseClientError? = nil
     ) async throws -> HTML {
         let phrases = session.phrases
         let queues = try await client.queues(options: options)
         let own = queues.filter { session.hasView(ofTeam: $0.team) }
         let others = queues.filter { !session.hasView(ofTeam: $0.team) }
         let notice: HTML =
-            fault.map { #"<p class="late" role="alert">\#(phrases.refusal($0))</p>"# }
+            failure.map { #"<p class="late" role="alert">\#(phrases.refusal($0))</p>"# }
             ?? .nothing
         let options = (own + others).map { queue -> HTML in
             let mark: HTML = queue.name == form["queue"] ? " selected" : .nothing
@@ -49,7 +49,7 @@ struct NewCasePage: Sendable {
             phrases,
             title: phrases.newCase,
             reader: session.me,
-            body: Navigation(session: session, place: .new, queues: own).body(
+            body: Navigation(session: session, destination: .new, queues: own).body(
                 phrases.newCase,
                 """
                 <main class="page"><header><h1>\(phrases.newCase)</h1></header>\(notice)<form class="sheet" method="post" action="/new">

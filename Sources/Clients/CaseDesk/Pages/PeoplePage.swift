@@ -29,7 +29,7 @@ struct PeopleDesk: Sendable {
         var people: [String] = []
         switch what {
         case "queue": try await addQueue(name, title: title, address: form["address"])
-        case "silence": try await changeSilence(form)
+        case "silence": try await changeNoReplyFollowUp(form)
         case "agent":
             let role = Role(label: form["role"]) ?? .agent
             try await addAgent(name, role, title: title, team: form.given("team"))
@@ -111,7 +111,7 @@ struct PeopleDesk: Sendable {
     }
 
     /// Updates how a queue handles customers who do not reply.
-    private func changeSilence(_ form: FormValues) async throws {
+    private func changeNoReplyFollowUp(_ form: FormValues) async throws {
         let version = try await client.directoryVersion(options: options)
         let queues = try await client.queues(options: options)
         guard var queue = queues.first(where: { $0.name == form["name"] }) else { return }
@@ -209,9 +209,9 @@ struct PeopleDesk: Sendable {
         return ["eva", "sam"]
     }
 
-    func page(_ given: [Access] = [], fault: CaseClientError? = nil) async throws -> HTML {
+    func page(_ given: [Access] = [], failure: CaseClientError? = nil) async throws -> HTML {
         let notice: HTML =
-            fault.map { #"<p class="late" role="alert">\#(phrases.refusal($0))</p>"# } ?? .nothing
+            failure.map { #"<p class="late" role="alert">\#(phrases.refusal($0))</p>"# } ?? .nothing
         let queues = try await client.queues(options: options)
         let people = try await client.principals(options: options).filter { $0.role != .requester }
         let isNew = people.allSatisfy { $0.role == .admin }
@@ -225,27 +225,28 @@ struct PeopleDesk: Sendable {
             phrases,
             title: phrases.people,
             reader: session.me,
-            body: Navigation(session: session, place: .people, problems: status.problems).body(
-                phrases.people,
-                """
-                <main class="page narrow"><header><h1>\(phrases.people)</h1></header>\(status.clockStep.map { clock($0) } ?? .nothing)
-                \(notice)\(shown(given))\(onDisk.map { offer(toEnd: $0) })
-                \(isNew ? "<p>\(phrases.firstSteps)</p>\(samples)" as HTML : .nothing)
-                <section><h2>\(phrases.queues)</h2><div class="wide"><table><tr><th>\(phrases.name)</th><th>\(phrases.address)</th></tr>
-                \(queues.map { "<tr><td>\($0.title)</td><td>\($0.addresses.map { $0.replacing("mailto:", with: "") }.joined(separator: ", "))</td></tr>" as HTML })
-                </table></div>\(queues.map { silence($0) })
-                <form method="post" action="/people/queue" class="line"><h3>\(phrases.addQueue)</h3>
-                <label>\(phrases.name)<input name="name" required></label>
-                <label>\(phrases.address)<input name="address" type="email"></label><button>\(phrases.add)</button></form></section>
-                <section><h2>\(phrases.staff)</h2><div class="wide"><table><tr><th>\(phrases.name)</th><th>\(phrases.role)</th><th></th></tr>
-                \(people.map { person($0) })</table></div>
-                <form method="post" action="/people/agent" class="line"><h3>\(phrases.addAgent)</h3>
-                <label>\(phrases.name)<input name="name" required></label>
-                <label>\(phrases.role)<select name="role">\(roles)</select></label>\(teams)<button>\(phrases.add)</button></form></section>
-                <form method="post" action="/people/centre" class="line"><h2>\(phrases.centre)</h2>
-                <label>\(phrases.name)<input name="name" value="\(session.me.centre)"></label><button>\(phrases.save)</button></form></main>
-                """
-            )
+            body: Navigation(session: session, destination: .people, problems: status.problems)
+                .body(
+                    phrases.people,
+                    """
+                    <main class="page narrow"><header><h1>\(phrases.people)</h1></header>\(status.clockStep.map { clock($0) } ?? .nothing)
+                    \(notice)\(shown(given))\(onDisk.map { offer(toEnd: $0) })
+                    \(isNew ? "<p>\(phrases.firstSteps)</p>\(samples)" as HTML : .nothing)
+                    <section><h2>\(phrases.queues)</h2><div class="wide"><table><tr><th>\(phrases.name)</th><th>\(phrases.address)</th></tr>
+                    \(queues.map { "<tr><td>\($0.title)</td><td>\($0.addresses.map { $0.replacing("mailto:", with: "") }.joined(separator: ", "))</td></tr>" as HTML })
+                    </table></div>\(queues.map { noReplyForm($0) })
+                    <form method="post" action="/people/queue" class="line"><h3>\(phrases.addQueue)</h3>
+                    <label>\(phrases.name)<input name="name" required></label>
+                    <label>\(phrases.address)<input name="address" type="email"></label><button>\(phrases.add)</button></form></section>
+                    <section><h2>\(phrases.staff)</h2><div class="wide"><table><tr><th>\(phrases.name)</th><th>\(phrases.role)</th><th></th></tr>
+                    \(people.map { person($0) })</table></div>
+                    <form method="post" action="/people/agent" class="line"><h3>\(phrases.addAgent)</h3>
+                    <label>\(phrases.name)<input name="name" required></label>
+                    <label>\(phrases.role)<select name="role">\(roles)</select></label>\(teams)<button>\(phrases.add)</button></form></section>
+                    <form method="post" action="/people/centre" class="line"><h2>\(phrases.centre)</h2>
+                    <label>\(phrases.name)<input name="name" value="\(session.me.centre)"></label><button>\(phrases.save)</button></form></main>
+                    """
+                )
         )
     }
 
@@ -297,7 +298,7 @@ struct PeopleDesk: Sendable {
 
     /// The form that sets how a queue handles customers who do not reply. The browser saves unsent
     /// input per form URL, so the URL includes the queue name.
-    private func silence(_ queue: Queue) -> HTML {
+    private func noReplyForm(_ queue: Queue) -> HTML {
         func field(_ name: String, _ title: String, _ value: String) -> HTML {
             #"<label>\#(title)<input name="\#(name)" value="\#(value)"></label>"#
         }

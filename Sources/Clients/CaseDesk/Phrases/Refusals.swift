@@ -106,7 +106,7 @@ extension Phrases {
                 "Nothing can be saved just now: tell your admin. What you have typed is kept here.",
                 "Inget kan sparas just nu: säg till administratören. Det du har skrivit finns kvar här."
             )
-        case .noRoomForFiles:
+        case .attachmentCapacityExceeded:
             (
                 "There is no room for this attachment just now. Send your message without it.",
                 "Det finns inte plats för bilagan just nu. Skicka meddelandet utan den."

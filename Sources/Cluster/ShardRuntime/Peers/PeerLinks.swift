@@ -17,26 +17,26 @@ package final class PeerLinks: PeerTransport {
     }
 
     package let handshake: PeerHandshake
-    private let told: [NodeID: String]
+    private let configured: [NodeID: String]
     private let tls: TLSContext?
     private let group: any EventLoopGroup
     private let logger: Logger
     private let snapshots: SnapshotSender
     private let state = Mutex(State())
 
-    /// `told` holds the peer addresses from this node's options, which are tried in addition to the
+    /// `configured` holds the peer addresses from this node's options, which are tried in addition to the
     /// registered ones. `tls` holds this node's certificate, or is nil for unencrypted loopback
     /// connections. `files` is the thread pool that reads snapshots.
     package init(
         handshake: PeerHandshake,
-        told: [NodeID: String] = [:],
+        configured: [NodeID: String] = [:],
         tls: TLSContext?,
         group: any EventLoopGroup,
         files: NIOThreadPool,
         logger: Logger
     ) {
         self.handshake = handshake
-        self.told = told
+        self.configured = configured
         self.tls = tls
         self.group = group
         self.logger = logger
@@ -100,7 +100,7 @@ package final class PeerLinks: PeerTransport {
     }
 
     private func targets(_ node: NodeID, _ address: String) -> [RPCTarget] {
-        let other = told[node].flatMap { $0 == address ? nil : $0 }
+        let other = configured[node].flatMap { $0 == address ? nil : $0 }
         return [address, other].compactMap { $0 }.compactMap { address in
             guard let target = RPCTarget(address) else {
                 logger.error("invalid peer address", metadata: ["node": "\(node)"])

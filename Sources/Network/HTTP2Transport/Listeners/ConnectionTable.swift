@@ -22,12 +22,12 @@ package final class ConnectionTable: Sendable {
 
     /// Idle timeouts: a connection is closed after this time without a new request. Nil means no
     /// timeout.
-    package struct Patience: Sendable {
-        package var strangers: TimeAmount?
+    package struct IdleTimeouts: Sendable {
+        package var anonymous: TimeAmount?
         package var known: TimeAmount?
 
-        package init(strangers: TimeAmount?, known: TimeAmount?) {
-            self.strangers = strangers
+        package init(anonymous: TimeAmount?, known: TimeAmount?) {
+            self.anonymous = anonymous
             self.known = known
         }
     }
@@ -37,25 +37,25 @@ package final class ConnectionTable: Sendable {
     package let descriptorsMax: Int
     /// The maximum number of connections, excluding connections that are closing.
     package let placesMax: Int
-    private let patience: Patience
+    private let idleTimeouts: IdleTimeouts
     private let onCut: @Sendable (_ reason: String, _ address: String) -> Void
     private let state = Mutex(State())
 
     /// - Parameters:
     ///   - descriptorsMax: The file descriptor limit. One eighth is reserved for connections that
     ///     are still closing.
-    ///   - patience: The idle timeouts. The default suits clients that open a new connection for
+    ///   - idleTimeouts: The idle timeouts. The default suits clients that open a new connection for
     ///     each request.
     ///   - onCut: Called for each evicted connection. Must not block.
     package init(
         descriptorsMax: Int,
-        patience: Patience = Patience(strangers: .seconds(60), known: nil),
+        idleTimeouts: IdleTimeouts = IdleTimeouts(anonymous: .seconds(60), known: nil),
         onCut: @escaping @Sendable (_ reason: String, _ address: String) -> Void = { _, _ in }
     ) {
         precondition(descriptorsMax >= 4, "a listener needs some places")
         self.descriptorsMax = descriptorsMax
         placesMax = descriptorsMax - max(1, descriptorsMax / 8)
-        self.patience = patience
+        self.idleTimeouts = idleTimeouts
         self.onCut = onCut
     }
 
@@ -72,7 +72,7 @@ package final class ConnectionTable: Sendable {
             state.add(channel, now)
             return victim
         }
-        if let victim { cut(victim, "others need its place") }
+        if let victim { cut(victim, "connection limit reached") }
     }
 
     /// Returns whether a file descriptor is available for a new connection. Connections that are
@@ -100,14 +100,14 @@ package final class ConnectionTable: Sendable {
     /// out of descriptors.
     func giveWay() {
         let victim = state.withLock { $0.takeVictim(of: placesMax) }
-        if let victim { cut(victim, "no file descriptor is left") }
+        if let victim { cut(victim, "out of file descriptors") }
     }
 
     /// Closes connections that have been idle too long.
     func sweep(now: NIODeadline) {
         let due = state.withLock { state in
             Caller.allCases.flatMap { caller in
-                let time = caller == .stranger ? patience.strangers : patience.known
+                let time = caller == .stranger ? idleTimeouts.anonymous : idleTimeouts.known
                 return time.map { state.takeSilent(caller, since: now - $0) } ?? []
             }
         }
@@ -261,9 +261,9 @@ extension ConnectionTable {
         /// staff connection.
         mutating func takeVictim(of places: Int) -> (any Channel)? {
             let share = places / 4
-            let (strangers, customers) = (counts[0], counts[1])
+            let (anonymous, customers) = (counts[0], counts[1])
             let order: [Caller] =
-                if strangers > 0, strangers >= share {
+                if anonymous > 0, anonymous >= share {
                     [.stranger, .customer, .staff]
                 } else if customers > share {
                     [.customer, .staff, .stranger]

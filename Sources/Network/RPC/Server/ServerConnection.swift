@@ -89,7 +89,9 @@ final class ServerConnection: HTTP2ConnectionDelegate {
 
     func connectionClosed(_ connection: HTTP2Handler, error: TransportError?) {
         handle.handler = nil
-        if let reason = error?.peersFault { observer?.connectionCut(reason, address: peer.address) }
+        if let reason = error?.peerViolation {
+            observer?.connectionCut(reason, address: peer.address)
+        }
         if let id { registry.remove(id) }
         id = nil
     }

@@ -28,12 +28,12 @@ package struct Repository: Sendable {
 
     /// Checks the arguments without contacting the target. `key` has 64 hexadecimal digits, or is
     /// empty for no encryption.
-    /// With `isPatient`, a failed S3 request is repeated for a minute instead of a second.
+    /// With `retriesLonger`, a failed S3 request is repeated for a minute instead of a second.
     package init(
         _ target: BackupTarget,
         secret: String,
         key: String,
-        isPatient: Bool = false
+        retriesLonger: Bool = false
     ) throws {
         guard let key = Hex.decode(key), [0, SealedBytes.keyBytes].contains(key.count) else {
             throw BackupError(
@@ -42,7 +42,7 @@ package struct Repository: Sendable {
         }
         (location, self.key) = (target.location, key)
         if location.hasPrefix(S3Store.scheme) {
-            objects = try S3Store(target, secret: secret, isPatient: isPatient)
+            objects = try S3Store(target, secret: secret, retriesLonger: retriesLonger)
         } else if location.hasPrefix("/") {
             objects = DirectoryStore(root: location)
         } else {

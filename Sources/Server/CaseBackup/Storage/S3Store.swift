@@ -38,8 +38,8 @@ final class S3Store: ObjectStore {
     private let secret: String
     private let idle = Mutex<[Connection]>([])
 
-    init(_ target: BackupTarget, secret: String, isPatient: Bool) throws {
-        attemptsMax = isPatient ? 9 : 3
+    init(_ target: BackupTarget, secret: String, retriesLonger: Bool) throws {
+        attemptsMax = retriesLonger ? 9 : 3
         let parts = target.location.dropFirst(Self.scheme.count).split(separator: "/")
         region = target.region.isEmpty ? "us-east-1" : target.region
         // Reject characters that need URL escaping, because Debian's libcurl does not escape the

@@ -36,7 +36,7 @@ package struct Scratch: Sendable {
         }
     }
 
-    func requireRoom(for bytes: UInt64 = 0) throws {
+    func requireFreeSpace(for bytes: UInt64 = 0) throws {
         var disk = statvfs()
         guard statvfs(path, &disk) == 0,
             UInt64(disk.f_bavail) * UInt64(disk.f_frsize) >= bytes + Self.reserveBytes

@@ -16,19 +16,19 @@ import Synchronization
 final class CertificateWatch: Sendable {
     /// The interval between checks of the files, in seconds. A new certificate takes effect within
     /// this time.
-    static let lookSeconds: Int64 = 10
+    static let pollSeconds: Int64 = 10
     /// How long before expiry the warnings begin, in seconds. It is long because the people who
     /// renew certificates may be away.
     static let warningSeconds: Int64 = 30 * 86_400
     /// For a short-lived certificate, warnings begin in the last `1 / warningPart` of its lifetime.
     static let warningPart: Int64 = 3
     /// The number of checks after which a warning is repeated (twice a day).
-    static let repeatLooks = 4_320
+    static let repeatAfterPolls = 4_320
 
     private struct State {
         var contexts: [TLSContext] = []
         var task: RepeatedTask?
-        var looks = 0
+        var polls = 0
         /// The last error logged about certificate files that could not be loaded.
         var complaint = ""
     }
@@ -67,7 +67,7 @@ final class CertificateWatch: Sendable {
         let now = now()
         let dated = validities.sorted { $0.file < $1.file }.compactMap { certificate -> Problem? in
             let words: String
-            switch certificate.standing(at: now) {
+            switch certificate.status(at: now) {
             case .good: return nil
             case .notYetValid: words = "it is not valid before \(Self.text(certificate.notBefore))"
             case .expiresSoon: words = "it expires at \(Self.text(certificate.notAfter)): renew it"
@@ -81,12 +81,12 @@ final class CertificateWatch: Sendable {
 
     /// Checks the certificates immediately and then periodically, on the `files` thread pool.
     func start(on eventLoop: any EventLoop, files: NIOThreadPool) {
-        let time = TimeAmount.seconds(Self.lookSeconds)
+        let time = TimeAmount.seconds(Self.pollSeconds)
         let task = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: time) {
             [weak self] _ in
             guard let self else { return }
             files.submit { state in
-                if case .active = state { self.look() }
+                if case .active = state { self.poll() }
             }
         }
         state.withLock { $0.task = task }
@@ -97,10 +97,10 @@ final class CertificateWatch: Sendable {
     }
 
     /// Checks the certificates once. Blocks on file I/O.
-    func look() {
+    func poll() {
         let (contexts, isDue) = state.withLock { state in
-            defer { state.looks += 1 }
-            return (state.contexts, state.looks % Self.repeatLooks == 0)
+            defer { state.polls += 1 }
+            return (state.contexts, state.polls % Self.repeatAfterPolls == 0)
         }
         let isRenewed = reload(contexts)
         if isRenewed || isDue { warn(contexts) }
@@ -126,11 +126,11 @@ final class CertificateWatch: Sendable {
                 }
             }
         }
-        let isNews = state.withLock { state in
+        let isChanged = state.withLock { state in
             defer { state.complaint = complaint }
             return state.complaint != complaint
         }
-        if isNews, !complaint.isEmpty {
+        if isChanged, !complaint.isEmpty {
             logger.error(
                 "failed to reload certificates: keeping the current ones",
                 metadata: ["reason": "\(complaint)"]
@@ -148,7 +148,7 @@ final class CertificateWatch: Sendable {
                 "file": "\(certificate.file)", "subject": "\(certificate.subject)",
                 "until": "\(Self.text(certificate.notAfter))",
             ]
-            switch certificate.standing(at: now) {
+            switch certificate.status(at: now) {
             case .good: break
             case .notYetValid:
                 logger.error("a certificate is not valid yet", metadata: metadata)
@@ -170,7 +170,7 @@ final class CertificateWatch: Sendable {
 
 extension CertificateValidity {
     /// A certificate's validity at a given time.
-    enum Standing: Equatable {
+    enum Status: Equatable {
         case notYetValid
         case good
         case expiresSoon
@@ -178,7 +178,7 @@ extension CertificateValidity {
     }
 
     /// Returns the validity at `now`, which is in seconds since 1970.
-    func standing(at now: Int64) -> Standing {
+    func status(at now: Int64) -> Status {
         if now > notAfter { return .expired }
         if now < notBefore { return .notYetValid }
         let early = min(

@@ -50,20 +50,20 @@ enum PeerCertificates {
     }
 
     private static func secret(_ path: String) throws(ConfigurationError) -> SHA256Digest {
-        func fault(_ reason: String) -> ConfigurationError {
+        func invalid(_ reason: String) -> ConfigurationError {
             ConfigurationError(option: "peer-secret-file", reason: "\(path): \(reason)")
         }
         var status = stat()
-        guard stat(path, &status) == 0 else { throw fault(String(cString: strerror(errno))) }
+        guard stat(path, &status) == 0 else { throw invalid(String(cString: strerror(errno))) }
         guard status.st_mode & 0o077 == 0 else {
-            throw fault("must be readable only by its owner: chmod 600")
+            throw invalid("must be readable only by its owner: chmod 600")
         }
         let bytes: Data
         do {
             bytes = try Data(contentsOf: URL(filePath: path))
-        } catch { throw fault("can't be read: \(error.localizedDescription)") }
+        } catch { throw invalid("can't be read: \(error.localizedDescription)") }
         guard bytes.count >= secretBytesMin else {
-            throw fault("has fewer than \(secretBytesMin) bytes")
+            throw invalid("has fewer than \(secretBytesMin) bytes")
         }
         return SHA256Digest(hashing: [UInt8](bytes))
     }

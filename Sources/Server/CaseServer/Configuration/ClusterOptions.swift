@@ -25,7 +25,7 @@ extension NodeOption {
                 """,
             render: { InitialMembers.render($0.initialMembers) },
             apply: { configuration, value in
-                do throws(InitialMembers.Fault) {
+                do throws(InitialMembers.ParseError) {
                     configuration.initialMembers = try InitialMembers.parse(value)
                     return nil
                 } catch {
@@ -44,7 +44,7 @@ extension NodeOption {
                 """,
             render: { InitialMembers.render($0.join) },
             apply: { configuration, value in
-                do throws(InitialMembers.Fault) {
+                do throws(InitialMembers.ParseError) {
                     configuration.join = try InitialMembers.list(value)
                     return nil
                 } catch {

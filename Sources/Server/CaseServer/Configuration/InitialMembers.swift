@@ -16,15 +16,15 @@ enum InitialMembers {
     static let counts: Set<Int> = [0, 1, 3, 5]
 
     /// The error for an invalid member list.
-    struct Fault: Error {
+    struct ParseError: Error {
         let reason: String
     }
 
     /// Parses the initial members, sorted by ID, and checks their number.
-    static func parse(_ text: String) throws(Fault) -> [InitialMember] {
+    static func parse(_ text: String) throws(ParseError) -> [InitialMember] {
         let members = try list(text)
         guard counts.contains(members.count) else {
-            throw Fault(
+            throw ParseError(
                 reason: "names \(members.count) nodes; a new cluster needs one, three or five"
             )
         }
@@ -33,30 +33,30 @@ enum InitialMembers {
 
     /// Parses a comma-separated list of `ID=HOST:PORT` members and sorts it by ID. Does not check
     /// their number.
-    static func list(_ text: String) throws(Fault) -> [InitialMember] {
+    static func list(_ text: String) throws(ParseError) -> [InitialMember] {
         var members: [InitialMember] = []
         for part in text.split(separator: ",") {
             let sides = part.split(separator: "=", maxSplits: 1)
             guard sides.count == 2, let id = UInt64(sides[0]), id > 0,
                 let target = RPCTarget(String(sides[1]))
-            else { throw Fault(reason: "'\(part)' is not ID=HOST:PORT") }
+            else { throw ParseError(reason: "'\(part)' is not ID=HOST:PORT") }
             guard !target.isEverywhere else {
-                throw Fault(
+                throw ParseError(
                     reason: "'\(part)': others can't reach a node at \(target.host): write its name"
                 )
             }
             members.append(InitialMember(id: NodeID(id), peerAddress: target.description))
         }
         guard Set(members.map(\.id)).count == members.count else {
-            throw Fault(reason: "names a node twice")
+            throw ParseError(reason: "names a node twice")
         }
         guard Set(members.map(\.peerAddress)).count == members.count else {
-            throw Fault(reason: "names an address twice")
+            throw ParseError(reason: "names an address twice")
         }
         let near = members.first { RPCTarget($0.peerAddress)?.isEachMachinesOwn == true }
         let far = members.first { RPCTarget($0.peerAddress)?.isEachMachinesOwn == false }
         if let near, let far {
-            throw Fault(
+            throw ParseError(
                 reason:
                     """
                     node \(far.id) would look for node \(near.id) on its own machine, at \

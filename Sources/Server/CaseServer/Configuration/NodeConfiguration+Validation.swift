@@ -5,27 +5,27 @@ import ShardRuntime
 extension NodeConfiguration {
     /// Checks that the options are consistent with each other.
     func validate() throws(ConfigurationError) {
-        if dataDirectory.isEmpty { throw fault("data-directory", "must not be empty") }
+        if dataDirectory.isEmpty { throw invalid("data-directory", "must not be empty") }
         if plaintext, !Self.isLoopback(listenHost) {
-            throw fault("plaintext", "is only for loopback addresses; \(listenHost) needs TLS")
+            throw invalid("plaintext", "is only for loopback addresses; \(listenHost) needs TLS")
         }
         if plaintext, !certificatePath.isEmpty || !clientRootsPath.isEmpty {
-            throw fault("plaintext", "contradicts --certificate")
+            throw invalid("plaintext", "contradicts --certificate")
         }
         if certificatePath.isEmpty != keyPath.isEmpty {
-            throw fault(
+            throw invalid(
                 certificatePath.isEmpty ? "certificate" : "key",
                 "a certificate and its key must be given together"
             )
         }
         if consolePort != nil, plaintext, !Self.isLoopback(consoleListenHost) {
-            throw fault(
+            throw invalid(
                 "console-listen-host",
                 "\(consoleListenHost) needs TLS, but --plaintext disables it"
             )
         }
         if RPCTarget(advertise)?.isEverywhere == true {
-            throw fault("advertise", "clients can't connect to \(advertise): use a host name")
+            throw invalid("advertise", "clients can't connect to \(advertise): use a host name")
         }
         try validatePeers()
     }
@@ -36,39 +36,39 @@ extension NodeConfiguration {
             ("peer-roots", peerRootsPath),
         ]
         if hasPeerTLS, let missing = files.first(where: { $0.1.isEmpty }) {
-            throw fault(missing.0, "peer certificate, key and roots must be given together")
+            throw invalid(missing.0, "peer certificate, key and roots must be given together")
         }
         let (option, members) =
             join.isEmpty ? ("initial-members", initialMembers) : ("join", join)
         guard join.isEmpty == clusterID.isEmpty else {
-            throw fault(
+            throw invalid(
                 join.isEmpty ? "join" : "cluster-id",
                 "--join and --cluster-id must be given together"
             )
         }
         let isSecret = !peerSecretPath.isEmpty
         if isSecret, hasPeerTLS {
-            throw fault("peer-secret-file", "contradicts --peer-certificate")
+            throw invalid("peer-secret-file", "contradicts --peer-certificate")
         }
         guard !members.isEmpty else {
             return try isSecret ? validateSecret([peerHostListened]) : ()
         }
         guard join.isEmpty || initialMembers.isEmpty else {
-            throw fault(
+            throw invalid(
                 "join",
                 "contradicts --initial-members: a node either bootstraps a cluster or joins one"
             )
         }
-        guard nodeID > 0 else { throw fault("node-id", "goes with --\(option)") }
+        guard nodeID > 0 else { throw invalid("node-id", "goes with --\(option)") }
         guard let own = ownMember else {
-            throw fault(option, "does not name this node, \(nodeID)")
+            throw invalid(option, "does not name this node, \(nodeID)")
         }
         guard join.isEmpty || join.count > 1 else {
-            throw fault("join", "names no node of the cluster but this one")
+            throw invalid("join", "names no node of the cluster but this one")
         }
         guard !hasPeerTLS else { return try validateReached(own) }
         guard isSecret else {
-            throw fault(
+            throw invalid(
                 "peer-certificate",
                 """
                 is required for nodes to authenticate each other: see casectl tls init, casectl \
@@ -82,7 +82,7 @@ extension NodeConfiguration {
 
     private func validateSecret(_ hosts: [String]) throws(ConfigurationError) {
         if let other = hosts.first(where: { !Self.isLoopback($0) }) {
-            throw fault("peer-secret-file", "is only for loopback addresses; \(other) needs TLS")
+            throw invalid("peer-secret-file", "is only for loopback addresses; \(other) needs TLS")
         }
     }
 
@@ -92,7 +92,7 @@ extension NodeConfiguration {
         guard advertise.isEmpty, Self.isLoopback(listenHost),
             RPCTarget(own.peerAddress)?.isEachMachinesOwn == false
         else { return }
-        throw fault(
+        throw invalid(
             "listen-host",
             """
             clients on other machines can't reach \(listenHost), and the cluster spans several \
@@ -101,7 +101,7 @@ extension NodeConfiguration {
         )
     }
 
-    private func fault(_ option: String, _ reason: String) -> ConfigurationError {
+    private func invalid(_ option: String, _ reason: String) -> ConfigurationError {
         ConfigurationError(option: option, reason: reason)
     }
 

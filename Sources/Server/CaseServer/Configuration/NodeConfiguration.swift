@@ -384,10 +384,10 @@ extension NodeConfiguration {
         for option in NodeOption.all {
             for source in sources {
                 guard let text = source.value(option) else { continue }
-                if let fault = option.apply(&self, text) {
+                if let reason = option.apply(&self, text) {
                     throw ConfigurationError(
                         option: option.name,
-                        reason: "\(fault) (\(source.name))"
+                        reason: "\(reason) (\(source.name))"
                     )
                 }
                 break

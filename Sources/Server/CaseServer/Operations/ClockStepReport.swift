@@ -20,7 +20,7 @@ struct ClockStepReport: Sendable {
 
     /// Reports if the clock has jumped since the last call, or if an earlier jump has been
     /// resolved. Safe to call from any thread.
-    func look() {
+    func poll() {
         let (step, hasChanged) = clock.changedStep()
         guard hasChanged else { return }
         if let step {

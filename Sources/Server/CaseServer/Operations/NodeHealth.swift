@@ -13,7 +13,7 @@ final class NodeHealth: Sendable {
     /// ends sooner (`StoreConfiguration.readerAgeMax`).
     static let readerMillisecondsMax: Int64 = 6_000
     /// The interval for checking whether the threads have responded, in milliseconds.
-    private static let lookMilliseconds: Int64 = 5
+    private static let pollMilliseconds: Int64 = 5
 
     /// The components that health checks inspect on a running node.
     struct Running: Sendable {
@@ -57,12 +57,12 @@ final class NodeHealth: Sendable {
     /// Runs the liveness check. A node that is still recovering at startup counts as alive.
     /// - Returns: the problems found, or an empty array if the node is alive. Waits at most
     ///   `answerMillisecondsMax`.
-    func faults() async throws -> [String] {
+    func failures() async throws -> [String] {
         guard let livenessCheck = known?.livenessCheck else { return [] }
         livenessCheck.ask()
         let end = SystemClock.monotonicMilliseconds() + Self.answerMillisecondsMax
         while !livenessCheck.owing.isEmpty, SystemClock.monotonicMilliseconds() < end {
-            try await Task.sleep(for: .milliseconds(Self.lookMilliseconds))
+            try await Task.sleep(for: .milliseconds(Self.pollMilliseconds))
         }
         // Report only pings that have gone unanswered for the full timeout. A concurrent health
         // check may have just sent newer ones.

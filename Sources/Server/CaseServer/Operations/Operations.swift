@@ -37,7 +37,7 @@ final class Operations: Sendable {
                 port: port,
                 connections: ConnectionTable(
                     descriptorsMax: DescriptorShares.probes,
-                    patience: OperationsServer.patience
+                    idleTimeouts: OperationsServer.idleTimeouts
                 ),
                 health: health,
                 logger: logger

@@ -11,7 +11,10 @@ import ShardRuntime
 final class OperationsServer: Sendable {
     /// The idle timeout for connections. It can be short, because health probes do not reuse
     /// connections.
-    static let patience = ConnectionTable.Patience(strangers: .seconds(10), known: .seconds(10))
+    static let idleTimeouts = ConnectionTable.IdleTimeouts(
+        anonymous: .seconds(10),
+        known: .seconds(10)
+    )
 
     /// A text response.
     struct Page: Sendable {
@@ -20,11 +23,11 @@ final class OperationsServer: Sendable {
         let text: String
 
         /// Creates a plain text page with one line per fault, or with the text `fine` if there are
-        /// no faults.
-        init(_ faults: [String], fine: String) {
-            isFine = faults.isEmpty
+        /// no failures.
+        init(_ failures: [String], fine: String) {
+            isFine = failures.isEmpty
             contentType = "text/plain; charset=utf-8"
-            text = (faults.isEmpty ? [fine] : faults).map { $0 + "\n" }.joined()
+            text = (failures.isEmpty ? [fine] : failures).map { $0 + "\n" }.joined()
         }
 
         /// Creates the metrics page. `metrics` is nil while metrics are unavailable.
@@ -66,7 +69,7 @@ final class OperationsServer: Sendable {
 
     private static func router(_ health: NodeHealth) -> Router<BasicRequestContext> {
         let router = Router()
-        router.get("livez") { _, _ in response(Page(try await health.faults(), fine: "alive")) }
+        router.get("livez") { _, _ in response(Page(try await health.failures(), fine: "alive")) }
         router.get("readyz") { _, _ in response(Page(health.objections, fine: "ready")) }
         router.get("metrics") { _, _ in response(Page(metrics: try await health.metrics())) }
         return router

@@ -23,7 +23,7 @@ struct LeadershipDrain {
     static let millisecondsMax: Int64 = 3_000
     /// The interval for checking whether leadership has been transferred, in milliseconds. It is
     /// much shorter than a transfer.
-    static let lookMilliseconds: Int64 = 5
+    static let pollMilliseconds: Int64 = 5
 
     let context: ServiceContext
 
@@ -33,7 +33,7 @@ struct LeadershipDrain {
         context.system.replica.resign()
         while !isOver, SystemClock.monotonicMilliseconds() - began < Self.millisecondsMax {
             do {
-                try await Task.sleep(for: .milliseconds(Self.lookMilliseconds))
+                try await Task.sleep(for: .milliseconds(Self.pollMilliseconds))
             } catch {
                 break  // The shutdown task was cancelled.
             }

@@ -15,12 +15,12 @@ struct PeerAddresses {
     /// The addresses of the other nodes.
     let others: [NodeID: String]
     /// The configured addresses of the members, including this node.
-    let told: [NodeID: String]
+    let configured: [NodeID: String]
     /// The address at which peers reach this node. In a single-node cluster, the port is not final
     /// until the node listens.
     let own: RPCTarget
     /// True if the cluster must record `own` as this node's address.
-    let isNews: Bool
+    let needsRecording: Bool
     /// The host to bind to.
     let listenHost: String
     /// The port to bind to, or 0 for any free port.
@@ -39,7 +39,7 @@ struct PeerAddresses {
         for member in configuration.initialMembers + configuration.join {
             addresses[member.id] = member.peerAddress
         }
-        told = addresses
+        configured = addresses
         let known = parts.knownMembers
         let recorded = known.first { $0.id == node }
         isAlone = addresses.isEmpty && known.count <= 1
@@ -52,7 +52,7 @@ struct PeerAddresses {
                 )
             }
             others = [:]
-            isNews = true
+            needsRecording = true
             listenHost = configuration.peerHostListened
             let port = recorded.flatMap {
                 $0.peerAddress == $0.clientAddress ? nil : RPCTarget($0.peerAddress)?.port
@@ -81,7 +81,7 @@ struct PeerAddresses {
         let isReachedNow =
             target.isEachMachinesOwn && !RPCTarget(host: host, port: 0).isEachMachinesOwn
         own = isReachedNow ? RPCTarget(host: host, port: target.port) : target
-        isNews = isMoved || isReachedNow
+        needsRecording = isMoved || isReachedNow
         addresses[node] = nil
         others = addresses
         listenHost = configuration.peerHost(

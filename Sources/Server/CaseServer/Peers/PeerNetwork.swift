@@ -58,7 +58,7 @@ final class PeerNetwork: Sendable {
         )
         listening.http2 = PeerLimits.http2
         listening.rpc = PeerLimits.rpc
-        listening.connections = parts.places.peers
+        listening.connections = parts.listenerLimits.peers
         return PeerNetwork(parts, addresses, listening, tls?.client, secret)
     }
 
@@ -102,7 +102,7 @@ final class PeerNetwork: Sendable {
         )
         let links = PeerLinks(
             handshake: handshake,
-            told: addresses.told,
+            configured: addresses.configured,
             tls: tls,
             group: parts.group,
             files: parts.readers,
@@ -229,7 +229,7 @@ final class PeerNetwork: Sendable {
     /// Registers this node's client and peer addresses with the cluster, and retries until they are
     /// recorded.
     func register(_ context: ServiceContext, clientAddress: String) -> Task<Void, Never> {
-        let (node, own) = (node, addresses.isNews ? ownAddress : nil)
+        let (node, own) = (node, addresses.needsRecording ? ownAddress : nil)
         return Task {
             while !Task.isCancelled {
                 guard let known = context.system.machine.state.member(node)?.member else { return }

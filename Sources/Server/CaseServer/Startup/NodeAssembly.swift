@@ -31,7 +31,7 @@ final class NodeAssembly: Sendable {
     let metrics = MetricRegistry()
     let meters: ReplicaMeters
     let calls: CallMeters
-    let places: ListenerPlaces
+    let listenerLimits: ListenerLimits
     let receivers = ReceiverTable()
     let recovery: ReplicaRecovery
     private let systemStore: SystemStore
@@ -123,7 +123,7 @@ final class NodeAssembly: Sendable {
                 "the open file limit is too low for this many shards: raise it (LimitNOFILE, ulimit -n)"
             )
         }
-        places = ListenerPlaces(shares, meters: calls)
+        listenerLimits = ListenerLimits(shares, meters: calls)
         lanes = (0..<configuration.storeThreads).map { SerialThread(name: "store-\($0)") }
         group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loopThreads)
         ticker = ReplicaTicker(eventLoop: group.next())
@@ -138,7 +138,7 @@ final class NodeAssembly: Sendable {
         _ members: SystemState,
         _ node: NodeID
     ) -> String {
-        if let told = configuration.clientAddress { return told }
+        if let configured = configuration.clientAddress { return configured }
         let known = members.hasTakenPart(node) ? members.member(node)?.member.clientAddress : nil
         let host = known.flatMap { RPCTarget($0)?.host } ?? "127.0.0.1"
         return RPCTarget(host: host, port: configuration.listenPort).description
@@ -147,8 +147,8 @@ final class NodeAssembly: Sendable {
     /// The known host names by which clients may reach this node. They go into the certificate that
     /// the node generates.
     var hosts: [String] {
-        let told = RPCTarget(clientAddress)?.host
-        return Set([configuration.listenHost] + [told].compactMap { $0 })
+        let configured = RPCTarget(clientAddress)?.host
+        return Set([configuration.listenHost] + [configured].compactMap { $0 })
             .filter { !RPCTarget(host: $0, port: 0).isEverywhere }.sorted()
     }
 

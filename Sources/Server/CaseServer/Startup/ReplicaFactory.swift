@@ -76,7 +76,9 @@ final class ReplicaFactory: ShardFactory {
     }
 
     /// Sets the listeners for all changes to local shards. Call this before any shard starts.
-    func hear(_ listeners: [any ShardListener]) { self.listeners.withLock { $0 = listeners } }
+    func setListeners(_ listeners: [any ShardListener]) {
+        self.listeners.withLock { $0 = listeners }
+    }
 
     func introduce(_ replica: ReplicaHost<ShardMachine>) {
         for listener in listeners.withLock({ $0 }) { replica.machine.listen(listener) }

@@ -25,10 +25,10 @@ enum ShardQuestion {
         13: ListRefusedMails.self,
         14: ReadFeed.self,
         15: ReadFeedBounds.self,
-        16: ReadLetter.self,
+        16: ReadOutboundMessage.self,
         17: ListMails.self,
         18: ReadDispatch.self,
-        19: ReadFigures.self,
+        19: ReadStatistics.self,
         20: GetFile.self,
         21: ReadSecretKeys.self,
         22: CountHeld.self
@@ -50,10 +50,10 @@ extension ReadLatestMail { static let fieldNumber: UInt64 = 12 }
 extension ListRefusedMails { static let fieldNumber: UInt64 = 13 }
 extension ReadFeed { static let fieldNumber: UInt64 = 14 }
 extension ReadFeedBounds { static let fieldNumber: UInt64 = 15 }
-extension ReadLetter { static let fieldNumber: UInt64 = 16 }
+extension ReadOutboundMessage { static let fieldNumber: UInt64 = 16 }
 extension ListMails { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
-extension ReadFigures { static let fieldNumber: UInt64 = 19 }
+extension ReadStatistics { static let fieldNumber: UInt64 = 19 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
@@ -492,7 +492,7 @@ package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
 
 /// Reads the text to mail to the customer for a history entry. Returns nil if the entry has no
 /// outgoing mail or was erased.
-package struct ReadLetter: Hashable, Sendable, ProtoMessage {
+package struct ReadOutboundMessage: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     package var entry: UInt64
     package var copy: UInt32
@@ -521,7 +521,7 @@ package struct ReadLetter: Hashable, Sendable, ProtoMessage {
 }
 
 /// A message to a customer, with the case data needed to compose the mail.
-package struct Letter: Hashable, Sendable, ProtoMessage, CustomReflectable {
+package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var record: CaseRecord
         internal var text: String
@@ -769,7 +769,7 @@ package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
 }
 
 /// Reads one shard's part of the statistics.
-package struct ReadFigures: Hashable, Sendable, ProtoMessage {
+package struct ReadStatistics: Hashable, Sendable, ProtoMessage {
     package var query: FigureQuery
 
     package init(
@@ -788,7 +788,7 @@ package struct ReadFigures: Hashable, Sendable, ProtoMessage {
 }
 
 /// The statistics of one group.
-package struct FigureRow: Hashable, Sendable, ProtoMessage, CustomReflectable {
+package struct StatisticsRow: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var group: FigureGroup
         internal var figures: CaseFigures

@@ -240,11 +240,11 @@ enum MailWords {
     /// supplement the `answers` and `places` lists.
     private static let answersUnspaced = all("답|答|回复|回覆|返信|ตอบ|ดู")
     private static let placesUnspaced = all("아래|빨간|下|赤字|红|紅|青字|ด้านล่าง|สีแดง")
-    private static let wordsLookedAt = 200
+    private static let wordsScannedMax = 200
 
     /// Whether `text` refers to the quote below it, as in "see my answers below".
     static func pointsBelow(_ text: String) -> Bool {
-        let words = text.split(maxSplits: wordsLookedAt) { !$0.isLetter }.prefix(wordsLookedAt)
+        let words = text.split(maxSplits: wordsScannedMax) { !$0.isLetter }.prefix(wordsScannedMax)
             .map { $0.lowercased() }
         func mentions(_ beginnings: [String], _ unspaced: [String]) -> Bool {
             words.contains { word in

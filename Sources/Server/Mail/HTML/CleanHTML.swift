@@ -3,7 +3,7 @@ import Primitives
 /// Sanitizes a mail's HTML so that it can be embedded in a page.
 ///
 /// Allowed tags are written anew instead of being copied with their attributes, and all text is
-/// escaped. Styles are reduced to a `TextLook`, so text that they hid becomes visible.
+/// escaped. Styles are reduced to a `TextStyle`, so text that they hid becomes visible.
 ///
 /// The output follows HTML's nesting rules. With invalid nesting, a browser would close an element
 /// early, and that element's end tag could then close part of the surrounding page.
@@ -32,9 +32,9 @@ final class CleanHTML {
         var tag: String
         var attributes = ""
         /// The output's length before and after the start tag.
-        var place = 0..<0
+        var tagRange = 0..<0
         /// The look of a table, row or list, which its cells or items take over.
-        var look = TextLook()
+        var textStyle = TextStyle()
         var isFormatting = false
         var isMarking = false
         var isPreformatted = false
@@ -191,13 +191,13 @@ final class CleanHTML {
         }
         guard var tag = Self.allowed[name] else { return }
         if tag == "a" || name == "p" { end(name) }
-        var look = self.look(of: attributes)
+        var textStyle = self.textStyle(of: attributes)
         var written = ""
         if tag == "a" {
             let target = attributes["href"] ?? ""
             guard let attributes = Self.linkAttributes(target), link == nil else { return }
             written = attributes
-            (look.color, look.isUnderlined) = (nil, false)
+            (textStyle.color, textStyle.isUnderlined) = (nil, false)
         } else if tag == "div", name == "p" || name.hasPrefix("h") {
             written = " data-\(name.prefix(1))"
         } else if tag == "td" || tag == "th" || tag == "ol" {
@@ -209,59 +209,63 @@ final class CleanHTML {
         }
         // The background of a page or a whole table is decoration.
         let isPage = name == "html" || name == "body"
-        if isPage || tag == "table" { look.fill = nil }
-        if let direction = look.direction, direction == "rtl" || open.last?.isRightToLeft == true {
+        if isPage || tag == "table" { textStyle.fill = nil }
+        if let direction = textStyle.direction,
+            direction == "rtl" || open.last?.isRightToLeft == true
+        {
             if tag.isEmpty { tag = isPage ? "div" : "span" }
             written += " dir=\"\(direction)\""
         }
         guard push(name, tag, written) else { return }
         if tag == "a" { link = (attributes["href"] ?? "", adjoining) }
-        if look.direction == "rtl" { open[open.count - 1].isRightToLeft = true }
-        if look.direction == "rtl" || tag == "s" || tag == "mark" { mark() }
-        apply(look, to: tag)
+        if textStyle.direction == "rtl" { open[open.count - 1].isRightToLeft = true }
+        if textStyle.direction == "rtl" || tag == "s" || tag == "mark" { mark() }
+        apply(textStyle, to: tag)
     }
 
     func end(_ name: String) {
         if let index = nearest({ $0.source == name }) { close(from: index) }
     }
 
-    // MARK: Looks
+    // MARK: Styles
 
-    private func look(of attributes: [String: String]) -> TextLook {
-        var look = TextLook()
-        guard !attributes.isEmpty else { return look }
-        look.apply(attributes: attributes)
+    private func textStyle(of attributes: [String: String]) -> TextStyle {
+        var textStyle = TextStyle()
+        guard !attributes.isEmpty else { return textStyle }
+        textStyle.apply(attributes: attributes)
         for name in attributes["class"]?.utf8.split(separator: 32, maxSplits: Self.classesMax) ?? []
         {
-            if let style = rules[String(Substring(name))] { look.apply(style: style) }
+            if let style = rules[String(Substring(name))] { textStyle.apply(style: style) }
         }
-        if let style = attributes["style"] { look.apply(style: style) }
-        return look
+        if let style = attributes["style"] { textStyle.apply(style: style) }
+        return textStyle
     }
 
     /// Opens the elements that draw `given` inside the element that was just opened.
-    private func apply(_ given: TextLook, to tag: String) {
-        var look = given
-        if Self.parents[tag] != nil, let outer = open.dropLast().last?.look {
-            (look.color, look.fill) = (look.color ?? outer.color, look.fill ?? outer.fill)
-            look.isStruck = look.isStruck || outer.isStruck
+    private func apply(_ given: TextStyle, to tag: String) {
+        var textStyle = given
+        if Self.parents[tag] != nil, let outer = open.dropLast().last?.textStyle {
+            (textStyle.color, textStyle.fill) = (
+                textStyle.color ?? outer.color, textStyle.fill ?? outer.fill
+            )
+            textStyle.isStruck = textStyle.isStruck || outer.isStruck
         }
         guard !["table", "tr", "ul", "ol"].contains(tag) else {
-            open[open.count - 1].look = look
+            open[open.count - 1].textStyle = textStyle
             return
         }
-        if look.isBold { push("", "b") }
-        if look.isItalic { push("", "i") }
-        if look.isUnderlined { push("", "u") }
-        if let fill = look.fill,
+        if textStyle.isBold { push("", "b") }
+        if textStyle.isItalic { push("", "i") }
+        if textStyle.isUnderlined { push("", "u") }
+        if let fill = textStyle.fill,
             fill == "yellow" ? push("", "mark") : push("", "span", " data-fill=\"\(fill)\"")
         {
             mark()
         }
-        if let color = look.color, push("", "font", " color=\"\(color)\""), color != "gray" {
+        if let color = textStyle.color, push("", "font", " color=\"\(color)\""), color != "gray" {
             mark()
         }
-        if look.isStruck, push("", "s") { mark() }
+        if textStyle.isStruck, push("", "s") { mark() }
     }
 
     private func mark() {
@@ -289,7 +293,7 @@ final class CleanHTML {
     private func push(_ source: String, _ tag: String, _ attributes: String = "") -> Bool {
         if let parents = Self.parents[tag], let index = nearest({ parents.contains($0.tag) }) {
             close(from: index + 1)
-        } else if open.count >= LayoutCost.depthMax, !makeRoom() {
+        } else if open.count >= LayoutCost.depthMax, !evictOutermost() {
             // The quoted history of a long thread is deep, and can do without its innermost levels.
             if !isFolded, !tag.isEmpty { isTooDeep = true }
             return false
@@ -308,7 +312,7 @@ final class CleanHTML {
     }
 
     /// Forgets the outermost element that is only tracked. Sloppy HTML leaves many unclosed.
-    private func makeRoom() -> Bool {
+    private func evictOutermost() -> Bool {
         open.firstIndex { $0.tag.isEmpty }.map { open.remove(at: $0) } != nil
     }
 
@@ -316,7 +320,7 @@ final class CleanHTML {
         var element = given
         let start = output.count
         if !element.tag.isEmpty { write("<\(element.tag)\(element.attributes)>") }
-        element.place = start..<output.count
+        element.tagRange = start..<output.count
         open.append(element)
     }
 
@@ -354,8 +358,8 @@ final class CleanHTML {
     /// in view. The open elements continue inside it.
     private func fold() {
         let (elements, target) = (open, link?.target)
-        while let last = open.last, last.place.upperBound == output.count {
-            output.removeLast(last.place.count)
+        while let last = open.last, last.tagRange.upperBound == output.count {
+            output.removeLast(last.tagRange.count)
             open.removeLast()
         }
         close(from: 0)
@@ -387,7 +391,7 @@ final class CleanHTML {
         )
         link?.text += description.utf8
         emptyLines = 0
-        let place: String
+        let tagRange: String
         if let index {
             shownPictures.insert(index)
             let type = files[attachments[index].digest].flatMap(MailFile.viewableType)
@@ -395,10 +399,10 @@ final class CleanHTML {
             guard type?.hasPrefix("image/") == true else {
                 return write(Self.escaped("[\(attachments[index].fileName)]"))
             }
-            place = "data-file=\"\(index)\""
+            tagRange = "data-file=\"\(index)\""
             if !isFolded { isMarked = true }
         } else if Self.isURL(source, schemes: ["https://", "http://"]) {
-            place = "data-src=\"\(Self.escaped(source))\""
+            tagRange = "data-src=\"\(Self.escaped(source))\""
         } else {
             return write(Self.escaped(description))
         }
@@ -406,7 +410,7 @@ final class CleanHTML {
         let size = ["width", "height"].compactMap { name in
             Self.pixels(name, in: attributes).map { " \(name)=\"\($0)\"" }
         }
-        write("<img \(place) alt=\"\(Self.escaped(description))\"\(size.joined())>")
+        write("<img \(tagRange) alt=\"\(Self.escaped(description))\"\(size.joined())>")
     }
 
     /// Returns a picture's width or height, from its style or else from its attribute.

@@ -206,7 +206,7 @@ package enum MailParser {
         let named =
             HTMLText.declaredCharsets(in: headers.first("content-type") ?? [])
             + HTMLText.declaredCharsets(in: Array(body.prefix(HTMLText.headBytesMax)))
-        return named.first(where: CharsetDecoder.tellsOfOtherText)
+        return named.first(where: CharsetDecoder.appliesToOtherText)
     }
 
     /// Returns the recipients. Headers such as Delivered-To are read first, because To and Cc do

@@ -185,12 +185,12 @@ struct ReportContent {
         }
         let lines = words.filter { !TextHygiene.isBlank($0) }
         guard
-            let place = lines.firstIndex(where: Self.hasStatus)
+            let index = lines.firstIndex(where: Self.hasStatus)
                 ?? lines.firstIndex(where: { $0.contains("@") }) ?? lines.indices.first
         else { return "" }
         // Some systems write the recipient and a colon, with the reason on the next line.
-        let count = lines[place].last == ":" ? 2 : 1
-        let reason = lines[place...].prefix(count).joined(separator: " ")
+        let count = lines[index].last == ":" ? 2 : 1
+        let reason = lines[index...].prefix(count).joined(separator: " ")
         return TextHygiene.line(reason, bytesMax: IntakeLimits.titleBytesMax)
     }
 

@@ -24,9 +24,9 @@ package struct ForwardedSender: Equatable, Sendable {
                 || MailWords.isForwardSubject(subject, text: lines.joined(separator: "\n"))
         else { return nil }
         let fields = lines.map(MailWords.field)
-        for place in lines.indices where fields[place] == .from {
-            let block = lines.indices.dropFirst(place + 1).prefix(Self.blockLines)
-            let from = Self.value(of: lines[place])
+        for index in lines.indices where fields[index] == .from {
+            let block = lines.indices.dropFirst(index + 1).prefix(Self.blockLines)
+            let from = Self.value(of: lines[index])
             guard block.contains(where: { fields[$0] != nil }),
                 let word = from.split(whereSeparator: " <>[]():;,\"".contains)
                     .last(where: { $0.contains("@") }),

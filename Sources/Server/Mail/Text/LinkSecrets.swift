@@ -32,7 +32,7 @@ package enum LinkSecrets {
     /// surrounding format stays valid. `blanked` shortens the result. Returns whether any changed.
     static func overwrite(in bytes: inout [UInt8]) -> Bool {
         var isChanged = false
-        for index in secrets(in: bytes).lazy.flatMap(\.places) where bytes[index] != mask {
+        for index in secrets(in: bytes).lazy.flatMap(\.indexes) where bytes[index] != mask {
             bytes[index] = mask
             isChanged = true
         }
@@ -42,7 +42,7 @@ package enum LinkSecrets {
     private struct Secret {
         var range: Range<Int>
         /// The indexes of the bytes that spell the token's kind and its secret.
-        var places: [Int]
+        var indexes: [Int]
     }
 
     private static let mask = UInt8(ascii: "x")
@@ -88,7 +88,7 @@ package enum LinkSecrets {
         cursor.skipGap()
         let kindStart = cursor
         guard let kind = cursor.character(), "ltsx".utf8.contains(kind) else { return nil }
-        var places = kindStart.places(upTo: cursor.position)
+        var indexes = kindStart.indexes(upTo: cursor.position)
         cursor.skipGap()
         // Proofpoint writes "-5F" for "_".
         guard cursor.skip("-5f") || cursor.character() == UInt8(ascii: "_") else { return nil }
@@ -104,16 +104,16 @@ package enum LinkSecrets {
             }
             count += piece.count
             digits += piece.hexDigits
-            places += piece.places
+            indexes += piece.indexes
             end = cursor.position
         }
         let isSecret = isLink ? count >= charactersMin : digits >= tokenCharacters
-        return isSecret ? Secret(range: start.position..<end, places: places) : nil
+        return isSecret ? Secret(range: start.position..<end, indexes: indexes) : nil
     }
 
     /// An unbroken run of a token's characters.
     private struct Piece {
-        var places: [Int] = []
+        var indexes: [Int] = []
         var count = 0
         var hexDigits = 0
         private var innerCapitals = 0
@@ -133,7 +133,7 @@ package enum LinkSecrets {
                 if byte == mask { masks += 1 }
                 if ASCII.isDigit(byte) || (97...102).contains(byte) { hexDigits += 1 }
                 count += 1
-                places += cursor.places(upTo: ahead.position)
+                indexes += cursor.indexes(upTo: ahead.position)
                 cursor = ahead
             }
         }
@@ -292,13 +292,13 @@ package enum LinkSecrets {
         }
 
         /// The indexes from here to `end`, without soft line breaks and zeros.
-        func places(upTo end: Int) -> [Int] {
+        func indexes(upTo end: Int) -> [Int] {
             var cursor = self
-            var places: [Int] = []
+            var indexes: [Int] = []
             while true {
                 cursor.skipSoftBreak()
-                guard cursor.position < end else { return places }
-                places.append(cursor.position)
+                guard cursor.position < end else { return indexes }
+                indexes.append(cursor.position)
                 cursor.position += 1
             }
         }

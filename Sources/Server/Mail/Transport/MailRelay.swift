@@ -105,7 +105,7 @@ package struct MailRelay: Sendable {
                 let line = UnsafeRawBufferPointer(start: bytes, count: count)
                 let exchange = Unmanaged<Exchange>.fromOpaque(context).takeUnretainedValue()
                 if kind == CURLINFO_HEADER_OUT { exchange.said(line) }
-                if kind == CURLINFO_HEADER_IN { exchange.heard(line) }
+                if kind == CURLINFO_HEADER_IN { exchange.received(line) }
                 return 0
             },
             context
@@ -170,11 +170,11 @@ private final class Exchange {
 
     init(_ mail: [UInt8]) { self.mail = mail }
 
-    func give(_ place: UnsafeMutablePointer<CChar>, _ room: Int) -> Int {
-        let count = min(room, mail.count - given)
+    func give(_ buffer: UnsafeMutablePointer<CChar>, _ capacity: Int) -> Int {
+        let count = min(capacity, mail.count - given)
         guard count > 0 else { return 0 }
         mail.withUnsafeBytes { bytes in
-            UnsafeMutableRawBufferPointer(start: place, count: room)
+            UnsafeMutableRawBufferPointer(start: buffer, count: capacity)
                 .copyBytes(from: bytes[given..<given + count])
         }
         given += count
@@ -185,7 +185,7 @@ private final class Exchange {
         if words.isEmpty { command = String(decoding: line.prefix(4), as: UTF8.self).uppercased() }
     }
 
-    func heard(_ line: UnsafeRawBufferPointer) {
+    func received(_ line: UnsafeRawBufferPointer) {
         let text = TextHygiene.line(
             String(decoding: line, as: UTF8.self),
             bytesMax: MailRelay.wordsBytesMax

@@ -7,7 +7,7 @@ import Testing
 @Test func everyKeyboardShortcutIsDocumented() throws {
     let root = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../..")
     let page = try String(contentsOf: root.appending(path: "Deploy/Guide/desk.md"), encoding: .utf8)
-    for key in Set(Move.all.map(\.key)) where !key.isEmpty {
+    for key in Set(ActionButton.all.map(\.key)) where !key.isEmpty {
         #expect(page.contains("`\(key)`"), "\(key)")
     }
 }

@@ -33,20 +33,20 @@ import Testing
     }
 
     @Test func longestIdleUnauthenticatedConnectionIsEvicted() {
-        let strangers = (0..<7).map { _ in Connection(table) }
-        #expect(closed(strangers).isEmpty)
-        table.heard(strangers[0].channel)
+        let anonymous = (0..<7).map { _ in Connection(table) }
+        #expect(closed(anonymous).isEmpty)
+        table.heard(anonymous[0].channel)
         let next = (0..<2).map { _ in Connection(table) }
-        #expect(closed(strangers) == [1, 2])
+        #expect(closed(anonymous) == [1, 2])
         #expect(closed(next).isEmpty)
     }
 
     @Test func unauthenticatedFloodEvictsNoAuthenticatedCaller() {
         let staff = (0..<3).map { _ in Connection(table, .staff) }
         let customers = (0..<2).map { _ in Connection(table, .customer) }
-        let strangers = (0..<100).map { _ in Connection(table) }
+        let anonymous = (0..<100).map { _ in Connection(table) }
         #expect(closed(staff + customers).isEmpty)
-        #expect(closed(strangers) == Array(0..<98))
+        #expect(closed(anonymous) == Array(0..<98))
     }
 
     @Test func customersDoNotEvictStaff() {
@@ -67,8 +67,11 @@ import Testing
     }
 
     @Test func idleConnectionsTimeOut() {
-        let patience = ConnectionTable.Patience(strangers: .seconds(10), known: .seconds(60))
-        let table = ConnectionTable(descriptorsMax: 8, patience: patience)
+        let idleTimeouts = ConnectionTable.IdleTimeouts(
+            anonymous: .seconds(10),
+            known: .seconds(60)
+        )
+        let table = ConnectionTable(descriptorsMax: 8, idleTimeouts: idleTimeouts)
         let all = [Connection(table), Connection(table, .staff), Connection(table, .staff)]
         table.keepsPlace(all[2].channel, true)
         table.sweep(now: .now() + .seconds(9))
@@ -82,10 +85,10 @@ import Testing
     /// The longest-idle connection is still the one evicted after thousands of requests on the
     /// other connections.
     @Test func evictionOrderHoldsAfterManyRequests() {
-        let strangers = (0..<7).map { _ in Connection(table) }
-        for round in 0..<10_000 { table.heard(strangers[round % 6].channel) }
+        let anonymous = (0..<7).map { _ in Connection(table) }
+        for round in 0..<10_000 { table.heard(anonymous[round % 6].channel) }
         let next = Connection(table)
-        #expect(closed(strangers) == [6])
+        #expect(closed(anonymous) == [6])
         #expect(!next.look())
     }
 }

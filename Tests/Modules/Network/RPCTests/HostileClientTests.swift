@@ -355,8 +355,8 @@ struct HostileClientTests {
     }
 
     @Test func unauthenticatedConnectionTimesOut() async throws {
-        let patience = ConnectionTable.Patience(strangers: .milliseconds(50), known: nil)
-        let table = ConnectionTable(descriptorsMax: 8, patience: patience)
+        let idleTimeouts = ConnectionTable.IdleTimeouts(anonymous: .milliseconds(50), known: nil)
+        let table = ConnectionTable(descriptorsMax: 8, idleTimeouts: idleTimeouts)
         try await run(server: { $0.connections = table }) { peer, _ in
             peer.send(RawPeer.hello())
             await peer.closed()

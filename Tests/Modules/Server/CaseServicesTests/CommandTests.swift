@@ -162,8 +162,8 @@ import Testing
             (.submitSurvey(Survey(rating: 1, text: long)), "submit_survey.text"),
         ]
         for (wire, expected) in faults {
-            let fault = #expect(throws: RequestError.self) { try action(wire) }
-            #expect(fault?.field == expected)
+            let invalid = #expect(throws: RequestError.self) { try action(wire) }
+            #expect(invalid?.field == expected)
         }
     }
 
@@ -266,10 +266,10 @@ import Testing
             ("channel_info", { $0.channelInfo = [value] }),
         ]
         for (name, change) in given {
-            let fault = #expect(throws: RequestError.self) {
+            let invalid = #expect(throws: RequestError.self) {
                 try new(by: Fixture.requester, change)
             }
-            #expect(fault?.field == name)
+            #expect(invalid?.field == name)
             #expect(field(change) == nil, "staff may")
         }
     }

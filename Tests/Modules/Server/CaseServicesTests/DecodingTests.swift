@@ -50,14 +50,14 @@ import Testing
         ("1001", "case_id", "has the wrong wire type"),
     ])
     func faultsNameTheirField(hex: String, path: String, problem: String) {
-        let fault = #expect(throws: ProtoDecodingError.self) { try decode(hex) as ExecuteRequest }
-        #expect(fault?.path == path && fault?.problem == problem, "\(fault as Any)")
+        let invalid = #expect(throws: ProtoDecodingError.self) { try decode(hex) as ExecuteRequest }
+        #expect(invalid?.path == path && invalid?.problem == problem, "\(invalid as Any)")
     }
 
     @Test func manyEmptyItemsAreRefusedBeforeTheyTakeMemory() {
         let hex = String(repeating: "0a00", count: 100_000)
-        let fault = #expect(throws: ProtoDecodingError.self) { try decode(hex) as CountRequest }
-        #expect(fault?.problem == "has more than 65536 fields and items")
+        let invalid = #expect(throws: ProtoDecodingError.self) { try decode(hex) as CountRequest }
+        #expect(invalid?.problem == "has more than 65536 fields and items")
         let packed = "0aa08d06" + String(repeating: "04", count: 100_000)
         #expect(throws: ProtoDecodingError.self) { try decode(packed) as ListRequest }
     }

@@ -70,8 +70,8 @@ import Testing
     @Test func caseIDParseErrorsNameTheField() throws {
         #expect(try CaseID(field: "f", Fixture.caseID.description) == Fixture.caseID)
         for text in ["", "x", "0000000000001", String(repeating: "0", count: 1_000)] {
-            let fault = #expect(throws: RequestError.self) { _ = try CaseID(field: "f", text) }
-            #expect(fault?.field == "f", "\(text.prefix(13))")
+            let invalid = #expect(throws: RequestError.self) { _ = try CaseID(field: "f", text) }
+            #expect(invalid?.field == "f", "\(text.prefix(13))")
         }
     }
 }

@@ -85,11 +85,11 @@ import Testing
     @Test func pageTokenIsValidOnlyForItsSortOrder() throws {
         let key = CaseSortKey([10])
         let token = ListService.token(key, .created)
-        #expect(try ListService.place(token, .created) == key)
+        #expect(try ListService.cursor(token, .created) == key)
         for (text, sort) in [
             (token, CaseSort.createdDescending), ("", .created), ("%", .created), ("AQ", .created),
         ] {
-            let error = #expect(throws: WireError.self) { _ = try ListService.place(text, sort) }
+            let error = #expect(throws: WireError.self) { _ = try ListService.cursor(text, sort) }
             #expect(error?.detail.field == "page_token")
         }
     }

@@ -226,7 +226,7 @@ final class NodeProcess: @unchecked Sendable {
                 shards,
                 clock: clock,
                 eventLoop: SimulatedLoop(self),
-                carrier: SimulatedCarrier(self),
+                transport: SimulatedCarrier(self),
                 tryTime: .seconds(3)
             )
             self.mails = mails

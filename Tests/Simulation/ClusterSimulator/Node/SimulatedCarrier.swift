@@ -41,7 +41,7 @@ final class SimulatedCarrier: MailTransport, @unchecked Sendable {
         }
     }
 
-    func carry(
+    func send(
         _ delivery: Delivery,
         of shard: GroupRoute<CheckedShard>,
         attempt: UInt32,

@@ -14,7 +14,7 @@ package final class BackupJobs: Sendable {
     }
 
     /// How often each job polls for work. Polling is cheap, because it reads only in-memory state.
-    private static let lookInterval = Duration.milliseconds(250)
+    private static let pollInterval = Duration.milliseconds(250)
     /// For up to this long after `backup create`, uploads run without the usual pause, because an
     /// admin is waiting for the first backup.
     private static let eagerTime = TimeSpan.seconds(30)
@@ -81,7 +81,7 @@ package final class BackupJobs: Sendable {
         await withDiscardingTaskGroup { group in
             for job in Job.allCases {
                 group.addTask { [self] in
-                    while await pause(Self.lookInterval) { await look(for: job) }
+                    while await pause(Self.pollInterval) { await poll(for: job) }
                 }
             }
             // Call `keepUnshipped` in its own loop. It must keep running even while the jobs above
@@ -112,7 +112,7 @@ package final class BackupJobs: Sendable {
         }
     }
 
-    private func look(for job: Job) async {
+    private func poll(for job: Job) async {
         guard let record else { return }
         let isDue = state.withLock { $0.notBefore[job].map { $0 <= .now } ?? true }
         let isEager =

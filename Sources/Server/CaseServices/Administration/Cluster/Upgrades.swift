@@ -10,7 +10,7 @@ import ShardRuntime
 struct Upgrades: Sendable {
     /// The interval between checks for a new cluster version. Only idle shards need this check.
     /// Busy shards learn the version from case commands, which all carry it.
-    static let look = Duration.seconds(1)
+    static let pollInterval = Duration.seconds(1)
 
     let context: ServiceContext
     let log: RateLimitedLogger
@@ -51,7 +51,7 @@ struct Upgrades: Sendable {
             }
             // Check again after a pause, because nothing else would trigger a retry of a failed
             // proposal. The sleep throws only on cancellation, when the node stops.
-            do { try await Task.sleep(for: Self.look) } catch { return }
+            do { try await Task.sleep(for: Self.pollInterval) } catch { return }
         }
     }
 

@@ -88,13 +88,13 @@ extension ServiceContext {
     /// The one list of problems that the desk, `casectl cluster status` and the client show.
     var problems: [Problem] {
         let queues = nodeProblems.queues(in: system.machine.version.state)
-        return Array((faults + queues).prefix(Problem.listMax))
+        return Array((ownProblems + queues).prefix(Problem.listMax))
     }
 
     /// True if a node's disk is full, or nearly so.
-    var isShortOfSpace: Bool { faults.contains { $0.kind == .disk } }
+    var isShortOfSpace: Bool { ownProblems.contains { $0.kind == .disk } }
 
-    private var faults: [Problem] {
+    private var ownProblems: [Problem] {
         system.machine.version.state.problems(seenBy: node, own: nodeProblems.own, isAlive: isAlive)
     }
 }

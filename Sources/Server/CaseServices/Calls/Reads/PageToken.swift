@@ -115,13 +115,13 @@ struct FeedPosition: Equatable, BinaryCodable {
 
     /// Decodes a client's resume token.
     init(token: String, shardCount: Int, seal: TokenSeal) throws(WireError) {
-        let fault = RequestError("resume_token", "was not issued by this cluster")
+        let invalid = RequestError("resume_token", "was not issued by this cluster")
         guard let bytes = PageToken.decode(token).flatMap(seal.open) else {
-            throw WireError(fault)
+            throw WireError(invalid)
         }
         do {
             try self.init(decoding: bytes)
-        } catch { throw WireError(fault) }
-        guard positions.count == shardCount else { throw WireError(fault) }
+        } catch { throw WireError(invalid) }
+        guard positions.count == shardCount else { throw WireError(invalid) }
     }
 }

@@ -64,12 +64,12 @@ package struct WireError: Error, Sendable {
 }
 
 extension WireError {
-    package init(_ fault: RequestError) {
+    package init(_ error: RequestError) {
         self.init(
             code: Code.invalidArgument,
             kind: .invalidRequest,
-            field: fault.field,
-            message: fault.description
+            field: error.field,
+            message: error.description
         )
     }
 

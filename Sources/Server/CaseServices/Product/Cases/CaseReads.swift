@@ -94,7 +94,7 @@ extension GetCase {
             (answer.answersTo, answer.copies) = ("", [])
             answer.actions.removeAll { $0 == ActionName.forward.label }
         }
-        answer.nameLastSpeaker(state)
+        answer.nameLastSender(state)
         guard state.clusterVersion < .newest else { return }
         answer.actions.removeAll {
             ActionName(label: $0)?.versionNeeded ?? .first > state.clusterVersion
@@ -105,7 +105,7 @@ extension GetCase {
 extension Case {
     /// Fills in the display name of the last message's author from the directory, if the author is
     /// staff.
-    mutating func nameLastSpeaker(_ state: SystemState) {
+    mutating func nameLastSender(_ state: SystemState) {
         guard let last = lastMessage, !last.customers else { return }
         lastMessage?.fromName = state.principal(PrincipalID(last.from))?.title ?? ""
     }
@@ -113,10 +113,10 @@ extension Case {
 
 extension GetHistory {
     static func finish(_ answer: inout HistoryResponse, _ state: SystemState) {
-        for place in answer.entries.indices {
-            let actor = state.principal(PrincipalID(answer.entries[place].actor))
+        for index in answer.entries.indices {
+            let actor = state.principal(PrincipalID(answer.entries[index].actor))
             guard let actor, actor.role.isStaff else { continue }
-            answer.entries[place].actorName = actor.title
+            answer.entries[index].actorName = actor.title
         }
     }
 }

@@ -20,7 +20,7 @@ struct CasesService: Sendable {
     func register(in router: inout RPCRouter) {
         router.unary(CasesMethods.create, calling: create)
         router.unary(CasesMethods.execute, calling: execute)
-        router.unary(CasesMethods.look, calling: look)
+        router.unary(CasesMethods.look, calling: viewers)
         for query in caseReads { read(query, in: &router) }
     }
 
@@ -129,14 +129,14 @@ struct CasesService: Sendable {
     /// Records that the caller is viewing a case, and returns the other viewers. Only staff with
     /// access to the case may call it.
     @Sendable
-    private func look(_ request: GetRequest, _ reply: MessageReply<LookersResponse>) {
+    private func viewers(_ request: GetRequest, _ reply: MessageReply<LookersResponse>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
             let (id, shard) = try locate(request.caseID)
             let query = GetCase(caller: actor, id: id, request: request)
             context.query(query, of: shard, for: reply.context) { found in
                 if case .failure(let error) = found { return reply.fail(RPCStatus(error)) }
-                assignments.look(actor.id, at: id) { others in
+                assignments.viewers(actor.id, at: id) { others in
                     reply.answer(others) { others in
                         .with { $0.names = others.names.map(\.rawValue) }
                     }

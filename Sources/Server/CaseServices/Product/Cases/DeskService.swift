@@ -138,7 +138,7 @@ struct DeskService: Sendable {
     private func viewers(of id: CaseID, besides actor: Actor) async -> [String] {
         guard actor.role.isStaff else { return [] }
         return await withCheckedContinuation { waiter in
-            cases.assignments.look(actor.id, at: id) { result in
+            cases.assignments.viewers(actor.id, at: id) { result in
                 guard case .success(let others) = result else {
                     return waiter.resume(returning: [])
                 }

@@ -53,8 +53,8 @@ struct ListService: Sendable {
             context.queryAll(CountCases(queries), consistency, for: reply.context) { result in
                 reply.answer(result, metadata: consistency.guidance) { shards in
                     .with {
-                        $0.counts = queries.indices.map { place in
-                            shards.reduce(0) { $0 + $1[place] }
+                        $0.counts = queries.indices.map { index in
+                            shards.reduce(0) { $0 + $1[index] }
                         }
                     }
                 }
@@ -77,7 +77,7 @@ struct ListService: Sendable {
                         $0.cases = page.records.map {
                             guard CaseMachine.maySee(actor, $0) else { return Case(outline: $0) }
                             var row = Case($0, forStaff: actor.role != .requester)
-                            row.nameLastSpeaker(state)
+                            row.nameLastSender(state)
                             return row
                         }
                         guard let next = page.next else { return }
@@ -102,15 +102,15 @@ struct ListService: Sendable {
         page(query, isWhole: !query.isByColumns, reply) { [self] page, consistency in
             customers(query, page.records, consistency, reply) { [self] records in
                 let found = found + records
-                let room = query.limit - records.count
+                let remaining = query.limit - records.count
                 let bytes = found.reduce(0) { $0 + $1.pageBytes }
                 let isTime = NIODeadline.now() < deadline && bytes < Self.searchBytesMax
-                guard let next = page.next, room > 0, isTime, !reply.context.isCancelled else {
+                guard let next = page.next, remaining > 0, isTime, !reply.context.isCancelled else {
                     return done(CasePage(records: found, next: page.next), consistency)
                 }
                 var rest = query
                 rest.after = next
-                rest.limit = room
+                rest.limit = remaining
                 // The permission check removed some of this customer's cases, because they belong
                 // to teams that the caller is not in. Do not fetch such cases for the remaining
                 // pages.
@@ -194,22 +194,22 @@ struct ListService: Sendable {
     // MARK: Tokens
 
     /// Encodes a list position and its sort order as a page token.
-    static func token(_ place: CaseSortKey, _ sort: CaseSort) -> String {
-        PageToken.encode([sort.rawValue] + place.encodedBytes)
+    static func token(_ cursor: CaseSortKey, _ sort: CaseSort) -> String {
+        PageToken.encode([sort.rawValue] + cursor.encodedBytes)
     }
 
     /// Decodes a client's page token.
-    static func place(_ token: String, _ sort: CaseSort) throws(WireError) -> CaseSortKey {
-        let fault = RequestError("page_token", "was not issued by this cluster")
+    static func cursor(_ token: String, _ sort: CaseSort) throws(WireError) -> CaseSortKey {
+        let invalid = RequestError("page_token", "was not issued by this cluster")
         guard let bytes = PageToken.decode(token), let order = bytes.first else {
-            throw WireError(fault)
+            throw WireError(invalid)
         }
         guard order == sort.rawValue else {
             throw WireError.invalid("page_token", "belongs to a list in another order")
         }
         do {
             return try CaseSortKey(decoding: Array(bytes.dropFirst()))
-        } catch { throw WireError(fault) }
+        } catch { throw WireError(invalid) }
     }
 
     // MARK: Merging
@@ -259,9 +259,9 @@ extension ListRequest {
 }
 
 extension ListReach {
-    init(_ place: CaseSortKey) {
+    init(_ cursor: CaseSortKey) {
         self.init()
-        let reach = place.reach
+        let reach = cursor.reach
         (ended, since) = (reach.hasEnded, reach.since.rawValue)
     }
 }
@@ -315,7 +315,7 @@ extension ServiceContext {
         }
         query.limit = request.pageSize == 0 ? ListService.pageDefault : Int(request.pageSize)
         if !request.pageToken.isEmpty {
-            query.after = try ListService.place(request.pageToken, query.sort)
+            query.after = try ListService.cursor(request.pageToken, query.sort)
         }
         return query
     }

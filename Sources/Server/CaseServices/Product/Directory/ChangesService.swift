@@ -99,7 +99,7 @@ struct ChangesService: Sendable {
                     { result in
                         Task {
                             if case .success = result, case .putQueue(let queue) = command {
-                                await directory.tellShards(of: queue, before: nil)
+                                await directory.notifyShards(of: queue, before: nil)
                             }
                             reply.answer(result) { DirectoryReceipt($0) }
                         }

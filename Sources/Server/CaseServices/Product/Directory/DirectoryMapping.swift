@@ -95,12 +95,12 @@ extension Queue {
         zone = queue.service.hours.zone
         callsForHelp = queue.service.callsForHelp
         absentTime = "\(queue.absentTime)"
-        let silence = queue.service.silence
-        remindAfter = silence.remindsAfter.map { "\($0)" } ?? Self.never
-        reminder = silence.reminder
-        silenceAfter = "\(silence.endsAfter)"
-        silenceSolves = silence.solves && version < 5
-        silenceMessage = silence.farewell
+        let noReply = queue.service.silence
+        remindAfter = noReply.remindsAfter.map { "\($0)" } ?? Self.never
+        reminder = noReply.reminder
+        silenceAfter = "\(noReply.endsAfter)"
+        silenceSolves = noReply.solves && version < 5
+        silenceMessage = noReply.farewell
         helpers = queue.helpers.map(\.rawValue)
     }
 }

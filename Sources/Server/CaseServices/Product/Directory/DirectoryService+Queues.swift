@@ -83,7 +83,7 @@ extension DirectoryService {
                 "this node's zone database does not have it: write it as Europe/Stockholm"
             )
         }
-        let silence = try silence(queue)
+        let noReply = try noReply(queue)
         do throws(SystemRefusal) {
             let hours = try OpeningHours(
                 queue.hours,
@@ -96,13 +96,13 @@ extension DirectoryService {
                 levels: levels,
                 hours: hours,
                 callsForHelp: queue.callsForHelp,
-                silence: silence
+                silence: noReply
             )
         } catch { throw WireError(error) }
     }
 
     /// Parses a queue's rule for customers who do not reply.
-    private func silence(_ queue: Queue) throws(WireError) -> SilenceRule {
+    private func noReply(_ queue: Queue) throws(WireError) -> SilenceRule {
         guard !queue.silenceSolves || context.clusterVersion < 5 else {
             throw WireError.invalid(
                 "queue.silence_solves",
@@ -144,23 +144,23 @@ extension DirectoryService {
         let command = try self.command(request)
         let id = QueueID(request.queue.name)
         let known = context.system.machine.state.queue(id)
-        let receipt = try await carryOut(
+        let receipt = try await propose(
             command,
             request,
             by: actor,
             method: DirectoryMethods.putQueue.path
         )
-        if case .putQueue(let queue) = command { await tellShards(of: queue, before: known) }
+        if case .putQueue(let queue) = command { await notifyShards(of: queue, before: known) }
         return receipt
     }
 
     /// Sends an added or changed queue to the shards. For a new queue, also tells the shards to
     /// accept its cases. They may still be refusing them if a queue of the same name was recently
     /// removed.
-    func tellShards(of queue: WorkQueue, before: WorkQueue?) async {
+    func notifyShards(of queue: WorkQueue, before: WorkQueue?) async {
         if before == nil { await reopen(queue.id) }
         if before?.service != queue.service || before?.team != queue.team {
-            await ServiceRules.tellAll(context)
+            await ServiceRules.notifyAll(context)
         }
     }
 
@@ -189,7 +189,7 @@ extension DirectoryService {
             throw error
         }
         do {
-            return try await carryOut(
+            return try await propose(
                 command,
                 request,
                 by: actor,
@@ -206,7 +206,7 @@ extension DirectoryService {
     }
 
     /// Proposes a system command and waits for its receipt.
-    private func carryOut(
+    private func propose(
         _ command: SystemCommand,
         _ request: some KeyedRequest,
         by actor: Actor,

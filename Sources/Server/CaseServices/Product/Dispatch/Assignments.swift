@@ -11,7 +11,7 @@ import ShardRuntime
 /// coordinator, so that the new owner's case limit is not exceeded.
 struct Assignments: Sendable {
     /// The timeout for reaching the coordinator, long enough for a failover.
-    static let patienceMilliseconds: Int64 = 5_000
+    static let timeoutMilliseconds: Int64 = 5_000
     /// The delay between retries while there is no coordinator.
     static let pauseMilliseconds: Int64 = 50
 
@@ -29,7 +29,7 @@ struct Assignments: Sendable {
         guard command.needsRoom, let id = command.target,
             context.system.machine.state.agentFacts(command.candidate) != nil
         else { return context.proposeCase(command, scope: scope, to: shard, reply: reply) }
-        let deadline = NIODeadline.now() + .milliseconds(Self.patienceMilliseconds)
+        let deadline = NIODeadline.now() + .milliseconds(Self.timeoutMilliseconds)
         reserve(id, command, scope, shard, by: deadline, reply)
     }
 
@@ -51,12 +51,12 @@ struct Assignments: Sendable {
                 command.assignment = command.assignment ?? AssignmentFacts()
                 command.assignment?.room = facts.room
                 command.assignment?.owner = facts.owner
-                carryOut(id, command, scope, shard, by: deadline, reply)
+                execute(id, command, scope, shard, by: deadline, reply)
             }
         }
     }
 
-    private func carryOut(
+    private func execute(
         _ id: CaseID,
         _ command: CaseCommand,
         _ scope: IdempotencyScope,
@@ -96,12 +96,12 @@ struct Assignments: Sendable {
 
     /// Fetches the dispatch board: each agent's case count, and the waiting cases.
     func board(_ reply: @escaping @Sendable (Result<DispatchBoard, WireError>) -> Void) {
-        let deadline = NIODeadline.now() + .milliseconds(Self.patienceMilliseconds)
+        let deadline = NIODeadline.now() + .milliseconds(Self.timeoutMilliseconds)
         ask(.board, by: deadline, reply)
     }
 
     /// Tells the coordinator that `reader` is viewing a case, and returns the other viewers.
-    func look(
+    func viewers(
         _ reader: PrincipalID,
         at id: CaseID,
         _ reply: @escaping @Sendable (Result<LookerNames, WireError>) -> Void

@@ -46,7 +46,9 @@ struct FilesService: Sendable {
         let shard = try await shard(for: request, actor)
         let (isCustomer, holder) = (!actor.role.isStaff, ContactURI.quotaName(actor.id.rawValue))
         if isCustomer, context.isShortOfSpace {
-            throw WireError.noRoomForFiles("no files can be accepted just now: try again later")
+            throw WireError.attachmentCapacityExceeded(
+                "no files can be accepted just now: try again later"
+            )
         }
         // A customer has one upload in line at a time, so that they can't fill the line.
         if isCustomer { try await enter("customer \(holder)", waitingMax: 0) }
@@ -64,7 +66,7 @@ struct FilesService: Sendable {
         {
             // Clients don't retry this error. The desk would hold the file in memory while it
             // waits.
-            throw WireError.noRoomForFiles(
+            throw WireError.attachmentCapacityExceeded(
                 "too many files in a short time: try again in \(wait / 60_000 + 1) min"
             )
         }
@@ -153,7 +155,7 @@ extension ServiceContext {
                 upload: upload
             )
             guard try await propose(put, to: shard).refusalAsError.get() == .granted else {
-                throw WireError.noRoomForFiles("this case has no room for more files")
+                throw WireError.attachmentCapacityExceeded("this case has no room for more files")
             }
         }
     }
@@ -288,10 +290,10 @@ extension [UInt8] {
 extension WireError {
     fileprivate static let filesTooLarge = invalid("files", "must have at most 25 MiB in all")
 
-    fileprivate static func noRoomForFiles(_ message: String) -> WireError {
+    fileprivate static func attachmentCapacityExceeded(_ message: String) -> WireError {
         WireError(
             code: Code.failedPrecondition,
-            kind: .noRoomForFiles,
+            kind: .attachmentCapacityExceeded,
             field: "files",
             message: message
         )

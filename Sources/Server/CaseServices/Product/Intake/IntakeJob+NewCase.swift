@@ -11,9 +11,9 @@ extension IntakeJob {
     /// case that has ended, `ended` is that case.
     func creation(
         after ended: CaseRecord? = nil,
-        by speaker: Speaker = .stranger
+        by senderRole: SenderRole = .stranger
     ) async -> CaseCommand {
-        let old = ended.flatMap { Self.link(to: $0, by: speaker) }
+        let old = ended.flatMap { Self.link(to: $0, by: senderRole) }
         let address = contact.sender.address
         let isFollowUp = old?.kind == .followUpOf
         // A follow-up omits the quoted history, because the previous case already has it.
@@ -24,7 +24,7 @@ extension IntakeJob {
         let isNamed = contact.sender.displayName != address.value || known.name.isEmpty
         let name = isNamed ? contact.sender.displayName : known.name
         let title = isFollowUp ? contact.topic : contact.title
-        let customer = isFollowUp && speaker == .otherAddress ? ended?.requester : nil
+        let customer = isFollowUp && senderRole == .otherAddress ? ended?.requester : nil
         var interaction = contact.interaction(raw: raw, beside: text)
         // Drop the Cc recipients if the customer wrote from a secondary address. Only their main
         // address may add any.
@@ -57,10 +57,10 @@ extension IntakeJob {
 
     func create(
         after ended: CaseRecord? = nil,
-        by speaker: Speaker = .stranger
+        by senderRole: SenderRole = .stranger
     ) async throws -> SubmitResponse {
-        let old = ended.flatMap { Self.link(to: $0, by: speaker) }
-        let command = await creation(after: ended, by: speaker)
+        let old = ended.flatMap { Self.link(to: $0, by: senderRole) }
+        let command = await creation(after: ended, by: senderRole)
         let receipt = try await propose(command, as: { .onCase($0, scope(key)) }, to: home)
             .refusalAsError.get()
         try await settle(receipt.id, linkedTo: old)

@@ -53,24 +53,24 @@ extension IntakeJob {
                 .first(where: { $0.isGenuine(secret: secret) }),
             let shard = context.shard(of: sent.caseID)
         else { return nil }
-        let letter = try await context.query(
-            ReadLetter(id: sent.caseID, entry: sent.entry, copy: sent.copy),
+        let outbound = try await context.query(
+            ReadOutboundMessage(id: sent.caseID, entry: sent.entry, copy: sent.copy),
             of: shard
         )
         // A faulty mail program may reuse our Message-ID for its user's reply, which must be read.
-        guard state.isOwn(address: contact.writtenFrom) || letter.map(isRepeated) == true else {
+        guard state.isOwn(address: contact.writtenFrom) || outbound.map(isRepeated) == true else {
             return nil
         }
         return try await respond(sent.caseID, .attached, duplicate: true)
     }
 
-    private func isRepeated(_ letter: Letter) -> Bool {
+    private func isRepeated(_ outbound: OutboundMessage) -> Bool {
         func start(_ text: String) -> [UInt8] {
             Array(text.utf8.lazy.filter { $0 > 32 }.prefix(Self.echoLettersMax))
         }
         // An echo has our tag unquoted, and a reply has it quoted or not at all.
-        return !start(letter.text).isEmpty
-            && start(contact.fullText).starts(with: start(letter.text))
-            && contact.fullText.contains("\n[Case \(letter.record.id)]")
+        return !start(outbound.text).isEmpty
+            && start(contact.fullText).starts(with: start(outbound.text))
+            && contact.fullText.contains("\n[Case \(outbound.record.id)]")
     }
 }

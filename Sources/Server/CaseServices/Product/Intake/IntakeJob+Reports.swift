@@ -18,22 +18,22 @@ extension IntakeJob {
     func reportFailure(on id: CaseID) async throws {
         guard let report = contact.report, report.outcome == .failed,
             let shard = context.shard(of: id), let sent = try await mail(of: report, on: id),
-            let letter = try await context.query(
-                ReadLetter(id: id, entry: sent.entry, copy: sent.copy),
+            let outbound = try await context.query(
+                ReadOutboundMessage(id: id, entry: sent.entry, copy: sent.copy),
                 of: shard
             ),
             // Ignore a report that comes from the recipient's own address. That mailbox evidently
             // exists, so the report is probably an out-of-office reply.
-            contact.writtenFrom != letter.recipient.lowercased(),
+            contact.writtenFrom != outbound.recipient.lowercased(),
             // After a restore, the same entry number may belong to a different message.
-            SentMail(messageID: letter.mail.externalKey)?.incarnation == sent.incarnation
+            SentMail(messageID: outbound.mail.externalKey)?.incarnation == sent.incarnation
         else { return }
         let failure = DeliveryReport(
             entry: sent.entry,
-            recipient: letter.recipient,
+            recipient: outbound.recipient,
             failure: "it came back: \(report.reason.prefix(Self.reasonCharactersMax))",
             isAwaited: false,
-            isAnswer: letter.isAnswer && sent.copy == 0 && letter.forwarded == nil
+            isAnswer: outbound.isAnswer && sent.copy == 0 && outbound.forwarded == nil
         )
         var actor = intakeActor
         actor.onlyCase = id
@@ -57,8 +57,8 @@ extension IntakeJob {
         // Use the first match: the report lists the failed recipient before the addresses from the
         // mail's headers.
         let addresses = ([latest.sentTo] + latest.copies).map { $0.lowercased() }
-        let place = report.recipients.compactMap { addresses.firstIndex(of: $0) }.first
-        mail.copy = UInt32(place ?? 0)
+        let index = report.recipients.compactMap { addresses.firstIndex(of: $0) }.first
+        mail.copy = UInt32(index ?? 0)
         return mail
     }
 

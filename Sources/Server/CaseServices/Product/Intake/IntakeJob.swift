@@ -272,7 +272,7 @@ struct IntakeJob: Sendable {
 
     /// Finds the case that the incoming message replies to. Tries the referenced Message-IDs first,
     /// newest first, and then a case ID that the message mentions. A match does not give the sender
-    /// access to the case; see `Speaker`.
+    /// access to the case; see `SenderRole`.
     private func target() async throws -> CaseRecord? {
         for reference in contact.references.reversed() {
             let sent = SentMail(messageID: reference)
@@ -333,18 +333,18 @@ struct IntakeJob: Sendable {
     private func followUp(of record: CaseRecord) async throws -> CaseRecord? {
         var names = senderNames
         var links = record.links.filter { $0.kind != .followUpOf }
-        let speaker = speaker(on: record, saying: contact.text)
+        let senderRole = senderRole(on: record, saying: contact.text)
         if record.status != .closed, record.status != .archived {
             // If a sender's earlier message was split off into a separate case, their new mail goes
             // there too. The exception is a direct reply to a mail that we sent from this case.
             let answersHere =
                 contact.references.last.flatMap { SentMail(messageID: $0) }?.caseID == record.id
-            guard speaker == .stranger || speaker == .correspondent && !answersHere else {
+            guard senderRole == .stranger || senderRole == .correspondent && !answersHere else {
                 return nil
             }
             links.removeAll { $0.entry == 0 }
         }
-        switch speaker {
+        switch senderRole {
         case .customer, .otherAddress, .nobody:
             names.append(record.requester.principal)
             links.removeAll { $0.kind == .relatedTo }
@@ -380,7 +380,7 @@ struct IntakeJob: Sendable {
             if case .remembered(.accepted(let receipt)) = earlier {
                 try await reportFailure(on: receipt.id)
                 try await self.record(receipt.id)
-                let isCustomers = self.speaker(on: record, saying: text) == .customer
+                let isCustomers = self.senderRole(on: record, saying: text) == .customer
                 let outcome: SubmitOutcome = isCustomers ? .commented : .attached
                 return try await respond(receipt.id, outcome, duplicate: true)
             }
@@ -388,8 +388,8 @@ struct IntakeJob: Sendable {
         guard let record = cases.last, let shard = context.shard(of: record.id) else {
             throw WireError.notFound
         }
-        let speaker = self.speaker(on: record, saying: text)
-        switch (record.status, speaker) {
+        let senderRole = self.senderRole(on: record, saying: text)
+        switch (record.status, senderRole) {
         // Discard automatic mail about a deleted case, such as a bounce, because it may quote
         // content that was erased.
         case (.deleted, .nobody):
@@ -404,10 +404,10 @@ struct IntakeJob: Sendable {
             )
         case (.closed, .nobody), (.archived, .nobody): break
         case (.deleted, _), (.closed, _), (.archived, _), (.resolved, .stranger):
-            return try await create(after: record, by: speaker)
+            return try await create(after: record, by: senderRole)
         default: break
         }
-        let (actor, action, outcome) = command(on: record, by: speaker, saying: text)
+        let (actor, action, outcome) = command(on: record, by: senderRole, saying: text)
         let result = try await propose(
             context.command(actor, target: record.id, action: action),
             as: { .onCase($0, joined) },
@@ -420,15 +420,15 @@ struct IntakeJob: Sendable {
             return try await respond(receipt.id, outcome, duplicate: false)
         case .failure(.wrongStatus), .failure(.notFound):
             // The case ended after we read it, so create a new case for the message.
-            return try await create(after: record, by: speaker)
+            return try await create(after: record, by: senderRole)
         case .failure(let refusal): throw WireError(refusal)
         }
     }
 
     /// Returns the link to `record` for a new case that was created by a reply after `record`
     /// ended. Nil if `record` is deleted or the sender is a stranger to it.
-    static func link(to record: CaseRecord, by speaker: Speaker) -> CaseLinkRecord? {
-        switch speaker {
+    static func link(to record: CaseRecord, by senderRole: SenderRole) -> CaseLinkRecord? {
+        switch senderRole {
         case _ where record.status == .deleted: nil
         case .customer, .otherAddress, .nobody: CaseLinkRecord(kind: .followUpOf, other: record.id)
         // A third party wrote the message and is the new case's customer. Use a link that only
@@ -438,8 +438,8 @@ struct IntakeJob: Sendable {
         }
     }
 
-    private func speaker(on record: CaseRecord, saying text: String) -> Speaker {
-        Speaker(
+    private func senderRole(on record: CaseRecord, saying text: String) -> SenderRole {
+        SenderRole(
             of: contact,
             saying: text,
             on: record,
@@ -452,20 +452,20 @@ struct IntakeJob: Sendable {
 
     private func command(
         on record: CaseRecord,
-        by speaker: Speaker,
+        by senderRole: SenderRole,
         saying text: String
     ) -> (actor: Actor, action: CaseAction, outcome: SubmitOutcome) {
         var message = CaseMessage(
             text: text,
             interaction: contact.interaction(raw: raw, beside: text)
         )
-        if speaker == .customer {
+        if senderRole == .customer {
             var sender = senderActor
             if begun != nil { sender.id = record.requester.principal }
             return (sender, .comment(message), .commented)
         }
         message.from = contact.writtenFrom
-        let isNote = speaker == .nobody
+        let isNote = senderRole == .nobody
         if !isNote || contact.report != nil {
             let answers = NamedValue(
                 Interaction.answersOurs,
@@ -475,7 +475,7 @@ struct IntakeJob: Sendable {
         }
         guard !isNote else { return (intakeActor, .automaticReply(message), .attached) }
         var actor = intakeActor
-        if speaker != .stranger { actor.onlyCase = record.id }
+        if senderRole != .stranger { actor.onlyCase = record.id }
         return (actor, .comment(message), .attached)
     }
 

@@ -18,7 +18,7 @@ final class MailSender: ShardListener, MailTransport {
 
     /// The maximum time between proposing a delivery attempt to the Raft log and passing the mail
     /// to the SMTP relay.
-    static let patience = TimeAmount.seconds(8)
+    static let timeout = TimeAmount.seconds(8)
     /// The time after which a delivery attempt expires. It is the SMTP relay's timeout plus a
     /// margin for the work before and after sending.
     static let tryTime = TimeSpan.seconds(Int64(MailRelay.secondsMax) + 20)
@@ -40,7 +40,7 @@ final class MailSender: ShardListener, MailTransport {
     )
     private let log: RateLimitedLogger
     private let senders = NIOThreadPool(numberOfThreads: OutboxScheduler<MailSender>.mailsMax)
-    private let rounds = Mutex<OutboxScheduler<MailSender>?>(nil)
+    private let scheduler = Mutex<OutboxScheduler<MailSender>?>(nil)
 
     init(
         context: ServiceContext,
@@ -69,29 +69,29 @@ final class MailSender: ShardListener, MailTransport {
 
     func shardChanged(_ shard: ShardID) {
         let route = context.shards[Int(shard.rawValue)]
-        if isAnyDue(route, at: context.clock.now()) { rounds.withLock { $0 }?.wake() }
+        if isAnyDue(route, at: context.clock.now()) { scheduler.withLock { $0 }?.wake() }
     }
 
     func start() {
         senders.start()
-        let rounds = OutboxScheduler(
+        let scheduler = OutboxScheduler(
             context.shards,
             clock: context.clock,
             eventLoop: context.system.replica.eventLoop,
-            carrier: self,
+            transport: self,
             tryTime: Self.tryTime
         )
-        self.rounds.withLock { $0 = rounds }
-        rounds.start()
+        self.scheduler.withLock { $0 = scheduler }
+        scheduler.start()
     }
 
     /// Stops starting new attempts, and waits for the mails in flight.
     func stop() async {
-        let rounds = self.rounds.withLock { rounds in
-            defer { rounds = nil }
-            return rounds
+        let scheduler = self.scheduler.withLock { scheduler in
+            defer { scheduler = nil }
+            return scheduler
         }
-        await rounds?.stop()
+        await scheduler?.stop()
         do {
             try await senders.shutdownGracefully()
         } catch {
@@ -132,7 +132,7 @@ final class MailSender: ShardListener, MailTransport {
         }
     }
 
-    func carry(
+    func send(
         _ delivery: Delivery,
         of shard: GroupRoute<ShardMachine>,
         attempt: UInt32,
@@ -144,21 +144,21 @@ final class MailSender: ShardListener, MailTransport {
             var outcome: DeliveryResult.Outcome
             var isClosed = false
             do {
-                let query = ReadLetter(
+                let query = ReadOutboundMessage(
                     id: delivery.caseID,
                     entry: delivery.entry,
                     copy: delivery.copy
                 )
-                guard let letter = try await context.query(query, of: shard) else {
+                guard let outbound = try await context.query(query, of: shard) else {
                     return reply(nil, false)
                 }
-                recipient = letter.recipient
+                recipient = outbound.recipient
                 (outcome, isClosed) = try await give(
-                    letter,
+                    outbound,
                     of: delivery,
                     shard,
                     attempt: attempt,
-                    by: begunAt + Self.patience
+                    by: begunAt + Self.timeout
                 )
             } catch let error as WireError where error.code == WireError.Code.notFound {
                 outcome = .refused("one of its files was not kept")
@@ -182,14 +182,15 @@ final class MailSender: ShardListener, MailTransport {
     }
 
     private func give(
-        _ letter: Letter,
+        _ outbound: OutboundMessage,
         of delivery: Delivery,
         _ shard: GroupRoute<ShardMachine>,
         attempt: UInt32,
         by deadline: NIODeadline
     ) async throws -> (DeliveryResult.Outcome, isClosed: Bool) {
         let state = context.system.machine.state
-        guard letter.mail.sentTo == letter.record.mailAddress || letter.forwarded != nil else {
+        guard outbound.mail.sentTo == outbound.record.mailAddress || outbound.forwarded != nil
+        else {
             return (.refused("the case has another address for its customer by now"), false)
         }
         guard !state.withholdsMail(writtenAt: delivery.since) else {
@@ -199,30 +200,30 @@ final class MailSender: ShardListener, MailTransport {
         }
         let desk = state.settings.deskAddress
         // Only the customer's mail includes the access link. Cc recipients get no access.
-        let access = CaseAccess(to: letter.record, from: letter.mail.sentAt)
+        let access = CaseAccess(to: outbound.record, from: outbound.mail.sentAt)
         let link =
-            desk.isEmpty || letter.copy > 0 || !letter.isForCustomer
+            desk.isEmpty || outbound.copy > 0 || !outbound.isForCustomer
             ? "" : access.map { "\(desk)/case#\($0.token(context.seal))" } ?? ""
         guard !state.settings.mailRelay.isEmpty || !state.mailboxes.isEmpty else {
             let reason = "the setting mail-relay is empty"
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
             return Self.closed(reason)
         }
-        guard var mail = letter.composed(state, link: link, lastDay: lastDay(of: letter.record))
+        guard var mail = outbound.composed(state, link: link, lastDay: lastDay(of: outbound.record))
         else {
             let reason = "no queue has a mail address to send from"
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
             return Self.closed(reason)
         }
-        let forwarded = letter.forwarded ?? ForwardedMessage()
-        let bytes = (letter.mail.attachments + forwarded.files).reduce(0) { $0 + $1.byteCount }
+        let forwarded = outbound.forwarded ?? ForwardedMessage()
+        let bytes = (outbound.mail.attachments + forwarded.files).reduce(0) { $0 + $1.byteCount }
         let others = fileBytesInFlight.add(bytes, ordering: .relaxed).oldValue
         defer { fileBytesInFlight.subtract(bytes, ordering: .relaxed) }
         guard bytes == 0 || others == 0 || others + bytes <= CaseLimits.fileBytesMax else {
             return (.postponed("other large mails are being sent", pause: .seconds(2)), false)
         }
         for (entry, files) in [
-            (delivery.entry, letter.mail.attachments), (forwarded.entry, forwarded.files),
+            (delivery.entry, outbound.mail.attachments), (forwarded.entry, forwarded.files),
         ] {
             mail.files += try await context.contents(
                 files,
@@ -245,7 +246,7 @@ final class MailSender: ShardListener, MailTransport {
                     let signsIn = mailbox?.usesRelay == false
                     return Self.send(
                         mail,
-                        letter,
+                        outbound,
                         by: relay,
                         takesTags: takesTags,
                         signsIn: signsIn
@@ -257,8 +258,8 @@ final class MailSender: ShardListener, MailTransport {
         } catch {
             outcome = .unavailable("\(error)")
         }
-        if let mailbox { await note(outcome, of: mail, letter, sentFrom: mailbox) }
-        context.nodeProblems.noteSending(outcome, to: letter.recipient, through: mailbox)
+        if let mailbox { await note(outcome, of: mail, outbound, sentFrom: mailbox) }
+        context.nodeProblems.noteSending(outcome, to: outbound.recipient, through: mailbox)
         switch outcome {
         case .taken:
             mails.add(.taken)
@@ -301,13 +302,13 @@ final class MailSender: ShardListener, MailTransport {
     /// Passes a mail to an SMTP server or a directory. Blocks the calling thread.
     private static func send(
         _ mail: OutgoingMail,
-        _ letter: Letter,
+        _ outbound: OutboundMessage,
         by relay: any MailDestination,
         takesTags: Bool,
         signsIn: Bool
     ) -> MailRelay.Outcome {
         // Quoted text, or a file, may hold the customer's link, which is for the customer alone.
-        let isForCustomer = letter.copy == 0 && letter.forwarded == nil
+        let isForCustomer = outbound.copy == 0 && outbound.forwarded == nil
         let address = OutgoingMail.ascii(mail.sender.address)
         let comesBackTo =
             takesTags ? SentMail.returnAddress(address, messageID: mail.messageID) : address
@@ -316,8 +317,8 @@ final class MailSender: ShardListener, MailTransport {
             // Automatic acknowledgements have no return address, to prevent loops between
             // autoresponders, except at a mailbox's server, which may demand one. An AI agent's
             // reply does have one, so that a bounce can be added to the case.
-            from: letter.isAnswer ? comesBackTo : signsIn ? address : "",
-            to: letter.recipient
+            from: outbound.isAnswer ? comesBackTo : signsIn ? address : "",
+            to: outbound.recipient
         )
     }
 
@@ -325,10 +326,10 @@ final class MailSender: ShardListener, MailTransport {
     private func note(
         _ outcome: MailRelay.Outcome,
         of mail: OutgoingMail,
-        _ letter: Letter,
+        _ outbound: OutboundMessage,
         sentFrom mailbox: MailboxRecord
     ) async {
-        if outcome == .taken, letter.isAnswer, letter.copy == 0 {
+        if outcome == .taken, outbound.isAnswer, outbound.copy == 0 {
             sentCopies.add(mail, sentFrom: mailbox)
         }
         var words = ""

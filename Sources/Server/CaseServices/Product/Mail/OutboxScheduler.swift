@@ -30,7 +30,7 @@ package protocol MailTransport<Machine>: Sendable {
     /// A delivery attempt expires after a while, and another node may then send the mail. Measure
     /// this attempt's age from `begunAt`, the time just before it was proposed to the shard's Raft
     /// log.
-    func carry(
+    func send(
         _ delivery: Delivery,
         of shard: GroupRoute<Machine>,
         attempt: UInt32,
@@ -48,15 +48,15 @@ package protocol MailTransport<Machine>: Sendable {
 ///
 /// After `failuresMax` consecutive failures, the transport is considered down. One mail is then
 /// tried every `probeTime` while the others wait. The first success resumes normal sending.
-package final class OutboxScheduler<Carrier: MailTransport>: Sendable
-where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardResult {
-    package typealias Shard = GroupRoute<Carrier.Machine>
+package final class OutboxScheduler<Transport: MailTransport>: Sendable
+where Transport.Machine.Command == ShardCommand, Transport.Machine.Answer == ShardResult {
+    package typealias Shard = GroupRoute<Transport.Machine>
 
     /// The maximum number of mails in flight.
     package static var mailsMax: Int { 4 }
     /// The interval between polls for mail that is due to be sent. A newly queued mail does not
     /// wait for the next poll.
-    private static var lookMilliseconds: Int64 { 1_000 }
+    private static var pollMilliseconds: Int64 { 1_000 }
     /// The maximum number of attempts to record a mail's delivery result in its shard. Together
     /// they outlast several leader elections. If all fail, the mail is sent again.
     private static var reportsMax: Int { 20 }
@@ -85,7 +85,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     }
 
     private struct State {
-        var carried: Set<Mail> = []
+        var inFlight: Set<Mail> = []
         /// Mails whose attempt failed to start. They are skipped until the next periodic poll.
         var held: Set<Mail> = []
         /// The shard whose turn is next.
@@ -94,9 +94,9 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         var failures = 0
         /// The earliest time at which the next attempt may start.
         var opensAt = NIODeadline.uptimeNanoseconds(0)
-        var isLooking = false
+        var isPolling = false
         /// True if `wake()` was called during the current poll, so another poll must follow.
-        var looksAgain = false
+        var pollsAgain = false
         var isStopped = false
         var whenIdle: (@Sendable () -> Void)?
     }
@@ -104,7 +104,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     private let shards: [Shard]
     private let clock: SystemClock
     private let eventLoop: any EventLoop
-    private let carrier: Carrier
+    private let transport: Transport
     /// The time after which an unfinished attempt expires.
     private let tryTime: TimeSpan
     private let state = Mutex(State())
@@ -113,20 +113,20 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     ///   - shards: all shards, indexed by shard number.
     ///   - clock: the node's clock.
     ///   - eventLoop: runs the polling timer.
-    ///   - carrier: the transport that sends the mail.
+    ///   - transport: the transport that sends the mail.
     ///   - tryTime: the maximum duration of an attempt, including the work before and after
     ///     sending.
     package init(
         _ shards: [Shard],
         clock: SystemClock,
         eventLoop: any EventLoop,
-        carrier: Carrier,
+        transport: Transport,
         tryTime: TimeSpan
     ) {
         self.shards = shards
         self.clock = clock
         self.eventLoop = eventLoop
-        self.carrier = carrier
+        self.transport = transport
         self.tryTime = tryTime
     }
 
@@ -135,7 +135,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         eventLoop.execute { [self] in
             _ = eventLoop.scheduleRepeatedTask(
                 initialDelay: .zero,
-                delay: .milliseconds(Self.lookMilliseconds)
+                delay: .milliseconds(Self.pollMilliseconds)
             ) { [weak self] task in
                 guard let self, !state.withLock({ $0.isStopped }) else { return task.cancel() }
                 state.withLock { $0.held = [] }
@@ -149,7 +149,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         await withCheckedContinuation { waiter in
             let isIdle = state.withLock { state in
                 state.isStopped = true
-                guard !state.carried.isEmpty else { return true }
+                guard !state.inFlight.isEmpty else { return true }
                 state.whenIdle = { waiter.resume() }
                 return false
             }
@@ -162,50 +162,50 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     /// Triggers a poll for due mail. Safe to call from any thread.
     package func wake() {
         let begins = state.withLock { state in
-            defer { (state.looksAgain, state.isLooking) = (state.isLooking, true) }
-            return !state.isLooking
+            defer { (state.pollsAgain, state.isPolling) = (state.isPolling, true) }
+            return !state.isPolling
         }
-        if begins { eventLoop.execute { [self] in look() } }
+        if begins { eventLoop.execute { [self] in poll() } }
     }
 
-    private func look() { look(from: state.withLock { $0.next }, at: 0, hasBegun: false) }
+    private func poll() { poll(from: state.withLock { $0.next }, at: 0, hasBegun: false) }
 
     /// Takes one mail from each shard in turn, so that a shard with a large backlog does not starve
     /// the others.
-    private func look(from first: Int, at step: Int, hasBegun: Bool) {
+    private func poll(from first: Int, at step: Int, hasBegun: Bool) {
         let now = clock.now()
         for step in step..<shards.count {
-            let place = (first + step) % shards.count
-            let shard = shards[place]
-            guard shard.isLeader, carrier.isAnyDue(shard, at: now) else { continue }
+            let index = (first + step) % shards.count
+            let shard = shards[index]
+            guard shard.isLeader, transport.isAnyDue(shard, at: now) else { continue }
             guard state.withLock({ mayBegin($0) }) else { return rest() }
             // Read `mailsMax + 1` due mails, because up to `mailsMax` of them may already be in
             // flight and must be skipped.
-            return carrier.due(shard, at: now, limit: Self.mailsMax + 1) { [self] due in
+            return transport.due(shard, at: now, limit: Self.mailsMax + 1) { [self] due in
                 let delivery = state.withLock { state in
                     let delivery = due.first {
                         let mail = Mail($0)
-                        return !state.isStopped && !state.carried.contains(mail)
+                        return !state.isStopped && !state.inFlight.contains(mail)
                             && !state.held.contains(mail)
                     }
                     if let delivery {
                         let earliest = eventLoop.now - Self.burstTime
-                        state.opensAt = max(state.opensAt, earliest) + carrier.interval
-                        state.carried.insert(Mail(delivery))
-                        state.next = (place + 1) % shards.count
+                        state.opensAt = max(state.opensAt, earliest) + transport.interval
+                        state.inFlight.insert(Mail(delivery))
+                        state.next = (index + 1) % shards.count
                     }
                     return delivery
                 }
                 if let delivery { begin(delivery, shard) }
-                look(from: first, at: step + 1, hasBegun: hasBegun || delivery != nil)
+                poll(from: first, at: step + 1, hasBegun: hasBegun || delivery != nil)
             }
         }
-        if hasBegun { look() } else { rest() }
+        if hasBegun { poll() } else { rest() }
     }
 
     private func mayBegin(_ state: State) -> Bool {
         let atOnce = state.failures < Self.failuresMax ? Self.mailsMax : 1
-        return !state.isStopped && state.carried.count < atOnce && state.opensAt <= eventLoop.now
+        return !state.isStopped && state.inFlight.count < atOnce && state.opensAt <= eventLoop.now
     }
 
     /// Records whether a delivery attempt failed because the transport is down. Repeated failures
@@ -224,11 +224,11 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     }
 
     private func rest() {
-        let looksAgain = state.withLock { state in
-            defer { (state.isLooking, state.looksAgain) = (state.looksAgain, false) }
-            return state.looksAgain
+        let pollsAgain = state.withLock { state in
+            defer { (state.isPolling, state.pollsAgain) = (state.pollsAgain, false) }
+            return state.pollsAgain
         }
-        if looksAgain { eventLoop.execute { [self] in look() } }
+        if pollsAgain { eventLoop.execute { [self] in poll() } }
     }
 
     // MARK: Carrying
@@ -253,7 +253,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
                 state.withLock { _ = $0.held.insert(Mail(delivery)) }
                 return end(delivery)
             }
-            carrier.carry(delivery, of: shard, attempt: attempt, begunAt: begunAt) {
+            transport.send(delivery, of: shard, attempt: attempt, begunAt: begunAt) {
                 [self] result, isClosed in
                 guard let result else { return end(delivery) }
                 note(isClosed: isClosed)
@@ -280,8 +280,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
 
     private func end(_ delivery: Delivery) {
         let whenIdle = state.withLock { state -> (@Sendable () -> Void)? in
-            state.carried.remove(Mail(delivery))
-            guard state.carried.isEmpty else { return nil }
+            state.inFlight.remove(Mail(delivery))
+            guard state.inFlight.isEmpty else { return nil }
             defer { state.whenIdle = nil }
             return state.whenIdle
         }

@@ -87,14 +87,14 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
                 delay: .milliseconds(times.report.milliseconds)
             ) { [weak self] task in
                 guard let self, !isStopped.withLock({ $0 }) else { return task.cancel() }
-                look()
+                poll()
             }
         }
     }
 
     package func stop() { isStopped.withLock { $0 = true } }
 
-    private func look() {
+    private func poll() {
         ask(.presence(presence.report())) { [self] answer in
             guard case .success(let bytes) = answer, !isStopped.withLock({ $0 }) else { return }
             let absences: Absences

@@ -34,16 +34,16 @@ package final class NodePresence: Sendable {
     package func acted(_ actor: Actor, on caseID: CaseID? = nil) {
         guard actor.role == .agent || actor.role == .supervisor else { return }
         let now = clock.now()
-        let news = state.withLock { state -> (@Sendable () -> Void)? in
-            let isNews = state.log.acted(actor.id, on: caseID, at: now)
+        let notification = state.withLock { state -> (@Sendable () -> Void)? in
+            let isChanged = state.log.acted(actor.id, on: caseID, at: now)
             let wasAbsent = state.absences.removeValue(forKey: actor.id) != nil
-            guard isNews || wasAbsent, let tell = state.tell,
+            guard isChanged || wasAbsent, let tell = state.tell,
                 let sign = state.log.sign(of: actor.id, at: now)
             else { return nil }
             let report = report(of: [sign], isWhole: false, at: now)
             return { tell(report) }
         }
-        news?()
+        notification?()
     }
 
     /// Marks a person who went offline as absent, and discards their earlier activity.

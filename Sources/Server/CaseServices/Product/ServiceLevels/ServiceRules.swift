@@ -6,7 +6,7 @@ import ShardRuntime
 /// their own copy, because applying a command must not read node-local state.
 struct ServiceRules: Sendable {
     /// The interval between checks for shards whose copy of the queue settings is outdated.
-    static let look = Duration.seconds(1)
+    static let pollInterval = Duration.seconds(1)
 
     let context: ServiceContext
     let log: RateLimitedLogger
@@ -21,11 +21,11 @@ struct ServiceRules: Sendable {
                 (version, service) = (state.directoryVersion, state.service)
             }
             for shard in context.shards where shard.isLeader {
-                guard let told = shard.local?.machine.store.state, told.service != service,
-                    told.serviceVersion < version
+                guard let applied = shard.local?.machine.store.state, applied.service != service,
+                    applied.serviceVersion < version
                 else { continue }
                 do {
-                    try await Self.tell(shard, version, service, context)
+                    try await Self.notify(shard, version, service, context)
                 } catch {
                     // Only log the error. The next poll tries again.
                     log.notice(
@@ -34,13 +34,13 @@ struct ServiceRules: Sendable {
                     )
                 }
             }
-            do { try await Task.sleep(for: Self.look) } catch { return }
+            do { try await Task.sleep(for: Self.pollInterval) } catch { return }
         }
     }
 
     /// Sends each queue's team and service levels to a shard. If a queue has a new team, its cases
     /// must be updated too, so the command is repeated until none are left.
-    private static func tell(
+    private static func notify(
         _ shard: GroupRoute<ShardMachine>,
         _ version: UInt64,
         _ service: [QueueID: QueueService],
@@ -54,14 +54,14 @@ struct ServiceRules: Sendable {
 
     /// Updates all shards immediately, including those led by other nodes, so that the next case
     /// gets the current service levels.
-    static func tellAll(_ context: ServiceContext) async {
+    static func notifyAll(_ context: ServiceContext) async {
         guard await context.system.isCurrent() else { return }
         let state = context.system.machine.state
         let (version, service) = (state.directoryVersion, state.service)
         await withDiscardingTaskGroup { group in
             for shard in context.shards {
                 group.addTask {
-                    do { try await tell(shard, version, service, context) } catch {
+                    do { try await notify(shard, version, service, context) } catch {
                         // Ignore the error. The shard's leader also polls for new service levels
                         // every second.
                     }

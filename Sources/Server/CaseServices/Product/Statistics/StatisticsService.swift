@@ -33,9 +33,9 @@ struct StatisticsService: Sendable {
                 throw WireError.invalid("days", "must be at most \(Self.daysMax)")
             }
             var parts: [FigureQuery.Part] = []
-            for (place, part) in request.by.enumerated() {
+            for (sortKey, part) in request.by.enumerated() {
                 guard let part = FigureQuery.Part(rawValue: UInt8(clamping: part.rawValue)) else {
-                    throw WireError.invalid("by[\(place)]", "is not known here")
+                    throw WireError.invalid("by[\(sortKey)]", "is not known here")
                 }
                 if !parts.contains(part) { parts.append(part) }
             }
@@ -43,7 +43,7 @@ struct StatisticsService: Sendable {
             let days = zone.days(Int(max(1, request.days)), through: context.clock.now())
             let bounds = days.map { $0.start.rawValue / FigureKey.quarterMilliseconds }
             let query = FigureQuery(bounds: bounds, parts: parts)
-            context.queryAll(ReadFigures(query), for: reply.context) { result in
+            context.queryAll(ReadStatistics(query), for: reply.context) { result in
                 reply.answer(result) { shards throws(WireError) in
                     var all: [FigureGroup: CaseFigures] = [:]
                     for row in shards.joined() {
@@ -53,21 +53,21 @@ struct StatisticsService: Sendable {
                     guard all.count <= Self.rowsMax else { throw Self.tooMany }
                     let rows = all.map { group, figures in
                         let row = Statistics(group, figures, day: days[group.period].name)
-                        return (place: row.place, row: row)
+                        return (sortKey: row.sortKey, row: row)
                     }
-                    return .with { $0.rows = rows.sorted { $0.place < $1.place }.map(\.row) }
+                    return .with { $0.rows = rows.sorted { $0.sortKey < $1.sortKey }.map(\.row) }
                 }
             }
         }
     }
 }
 
-extension ReadFigures: ShardQuery {
-    func read(_ shard: ShardReader) throws -> [FigureRow] {
+extension ReadStatistics: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [StatisticsRow] {
         guard let found = try shard.figures(query, groupsMax: StatisticsService.rowsMax) else {
             throw StatisticsService.tooMany
         }
-        return found.map { FigureRow(group: $0.key, figures: $0.value) }
+        return found.map { StatisticsRow(group: $0.key, figures: $0.value) }
     }
 }
 
@@ -117,7 +117,7 @@ extension Statistics {
         pending = UInt64(clamping: figures.backlog.pending)
     }
 
-    fileprivate var place: [String] { [day, queue, team, agent, "\(channel?.rawValue ?? 0)"] }
+    fileprivate var sortKey: [String] { [day, queue, team, agent, "\(channel?.rawValue ?? 0)"] }
 }
 
 extension Durations {

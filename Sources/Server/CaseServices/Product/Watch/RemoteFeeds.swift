@@ -16,18 +16,18 @@ final class RemoteFeeds: Sendable {
 
     typealias PageReply = @Sendable (Result<FeedPage, WireError>) -> Void
 
-    private struct Place: Hashable {
+    private struct Cursor: Hashable {
         let shard: ShardID
         let position: UInt64
     }
 
     private struct State {
-        var isLooking = false
+        var isPolling = false
         /// The end position of each feed at the last poll.
         var ends: [ShardID: UInt64] = [:]
         /// The callbacks waiting for each page. Concurrent requests for the same page share one
         /// query.
-        var waiting: [Place: [PageReply]] = [:]
+        var waiting: [Cursor: [PageReply]] = [:]
     }
 
     private let context: ServiceContext
@@ -41,26 +41,26 @@ final class RemoteFeeds: Sendable {
         after position: UInt64,
         _ reply: @escaping PageReply
     ) {
-        let place = Place(shard: shard.shard, position: position)
+        let cursor = Cursor(shard: shard.shard, position: position)
         let isFirst = state.withLock { state in
-            defer { state.waiting[place, default: []].append(reply) }
-            return state.waiting[place] == nil
+            defer { state.waiting[cursor, default: []].append(reply) }
+            return state.waiting[cursor] == nil
         }
         guard isFirst else { return }
         context.ask(ReadFeed(after: position), shard) { [self] result in
-            let waiting = state.withLock { $0.waiting.removeValue(forKey: place) } ?? []
+            let waiting = state.withLock { $0.waiting.removeValue(forKey: cursor) } ?? []
             for reply in waiting { reply(result) }
         }
     }
 
     /// Polls for as long as `isWatched` returns true, and calls `changed` for each feed that grew.
-    func look(
+    func poll(
         while isWatched: @escaping @Sendable () -> Bool,
         changed: @escaping @Sendable (ShardID) -> Void
     ) {
         let isFirst = state.withLock { state in
-            defer { state.isLooking = true }
-            return !state.isLooking
+            defer { state.isPolling = true }
+            return !state.isPolling
         }
         if isFirst { next(isWatched, changed) }
     }
@@ -70,18 +70,18 @@ final class RemoteFeeds: Sendable {
         _ changed: @escaping @Sendable (ShardID) -> Void
     ) {
         let goesOn = state.withLock { state in
-            state.isLooking = isWatched()
-            return state.isLooking
+            state.isPolling = isWatched()
+            return state.isPolling
         }
         guard goesOn else { return }
-        for shard in context.shards where !shard.readsHere { look(at: shard, changed) }
+        for shard in context.shards where !shard.readsHere { poll(at: shard, changed) }
         let eventLoop = context.system.replica.eventLoop
         eventLoop.scheduleTask(in: .milliseconds(Self.milliseconds)) { [weak self] in
             self?.next(isWatched, changed)
         }
     }
 
-    private func look(
+    private func poll(
         at shard: GroupRoute<ShardMachine>,
         _ changed: @escaping @Sendable (ShardID) -> Void
     ) {

@@ -27,9 +27,9 @@ final class WatchService: ShardListener {
     private let streams = Mutex<[UInt64: WatchStream]>([:])
     /// The user of each stream that the agents' web UI has opened, keyed by stream ID.
     private let desks = Mutex<[UInt64: PrincipalID]>([:])
-    private let places = Mutex(WatchPlaces())
+    private let slots = Mutex(WatchSlots())
     private let isStopped = Mutex(false)
-    private let looksAtRights = Mutex(false)
+    private let isRecheckScheduled = Mutex(false)
     private let elsewhere: RemoteFeeds
     private let feeds: FeedWindows
 
@@ -74,7 +74,7 @@ final class WatchService: ShardListener {
         guard request.gatherMs <= Self.gatherMillisecondsMax else {
             throw WireError.invalid("gather_ms", "must be at most \(Self.gatherMillisecondsMax)")
         }
-        let wish = WatchFilter(
+        let filter = WatchFilter(
             only: try only(request.caseID),
             list: try request.list.map { filter throws(WireError) in try list(filter, actor) },
             gatherMilliseconds: Int64(request.gatherMs),
@@ -91,7 +91,7 @@ final class WatchService: ShardListener {
                 seal: context.seal
             )
             guard position.incarnation == incarnation else { throw WireError.feedTooOld }
-            return follow(call, of: actor, from: position, wish)
+            return follow(call, of: actor, from: position, filter)
         }
         let fromStart = request.fromStart
         context.queryAll(ReadFeedBounds()) { [self] result in
@@ -99,7 +99,7 @@ final class WatchService: ShardListener {
             case .success(let bounds):
                 let positions = bounds.map { fromStart ? $0.floor : $0.last }
                 let position = FeedPosition(incarnation: incarnation, positions: positions)
-                follow(call, of: actor, from: position, wish)
+                follow(call, of: actor, from: position, filter)
             case .failure(let error): call.writer.finish(RPCStatus(error))
             }
         }
@@ -110,22 +110,22 @@ final class WatchService: ShardListener {
         if let person = desks.withLock({ $0.removeValue(forKey: id) }) {
             context.presence.closed(person)
         }
-        places.withLock { $0.end(id) }
+        slots.withLock { $0.end(id) }
     }
 
     /// Rechecks the watchers' permissions periodically, for as long as any stream is open.
-    private func scheduleLookAtRights() {
+    private func schedulePermissionCheck() {
         let time = TimeAmount.milliseconds(Self.rightsMilliseconds)
         context.system.replica.eventLoop.scheduleTask(in: time) { [weak self] in
             guard let self else { return }
-            let watching = looksAtRights.withLock { looks in
+            let watching = isRecheckScheduled.withLock { isScheduled in
                 let watching = streams.withLock { Array($0.values) }
-                looks = !watching.isEmpty
+                isScheduled = !watching.isEmpty
                 return watching
             }
             guard !watching.isEmpty else { return }
             for stream in watching { stream.requireRights() }
-            scheduleLookAtRights()
+            schedulePermissionCheck()
         }
     }
 
@@ -159,7 +159,7 @@ final class WatchService: ShardListener {
         _ call: ServerStreamCall,
         of actor: Actor,
         from position: FeedPosition,
-        _ wish: WatchFilter
+        _ filter: WatchFilter
     ) {
         let stream = WatchStream(
             context: context,
@@ -167,13 +167,13 @@ final class WatchService: ShardListener {
             elsewhere: elsewhere,
             call: call,
             position: position,
-            wish: wish
+            filter: filter
         )
-        let (id, leaver) = places.withLock {
+        let (id, leaver) = slots.withLock {
             $0.begin(actor.id, isCustomer: actor.role == .requester)
         }
         streams.withLock { $0[id] = stream }
-        if wish.isDesk {
+        if filter.isDesk {
             desks.withLock { $0[id] = actor.id }
             context.presence.opened(actor.id)
         }
@@ -184,12 +184,12 @@ final class WatchService: ShardListener {
         stream.begin { [self] in forget(id) }
         if let leaver { streams.withLock { $0[leaver] }?.giveWay() }
         if isStopped.withLock({ $0 }) { stream.stop() }
-        let isFirst = looksAtRights.withLock { looks in
-            defer { looks = true }
-            return !looks
+        let isFirst = isRecheckScheduled.withLock { isScheduled in
+            defer { isScheduled = true }
+            return !isScheduled
         }
-        if isFirst { scheduleLookAtRights() }
-        elsewhere.look(
+        if isFirst { schedulePermissionCheck() }
+        elsewhere.poll(
             while: { [self] in streams.withLock { !$0.isEmpty } },
             changed: { [self] shard in shardChanged(shard) }
         )
@@ -203,7 +203,7 @@ extension WireError {
         kind: .watchReplaced,
         message:
             """
-            a newer watch has replaced this one: a caller can have \(WatchPlaces.callerMax) at a \
+            a newer watch has replaced this one: a caller can have \(WatchSlots.callerMax) at a \
             time
             """
     )

@@ -71,7 +71,7 @@ final class WatchStream: Sendable {
     private let feeds: FeedWindows
     private let elsewhere: RemoteFeeds
     private let call: ServerStreamCall
-    private let wish: WatchFilter
+    private let filter: WatchFilter
     private let state: Mutex<State>
 
     init(
@@ -80,13 +80,13 @@ final class WatchStream: Sendable {
         elsewhere: RemoteFeeds,
         call: ServerStreamCall,
         position: FeedPosition,
-        wish: WatchFilter
+        filter: WatchFilter
     ) {
         self.context = context
         self.feeds = feeds
         self.elsewhere = elsewhere
         self.call = call
-        self.wish = wish
+        self.filter = filter
         state = Mutex(
             State(position: position, dirty: Set(context.shards.indices))
         )
@@ -128,7 +128,7 @@ final class WatchStream: Sendable {
     func giveWay() { finish(RPCStatus(WireError.watchReplaced)) }
 
     func shardChanged(_ shard: ShardID) {
-        let gathers = wish.gatherMilliseconds > 0
+        let gathers = filter.gatherMilliseconds > 0
         let isFirst = state.withLock { state in
             state.dirty.insert(Int(shard.rawValue))
             defer { state.isGathering = gathers }
@@ -136,7 +136,7 @@ final class WatchStream: Sendable {
         }
         guard gathers else { return pump() }
         guard isFirst else { return }
-        let time = TimeAmount.milliseconds(wish.gatherMilliseconds)
+        let time = TimeAmount.milliseconds(filter.gatherMilliseconds)
         call.context.eventLoop.scheduleTask(in: time) { [weak self] in
             guard let self else { return }
             self.state.withLock { $0.isGathering = false }
@@ -176,7 +176,7 @@ final class WatchStream: Sendable {
             WatchEvent.with {
                 $0.resumeToken = token
                 $0.heartbeat = true
-                if wish.isDesk { $0.problems = context.problems }
+                if filter.isDesk { $0.problems = context.problems }
             }
         )
     }
@@ -211,7 +211,7 @@ final class WatchStream: Sendable {
             }
             guard rest == .none else { return goOn(after: rest) }
         }
-        waitForRoom()
+        waitUntilWritable()
     }
 
     /// Returns the next shard with new items. If there is none, ends the send loop and returns nil.
@@ -270,7 +270,7 @@ final class WatchStream: Sendable {
         return .over
     }
 
-    private func waitForRoom() {
+    private func waitUntilWritable() {
         state.withLock { state in
             state.isPumping = false
             state.isWaiting = true
@@ -291,10 +291,10 @@ final class WatchStream: Sendable {
         to actor: Actor
     ) -> Rest {
         var position = position
-        let gathers = wish.gatherMilliseconds > 0
+        let gathers = filter.gatherMilliseconds > 0
         for item in items {
             position.positions[shard] = item.position
-            let view = wish.view(of: item, for: actor)
+            let view = filter.view(of: item, for: actor)
             if view != .hidden {
                 var event = WatchEvent(item, view, for: actor)
                 event.noteHelp(item, for: actor, context.system.machine.state)
@@ -328,7 +328,7 @@ extension WatchEvent {
         self.init()
         caseID = item.caseID.description
         let isCustomer = actor.role == .requester
-        if !isCustomer { setPlaceBefore(item, for: actor) }
+        if !isCustomer { setCursorBefore(item, for: actor) }
         guard view == .changed else {
             gone = true
             return
@@ -361,7 +361,7 @@ extension WatchEvent {
 
     /// Sets the case's previous status, owner, queue and team. They are empty if the case is new or
     /// was not visible to the caller.
-    private mutating func setPlaceBefore(_ item: FeedItem, for actor: Actor) {
+    private mutating func setCursorBefore(_ item: FeedItem, for actor: Actor) {
         guard item.before != nil || item.version == 1 else { return }
         before = WatchPlace()
         guard let known = item.before, known.isVisible(to: actor, as: item.caseID) else { return }

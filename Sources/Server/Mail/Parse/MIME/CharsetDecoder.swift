@@ -104,7 +104,7 @@ enum CharsetDecoder {
 
     /// Whether `charset` is a useful guess for header text that declares no charset. Only ISO 2022
     /// and charsets that extend ASCII qualify.
-    static func tellsOfOtherText(_ charset: String) -> Bool {
+    static func appliesToOtherText(_ charset: String) -> Bool {
         let name = canonicalName(charset)
         return name.hasPrefix("iso-2022")
             || name != "us-ascii" && !isWide(name) && !isStateful(name)
@@ -189,12 +189,12 @@ enum CharsetDecoder {
                 let before = remaining
                 let produced = chunk.withUnsafeMutableBufferPointer { space -> Int in
                     var target = space.baseAddress
-                    var room = gsize(space.count)
+                    var capacity = gsize(space.count)
                     var window = min(remaining, windowBytes)
                     remaining -= window
-                    g_iconv(converter, &next, &window, &target, &room)
+                    g_iconv(converter, &next, &window, &target, &capacity)
                     remaining += window
-                    return space.count - Int(room)
+                    return space.count - Int(capacity)
                 }
                 output.append(contentsOf: chunk.prefix(produced).lazy.map { UInt8(bitPattern: $0) })
                 if produced == 0, remaining == before {
@@ -208,12 +208,12 @@ enum CharsetDecoder {
             }
             // Flush iconv. For charsets with combining marks, it buffers the last letter in case a
             // mark follows.
-            var room = gsize(chunk.count)
+            var capacity = gsize(chunk.count)
             chunk.withUnsafeMutableBufferPointer { space in
                 var target = space.baseAddress
-                g_iconv(converter, nil, nil, &target, &room)
+                g_iconv(converter, nil, nil, &target, &capacity)
             }
-            output += chunk.prefix(chunk.count - Int(room)).map { UInt8(bitPattern: $0) }
+            output += chunk.prefix(chunk.count - Int(capacity)).map { UInt8(bitPattern: $0) }
         }
         return String(decoding: output, as: UTF8.self)
     }

@@ -9,8 +9,8 @@ import Testing
 /// Tests the per-caller limits on open watches.
 struct WatchPlacesTests {
     @Test func oldestWatchIsEvictedAtThePerCallerLimit() {
-        var places = WatchPlaces()
-        let evas = (0..<WatchPlaces.callerMax).map { _ in
+        var places = WatchSlots()
+        let evas = (0..<WatchSlots.callerMax).map { _ in
             places.begin(PrincipalID("eva"), isCustomer: false).id
         }
         #expect(places.begin(PrincipalID("sam"), isCustomer: false).leaver == nil)
@@ -23,11 +23,11 @@ struct WatchPlacesTests {
     }
 
     @Test func customerWatchesAreEvictedForStaff() {
-        var places = WatchPlaces()
+        var places = WatchSlots()
         func fill(_ role: String, isCustomer: Bool) -> [UInt64] {
             var ids: [UInt64] = []
-            while places.count < WatchPlaces.nodeMax {
-                let name = PrincipalID("\(role) \(ids.count / WatchPlaces.callerMax)")
+            while places.count < WatchSlots.nodeMax {
+                let name = PrincipalID("\(role) \(ids.count / WatchSlots.callerMax)")
                 ids.append(places.begin(name, isCustomer: isCustomer).id)
             }
             return ids
@@ -95,7 +95,7 @@ struct WatchPlacesTests {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         var streams: [RPCClientStream] = []
-        for _ in 0...WatchPlaces.callerMax {
+        for _ in 0...WatchSlots.callerMax {
             let stream = try node.watch(.init(), token: boss)
             var reader = stream.messages.makeAsyncIterator()
             _ = try await reader.next()

@@ -66,7 +66,7 @@ import Testing
             (366, "expired"), (-1, "notYetValid"),
         ] as [(Int64, String)]
     )
-    func expiryStatusOfAOneYearCertificate(day: Int64, standing: String) throws {
+    func expiryStatusOfAOneYearCertificate(day: Int64, status: String) throws {
         let scene = try Scene()
         try scene.put(days: 365)
         let context = try TLSContext(
@@ -74,8 +74,8 @@ import Testing
         )
         let validity = try #require(context.validities.first)
         let now = validity.notBefore + day * Self.day + 600
-        let found = validity.standing(at: day < 0 ? validity.notBefore - 1 : now)
-        #expect("\(found)" == standing)
+        let found = validity.status(at: day < 0 ? validity.notBefore - 1 : now)
+        #expect("\(found)" == status)
     }
 
     /// Some CAs issue certificates that last only hours. These must not cause expiry warnings for
@@ -83,9 +83,9 @@ import Testing
     @Test func shortLivedCertificateDoesNotWarnEarly() throws {
         let scene = try Scene()
         try scene.put(days: 1)
-        try scene.watch().look()
+        try scene.watch().poll()
         #expect(scene.log.lines.isEmpty)
-        try scene.watch(daysFromNow: 2).look()
+        try scene.watch(daysFromNow: 2).poll()
         #expect(
             scene.log.lines == [
                 "error: a certificate has expired: new connections fail until it is renewed"
@@ -97,20 +97,20 @@ import Testing
         let scene = try Scene()
         try scene.put(days: 300)
         let watch = try scene.watch()
-        watch.look()
-        watch.look()
+        watch.poll()
+        watch.poll()
         #expect(scene.log.lines.isEmpty)
         try Data("half a file".utf8).write(to: URL(filePath: scene.certificate))
-        watch.look()
-        watch.look()
+        watch.poll()
+        watch.poll()
         #expect(
             scene.log.lines == [
                 "error: failed to reload certificates: keeping the current ones"
             ]
         )
         try scene.put(days: 20)
-        watch.look()
-        watch.look()
+        watch.poll()
+        watch.poll()
         #expect(
             scene.log.lines.dropFirst() == [
                 "notice: certificates were renewed: new connections use them"

@@ -93,11 +93,11 @@ import Testing
 
     @Test func aStartingNodeIsAliveAndAStoppingOneIsNotReady() async throws {
         let health = NodeHealth()
-        #expect(try await health.faults().isEmpty)
+        #expect(try await health.failures().isEmpty)
         #expect(health.objections.count == 1)
         health.stops()
         #expect(health.objections == ["the node is stopping"])
-        #expect(try await health.faults().isEmpty)
+        #expect(try await health.failures().isEmpty)
     }
 
     @Test func portInUseIsFatalOnlyIfSetExplicitly() async throws {

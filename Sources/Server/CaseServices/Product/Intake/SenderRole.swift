@@ -6,7 +6,7 @@ import Mail
 /// The From header can be forged and the case ID appears on every mail, so neither proves that the
 /// sender belongs to the case. A reply to one of our mails is proof, because our Message-IDs cannot
 /// be guessed.
-enum Speaker: Equatable {
+enum SenderRole: Equatable {
     /// The case's customer. The From header has their address, and our mail server does not report
     /// it as forged.
     case customer

@@ -6,24 +6,24 @@ import CaseModel
 /// Customers' streams are closed before staff's, so they cannot crowd out staff. Among the
 /// candidates, the oldest is closed, because users are most likely looking at the newest. The limit
 /// per caller keeps one customer from crowding out others.
-struct WatchPlaces {
+struct WatchSlots {
     /// The maximum number of watch streams per caller. It is enough for all of a person's browsers,
     /// or for a program that opens many streams.
     static let callerMax = 64
     /// The maximum number of watches per node. Each watch stores a position for every shard.
     static let nodeMax = 10_000
 
-    private struct Place {
+    private struct Slot {
         let caller: PrincipalID
         let isCustomer: Bool
     }
 
     private var last: UInt64 = 0
-    private var places: [UInt64: Place] = [:]
+    private var slots: [UInt64: Slot] = [:]
     /// Each caller's watch IDs, oldest first.
     private var callers: [PrincipalID: [UInt64]] = [:]
 
-    var count: Int { places.count }
+    var count: Int { slots.count }
 
     /// Registers a watch. Returns its ID, and the ID of a watch to evict if a limit is exceeded. At
     /// the node's limit, customers' watches are evicted first, so a customer's new watch may itself
@@ -33,17 +33,17 @@ struct WatchPlaces {
         isCustomer: Bool
     ) -> (id: UInt64, leaver: UInt64?) {
         last += 1
-        places[last] = Place(caller: caller, isCustomer: isCustomer)
+        slots[last] = Slot(caller: caller, isCustomer: isCustomer)
         callers[caller, default: []].append(last)
         if let own = callers[caller], own.count > Self.callerMax { return (last, own.first) }
-        guard places.count > Self.nodeMax else { return (last, nil) }
-        let customers = places.lazy.filter(\.value.isCustomer).map(\.key)
-        return (last, customers.min() ?? places.keys.min())
+        guard slots.count > Self.nodeMax else { return (last, nil) }
+        let customers = slots.lazy.filter(\.value.isCustomer).map(\.key)
+        return (last, customers.min() ?? slots.keys.min())
     }
 
     mutating func end(_ id: UInt64) {
-        guard let place = places.removeValue(forKey: id) else { return }
-        callers[place.caller]?.removeAll { $0 == id }
-        if callers[place.caller]?.isEmpty ?? false { callers[place.caller] = nil }
+        guard let slot = slots.removeValue(forKey: id) else { return }
+        callers[slot.caller]?.removeAll { $0 == id }
+        if callers[slot.caller]?.isEmpty ?? false { callers[slot.caller] = nil }
     }
 }

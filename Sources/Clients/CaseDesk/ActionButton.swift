@@ -6,7 +6,7 @@ import Foundation
 ///
 /// The cluster reports the available actions of each case (`Case.actions`). This type
 /// defines only their appearance.
-struct Move: Sendable {
+struct ActionButton: Sendable {
     enum Field: String, Sendable {
         case reason, message, note, party
         case to, entry, text
@@ -25,7 +25,7 @@ struct Move: Sendable {
     let isNext: Bool
     let leavesDesk: Bool
 
-    static func named(_ action: String) -> Move? { all.first { $0.action == action } }
+    static func named(_ action: String) -> ActionButton? { all.first { $0.action == action } }
 
     func title(_ phrases: Phrases) -> String { phrases.isSwedish ? swedish : english }
 }

@@ -3,7 +3,7 @@ import CaseStore
 import Primitives
 
 /// Default messages to customers who do not reply, used if the queue does not define its own.
-enum SilenceNotice {
+enum NoReplyFollowUp {
     /// The reminder that is sent once while the case waits for the customer. Falls back to English.
     static func reminder(in language: String?) -> String {
         (texts[language ?? "en"] ?? texts["en"])?.reminder ?? ""
@@ -80,8 +80,8 @@ extension ShardReader {
         let next = try entries(of: id, after: entry.number, limit: 1, includeStaff: false).first
         guard let next, next.version == entry.version,
             case .statusChanged(_, .resolved, .noAnswer, _) = next.event
-        else { return SilenceNotice.reminder(in: language) }
-        return SilenceNotice.farewell(in: language)
+        else { return NoReplyFollowUp.reminder(in: language) }
+        return NoReplyFollowUp.farewell(in: language)
     }
 
     /// Returns the customer's language, as detected in the case's first message.

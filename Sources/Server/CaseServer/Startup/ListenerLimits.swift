@@ -65,12 +65,12 @@ struct DescriptorShares: Equatable, Sendable {
 }
 
 /// The tables that limit the open connections on a node's peer, API and web UI ports.
-struct ListenerPlaces: Sendable {
+struct ListenerLimits: Sendable {
     /// The idle timeouts for connections to the web UI. They also limit the time to receive a whole
     /// request, so that a slow client can't hold a connection indefinitely. Browsers reconnect
     /// automatically.
-    static let deskPatience = ConnectionTable.Patience(
-        strangers: .seconds(15),
+    static let deskTimeouts = ConnectionTable.IdleTimeouts(
+        anonymous: .seconds(15),
         known: .seconds(120)
     )
 
@@ -86,7 +86,7 @@ struct ListenerPlaces: Sendable {
         calls = ConnectionTable(descriptorsMax: shares.calls, onCut: onCut)
         desk = ConnectionTable(
             descriptorsMax: shares.desk,
-            patience: Self.deskPatience,
+            idleTimeouts: Self.deskTimeouts,
             onCut: onCut
         )
     }

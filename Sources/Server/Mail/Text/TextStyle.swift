@@ -2,7 +2,7 @@
 ///
 /// Colours are reduced to a few names, which the desk draws readably in its light and dark themes.
 /// A sender therefore can't hide text by its colour. No sender's CSS reaches the page.
-struct TextLook: Equatable {
+struct TextStyle: Equatable {
     var color: String?
     var fill: String?
     var isStruck = false

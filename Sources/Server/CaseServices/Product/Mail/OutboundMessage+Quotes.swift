@@ -5,7 +5,7 @@ import Foundation
 import Mail
 import Primitives
 
-extension Letter {
+extension OutboundMessage {
     /// The forwarded message, or the history for a new Cc recipient. Staff without a display name
     /// appear as `team`.
     func quotes(_ state: SystemState, team: String) -> [QuotedMessage] {
@@ -58,7 +58,7 @@ extension ForwardedMessage {
     }
 }
 
-extension ReadLetter {
+extension ReadOutboundMessage {
     /// The limits of the history for a new Cc recipient. The newest messages are kept.
     private static let historyMax = 20
     private static let historyBytesMax = 256 << 10

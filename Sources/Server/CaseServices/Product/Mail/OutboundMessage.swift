@@ -4,7 +4,7 @@ import CaseStore
 import Mail
 import Primitives
 
-extension Letter {
+extension OutboundMessage {
     /// The address to send to: the main recipient if `copy` is 0, otherwise the Cc address with
     /// that number. Empty if there is no such Cc address.
     var recipient: String {
@@ -94,7 +94,7 @@ extension Letter {
     }
 }
 
-extension ReadLetter: ShardQuery {
+extension ReadOutboundMessage: ShardQuery {
     /// The number of earlier history entries to search for Message-IDs for the References header.
     /// Real mail threads are shorter than this.
     static let entriesMax: UInt64 = 400
@@ -103,7 +103,7 @@ extension ReadLetter: ShardQuery {
     /// kept.
     private static let referencesMax = 20
 
-    func read(_ shard: ShardReader) throws -> Letter? {
+    func read(_ shard: ShardReader) throws -> OutboundMessage? {
         guard let record = try shard.record(id), entry > 0,
             let found = try shard.entries(of: id, after: entry - 1, limit: 1, includeStaff: true)
                 .first, found.number == entry, let (text, mail) = found.event.outgoingMail
@@ -127,7 +127,7 @@ extension ReadLetter: ShardQuery {
                 limit: 1,
                 includeStaff: false
             ).first : nil
-        var letter = Letter(
+        var outbound = OutboundMessage(
             record: record,
             text: try shard.usualWords(of: found, in: id) ?? text,
             mail: mail,
@@ -142,8 +142,8 @@ extension ReadLetter: ShardQuery {
             forwarded: try forwarded(by: mail, of: record, shard),
             subject: try subject(of: record, shard)
         )
-        if copy > 0 { letter.history = try history(for: letter.recipient, of: record, shard) }
-        return letter
+        if copy > 0 { outbound.history = try history(for: outbound.recipient, of: record, shard) }
+        return outbound
     }
 
     /// Returns the subject of the present customer's first email, which staff's renaming of the
