@@ -102,7 +102,8 @@ let server = [
         "Sources/Server/CaseServices",
         uses: [
             "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime",
-            "CaseStore", "HTTP2Transport", "Mail", "Primitives", "RPC", "RaftCore", "ReplicaStore",
+            "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "RaftCore",
+            "ReplicaStore",
             "ShardRuntime", "Logging", "NIOCore", "NIOPosix",
         ]
     ),

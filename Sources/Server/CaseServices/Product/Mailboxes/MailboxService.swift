@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import Curl
 import Foundation
 import Mail
 import Primitives
@@ -101,7 +102,7 @@ struct MailboxService: Sendable {
             key: signInKey,
             nonce: ServiceContext.randomBytes(SealedBytes.nonceBytes)
         )
-        let query = OAuthTokens.query([
+        let query = Curl.query([
             "response_type": "code", "client_id": provider.clientID,
             "redirect_uri": request.redirectUri, "scope": provider.scopes,
             "state": PageToken.encode(sealed),
