@@ -126,7 +126,7 @@ struct DeskWorkload: Workload {
                     try? await Task.sleep(for: DeskWorkload.writePause)
                     return
                 }
-                try await look(client, &meter)
+                try await refresh(client, &meter)
                 meter.rounds += 1
             } catch {
                 // Ignore the error: `meter` has counted it, and a failed read changes no data.
@@ -134,7 +134,7 @@ struct DeskWorkload: Workload {
             }
         }
 
-        private mutating func look(
+        private mutating func refresh(
             _ client: CaseClient,
             _ meter: inout Meter
         ) async throws(CaseClientError) {

@@ -105,7 +105,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
                 // upgraded.
                 return
             }
-            presence.hear(absences)
+            presence.receive(absences)
             let overdue = OverdueCases(absences, directory(), at: clock.now())
             guard !overdue.owners.isEmpty, !directory().isOnHold else { return }
             for shard in shards where shard.isLeader {

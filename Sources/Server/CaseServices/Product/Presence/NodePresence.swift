@@ -13,7 +13,7 @@ package final class NodePresence: Sendable {
         /// The absent staff and the start of each absence, as last reported by the coordinator.
         var absences: [PrincipalID: Timestamp] = [:]
         /// Sends the coordinator an update that cannot wait for the next periodic report.
-        var tell: (@Sendable (PresenceReport) -> Void)?
+        var notify: (@Sendable (PresenceReport) -> Void)?
     }
 
     private let node: NodeID
@@ -37,11 +37,11 @@ package final class NodePresence: Sendable {
         let notification = state.withLock { state -> (@Sendable () -> Void)? in
             let isChanged = state.log.acted(actor.id, on: caseID, at: now)
             let wasAbsent = state.absences.removeValue(forKey: actor.id) != nil
-            guard isChanged || wasAbsent, let tell = state.tell,
+            guard isChanged || wasAbsent, let notify = state.notify,
                 let sign = state.log.sign(of: actor.id, at: now)
             else { return nil }
             let report = report(of: [sign], isWhole: false, at: now)
-            return { tell(report) }
+            return { notify(report) }
         }
         notification?()
     }
@@ -72,8 +72,8 @@ package final class NodePresence: Sendable {
 
     // MARK: Reports to and from the coordinator
 
-    func begin(telling tell: @escaping @Sendable (PresenceReport) -> Void) {
-        state.withLock { $0.tell = tell }
+    func begin(notifying notify: @escaping @Sendable (PresenceReport) -> Void) {
+        state.withLock { $0.notify = notify }
     }
 
     /// Builds a full report of all people on this node.
@@ -91,7 +91,7 @@ package final class NodePresence: Sendable {
         PresenceReport(node: node, isWhole: isWhole, age: now - beganAt, people: people)
     }
 
-    func hear(_ absences: Absences) {
+    func receive(_ absences: Absences) {
         let people = absences.people.map { ($0.id, $0.since) }
         state.withLock { $0.absences = Dictionary(people) { first, _ in first } }
     }
