@@ -16,7 +16,7 @@ struct CheckTests {
         SetHistory.Creation(name: "n", from: 0, answers: answers)
     }
 
-    @Test func creations() {
+    @Test func eachCreationMakesOneCase() {
         #expect(sets([creation("x", "x")], ["n": ["x"]]).isEmpty)
         #expect(sets([creation()], [:]).isEmpty)
         #expect(sets([creation()], ["n": ["x"]]).isEmpty)

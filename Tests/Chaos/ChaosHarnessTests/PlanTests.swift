@@ -22,9 +22,9 @@ struct PlanTests {
             #expect(fault.slots.allSatisfy { (0..<nodes).contains($0) })
             #expect(Set(fault.slots).count == fault.slots.count)
         }
-        for (place, fault) in plan.faults.enumerated() {
-            #expect(fault.number == place)
-            let others = plan.faults.dropFirst(place + 1).filter { $0.startsAt <= fault.endsAt }
+        for (position, fault) in plan.faults.enumerated() {
+            #expect(fault.number == position)
+            let others = plan.faults.dropFirst(position + 1).filter { $0.startsAt <= fault.endsAt }
             if fault.kind == .suspend {
                 #expect(!others.contains { $0.kind.mayEndNode }, "\(fault.summary): seed \(seed)")
             }
@@ -64,10 +64,10 @@ struct PlanTests {
             let whole = FaultPlan(FaultPlan.Settings(seed: known.seed, lasts: known.lasts))
             let piece = whole.piece(known.window)
             #expect(!piece.faults.isEmpty, "\(known.found)")
-            for (place, fault) in piece.faults.enumerated() {
+            for (position, fault) in piece.faults.enumerated() {
                 var planned = fault
                 planned.startsAt += known.window.lowerBound
-                #expect(fault.number == place && fault.startsAt >= 0)
+                #expect(fault.number == position && fault.startsAt >= 0)
                 #expect(fault.endsAt <= piece.settings.lasts)
                 #expect(
                     whole.faults.contains {

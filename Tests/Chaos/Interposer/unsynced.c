@@ -574,12 +574,12 @@ ssize_t pread(int fd, void *to, size_t count, off_t offset) {
 ssize_t pread64(int fd, void *to, size_t count, off_t offset) {
     return pread(fd, to, count, offset);
 }
-ssize_t __pread_chk(int fd, void *to, size_t count, off_t offset, size_t room) {
-    if (count > room) fail("buffer overflow");
+ssize_t __pread_chk(int fd, void *to, size_t count, off_t offset, size_t capacity) {
+    if (count > capacity) fail("buffer overflow");
     return pread(fd, to, count, offset);
 }
-ssize_t __pread64_chk(int fd, void *to, size_t count, off_t offset, size_t room) {
-    return __pread_chk(fd, to, count, offset, room);
+ssize_t __pread64_chk(int fd, void *to, size_t count, off_t offset, size_t capacity) {
+    return __pread_chk(fd, to, count, offset, capacity);
 }
 
 ssize_t pwrite(int fd, const void *from, size_t count, off_t offset) {
@@ -604,8 +604,8 @@ ssize_t read(int fd, void *to, size_t count) {
     pthread_mutex_unlock(&i->lock);
     return n;
 }
-ssize_t __read_chk(int fd, void *to, size_t count, size_t room) {
-    if (count > room) fail("buffer overflow");
+ssize_t __read_chk(int fd, void *to, size_t count, size_t capacity) {
+    if (count > capacity) fail("buffer overflow");
     return read(fd, to, count);
 }
 

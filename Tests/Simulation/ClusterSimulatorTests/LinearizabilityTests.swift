@@ -61,23 +61,23 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         )
     }
 
-    @Test func readsDuringAWriteSeeEither() {
+    @Test func readsDuringAWriteMaySeeEitherValue() {
         #expect(verdict([write(1, 0, 10), read(0, 1, 2), read(1, 3, 4)]) == .linearizable)
     }
 
-    @Test func concurrentWritesInEitherOrder() {
+    @Test func concurrentWritesMayApplyInEitherOrder() {
         #expect(verdict([write(1, 0, 10), write(2, 0, 10), read(1, 11, 12)]) == .linearizable)
         #expect(verdict([write(1, 0, 10), write(2, 0, 10), read(2, 11, 12)]) == .linearizable)
     }
 
-    @Test func anUnknownWriteThatTookEffectLate() {
+    @Test func anUnknownWriteMayApplyLate() {
         let history = [
             Step(unknown: .write(7), from: 0), write(1, 1, 2), read(1, 3, 4), read(7, 50, 51),
         ]
         #expect(verdict(history) == .linearizable)
     }
 
-    @Test func anUnknownWriteThatNeverHappened() {
+    @Test func anUnknownWriteMayNeverApply() {
         let history = [Step(unknown: .write(7), from: 0), write(1, 1, 2), read(1, 90, 91)]
         #expect(verdict(history) == .linearizable)
     }
@@ -96,7 +96,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         if case .violated = verdict(history) { true } else { false }
     }
 
-    @Test func staleRead() {
+    @Test func staleReadIsAViolation() {
         #expect(isViolated([write(1, 0, 1), write(2, 2, 3), read(1, 4, 5)]))
     }
 
@@ -104,7 +104,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated([write(1, 0, 10), read(1, 1, 2), read(0, 3, 4)]))
     }
 
-    @Test func lostUpdate() {
+    @Test func lostUpdateIsAViolation() {
         let history = [
             Step(.add(1), 1, from: 0, to: 1), Step(.add(1), 1, from: 2, to: 3), read(1, 4, 5),
         ]
@@ -115,7 +115,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated([Step(.add(1), 1, from: 0, to: 1), read(0, 2, 3)]))
     }
 
-    @Test func appliedTwice() {
+    @Test func writeAppliedTwiceIsAViolation() {
         #expect(isViolated([Step(.add(5), 5, from: 0, to: 1), read(10, 2, 3)]))
     }
 
@@ -126,7 +126,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated(history))
     }
 
-    @Test func readFromTheFuture() {
+    @Test func readFromTheFutureIsAViolation() {
         #expect(isViolated([read(1, 0, 1), write(1, 2, 3)]))
     }
 
@@ -142,7 +142,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated(history))
     }
 
-    @Test func aFailedSwapThatChangedSomething() {
+    @Test func failedSwapThatChangesTheValueIsAViolation() {
         let history = [
             write(3, 0, 1), Step(.swap(from: 0, to: 9), 0, from: 2, to: 3), read(9, 4, 5),
         ]

@@ -89,7 +89,7 @@ private final class Machine {
             try queue.writeWithoutTransaction { db in
                 try db.execute(sql: "INSERT INTO t VALUES (zeroblob(100000))")
             }
-            Issue.record("there was no room")
+            Issue.record("the disk was full")
         } catch let error as DatabaseError {
             #expect(error.resultCode == .SQLITE_FULL)
         }

@@ -260,7 +260,7 @@ package struct CaseHistoryModel: SequentialModel {
         record.answeredSolution?.at = Self.now
         if record.closesNotBefore != nil { record.closesNotBefore = Self.now }
         record.deletion?.at = Self.now
-        for place in record.helpCalls.indices { record.helpCalls[place].since = Self.now }
+        for position in record.helpCalls.indices { record.helpCalls[position].since = Self.now }
         record.moved?.at = Self.now
         record.moved?.queuedAt = Self.now
         if record.moved?.dueAt != nil { record.moved?.dueAt = Self.now }

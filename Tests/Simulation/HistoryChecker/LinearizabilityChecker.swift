@@ -110,8 +110,8 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
     /// is always safe.
     private func level(_ state: Model.State, _ steps: [Step], _ explained: Explained) -> Level {
         let candidates = candidates(steps, explained)
-        let idle = candidates.first { place in
-            let step = steps[place]
+        let idle = candidates.first { position in
+            let step = steps[position]
             guard step.returnedAt != nil, let output = step.output,
                 model.isIdle(step.input, output)
             else { return false }

@@ -37,8 +37,8 @@ struct DispatchView {
     /// Discards the feed's items, as the store eventually does.
     mutating func trim() { floor = feed.count }
 
-    func page(from place: DispatchPlace, limit: Int) -> DispatchPage {
-        switch place {
+    func page(from cursor: DispatchPlace, limit: Int) -> DispatchPage {
+        switch cursor {
         case .start: return rows(after: nil, feed: UInt64(feed.count), limit)
         case .cases(let id, let position): return rows(after: id, feed: position, limit)
         case .feed(let position):

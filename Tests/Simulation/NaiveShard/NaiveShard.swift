@@ -47,7 +47,7 @@ struct NaiveShard {
     /// The cases, sorted by ID.
     var cases: [CaseRecord] = []
     /// The index of each case in `cases`.
-    var places: [CaseID: Int] = [:]
+    var positions: [CaseID: Int] = [:]
     var dispatch = DispatchView()
     var events: [CaseID: [CaseEvent]] = [:]
     /// The events of erased cases, which still count in the statistics.
@@ -64,7 +64,7 @@ struct NaiveShard {
     var refused: Set<String> = []
     var version = ClusterVersion.first
 
-    subscript(id: CaseID) -> CaseRecord? { places[id].map { cases[$0] } }
+    subscript(id: CaseID) -> CaseRecord? { positions[id].map { cases[$0] } }
 
     mutating func apply(_ command: ShardCommand, at: Timestamp, index: UInt64) -> ShardResult {
         now = max(now, at)
@@ -157,22 +157,22 @@ struct NaiveShard {
             return swept(count, false)
         case .beginDelivery(let id, let entry, let copy, let attempt, let time):
             guard
-                let place = deliveries.firstIndex(where: {
+                let position = deliveries.firstIndex(where: {
                     ($0.caseID, $0.entry, $0.copy) == (id, entry, copy)
                 }),
-                deliveries[place].tries + 1 == attempt, deliveries[place].nextAt <= now
+                deliveries[position].tries + 1 == attempt, deliveries[position].nextAt <= now
             else { return swept(0, false) }
-            deliveries[place].tries += 1
-            deliveries[place].nextAt = now + time
-            deliveries[place].problem = ""
+            deliveries[position].tries += 1
+            deliveries[position].nextAt = now + time
+            deliveries[position].problem = ""
             return swept(1, false)
         case .retryDeliveries(let id, let limit):
-            let failed = deliveries.indices.filter { place in
-                let known = deliveries[place]
+            let failed = deliveries.indices.filter { position in
+                let known = deliveries[position]
                 return (id == nil || known.caseID == id) && !known.problem.isEmpty
                     && known.nextAt > now
             }.prefix(Int(limit))
-            for place in failed { deliveries[place].nextAt = now }
+            for position in failed { deliveries[position].nextAt = now }
             return swept(UInt32(failed.count), failed.count == Int(limit))
         case .endDelivery(let result):
             let count: UInt32 = end(result) ? 1 : 0
@@ -231,10 +231,10 @@ struct NaiveShard {
     }
 
     private mutating func amend(_ id: CaseID, _ change: (CaseRecord) -> CaseRecord) {
-        guard let place = places[id] else { return }
-        let old = cases[place]
-        cases[place] = change(old)
-        retime(cases[place], after: old)
+        guard let position = positions[id] else { return }
+        let old = cases[position]
+        cases[position] = change(old)
+        retime(cases[position], after: old)
     }
 
     private mutating func callForHelp(_ id: CaseID, _ action: CaseAction, _ index: UInt64) {
@@ -247,11 +247,11 @@ struct NaiveShard {
 
     private mutating func end(_ result: DeliveryResult) -> Bool {
         guard
-            let place = deliveries.firstIndex(where: {
+            let position = deliveries.firstIndex(where: {
                 ($0.caseID, $0.entry, $0.copy) == (result.caseID, result.entry, result.copy)
             })
         else { return false }
-        let known = deliveries[place]
+        let known = deliveries[position]
         var report = DeliveryReport(
             entry: known.entry,
             recipient: result.recipient,
@@ -264,15 +264,15 @@ struct NaiveShard {
             switch result.outcome {
             case .postponed(let problem, let pause)
             where now + pause < known.since + limits.deliveryPatience:
-                deliveries[place].nextAt = now + pause
-                deliveries[place].problem = problem
+                deliveries[position].nextAt = now + pause
+                deliveries[position].problem = problem
                 return true
             case .postponed(let reason, _), .refused(let reason): report.failure = reason
             case .arrived: break
             }
             action = .deliveryFailed(report)
         }
-        deliveries.remove(at: place)
+        deliveries.remove(at: position)
         if known.copy > 0, result.outcome == .arrived { return true }
         let command = CaseCommand(
             actor: Self.system,
@@ -352,12 +352,12 @@ struct NaiveShard {
     private mutating func note(_ step: CaseStep, after old: CaseRecord?, _ command: CaseCommand) {
         let id = step.record.id
         retime(step.record, after: old)
-        for (place, event) in step.events.enumerated() {
+        for (position, event) in step.events.enumerated() {
             guard let mail = event.outgoingMail?.mail else { continue }
             deliveries += (0...mail.copies.count).map { copy in
                 Delivery(
                     caseID: id,
-                    entry: (old?.entryCount ?? 0) + UInt64(place) + 1,
+                    entry: (old?.entryCount ?? 0) + UInt64(position) + 1,
                     copy: UInt32(copy),
                     nextAt: copy == 0 ? now : now + limits.copyDelay,
                     since: now,
@@ -394,8 +394,8 @@ struct NaiveShard {
             return known.scope.requestHash == scope.requestHash
                 ? known.result : .refused(.keyReused)
         }
-        if case .reserved(let place) = command.assignment?.room,
-            place.epoch != epoch || place.number <= reservationsEnded
+        if case .reserved(let reservation) = command.assignment?.room,
+            reservation.epoch != epoch || reservation.number <= reservationsEnded
         {
             return .refused(.staleEpoch)
         }
@@ -419,8 +419,8 @@ struct NaiveShard {
     }
 
     private mutating func carryOut(_ command: CaseCommand) -> ShardResult {
-        let place = command.target.flatMap { places[$0] }
-        let old = place.map { cases[$0] }
+        let position = command.target.flatMap { positions[$0] }
+        let old = position.map { cases[$0] }
         let newID = CaseID.next(after: lastID, at: now, in: shard)
         let facts = ShardFacts(
             ownerIsGone: (old?.owner ?? old?.moved?.owner).map { gone.contains($0) } ?? false,
@@ -435,10 +435,10 @@ struct NaiveShard {
             && closed[step.record.queue].map { $0 > now } ?? false:
             return .refused(.queueClosed(step.record.queue))
         case .success(let step):
-            if let place {
-                cases[place] = step.record
+            if let position {
+                cases[position] = step.record
             } else {
-                places[newID] = cases.count
+                positions[newID] = cases.count
                 cases.append(step.record)
                 lastID = newID
             }

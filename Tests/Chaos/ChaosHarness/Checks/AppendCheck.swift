@@ -46,11 +46,11 @@ struct AppendHistory: Sendable {
     private typealias Finding = (String, String, [String])
 
     private func counts(_ final: [(text: String, version: UInt64)]) -> [Finding] {
-        var places: [String: [UInt64]] = [:]
-        for item in final { places[item.text, default: []].append(item.version) }
+        var stored: [String: [UInt64]] = [:]
+        for item in final { stored[item.text, default: []].append(item.version) }
         var found: [Finding] = []
         for append in appends {
-            let versions = places.removeValue(forKey: append.text) ?? []
+            let versions = stored.removeValue(forKey: append.text) ?? []
             if versions.count > 1 {
                 found.append(
                     ("exactly once", "an append stands \(versions.count) times", [describe(append)])
@@ -65,7 +65,7 @@ struct AppendHistory: Sendable {
                 )
             }
         }
-        for text in places.keys.sorted() {
+        for text in stored.keys.sorted() {
             found.append(("nothing invented", "nobody appended '\(text)'", []))
         }
         return found

@@ -13,8 +13,8 @@ struct FeedHistory: Sendable {
     func violations(of follower: String, final: [String: UInt64]) -> [Violation] {
         var last: [String: UInt64] = [:]
         var found: [Violation] = []
-        func report(_ event: Event, _ message: String, _ place: Int) {
-            let near = events[max(0, place - 6)...min(events.count - 1, place)]
+        func report(_ event: Event, _ message: String, _ position: Int) {
+            let near = events[max(0, position - 6)...min(events.count - 1, position)]
                 .filter { $0.caseID == event.caseID }
             found.append(
                 Violation(
@@ -25,12 +25,12 @@ struct FeedHistory: Sendable {
                 )
             )
         }
-        for (place, event) in events.enumerated() {
+        for (position, event) in events.enumerated() {
             let before = last[event.caseID] ?? 0
             if event.version <= before {
-                report(event, "version \(event.version) comes after \(before)", place)
+                report(event, "version \(event.version) comes after \(before)", position)
             } else if event.version > before + 1 {
-                report(event, "version \(event.version) comes right after \(before)", place)
+                report(event, "version \(event.version) comes right after \(before)", position)
             }
             last[event.caseID] = max(before, event.version)
         }

@@ -37,7 +37,7 @@ struct SetHistory: Sendable {
                 report(
                     "exactly once",
                     creation,
-                    "told again under its key it is answered otherwise"
+                    "it got another response when it was resent with its key"
                 )
             }
             for answer in Set(creation.answers) where !there.contains(answer) {

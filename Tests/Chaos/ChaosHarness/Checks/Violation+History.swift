@@ -41,19 +41,19 @@ extension Violation {
     /// Formats the first operation that can't be linearized, marked with `>`, and the operations
     /// that started just before and after it.
     private static func around<Input, Output>(
-        _ place: Int?,
+        _ position: Int?,
         _ history: [Operation<Input, Output>],
         _ describe: (Operation<Input, Output>) -> String
     ) -> [String] {
-        guard let place else { return [] }
+        guard let position else { return [] }
         let order = history.indices.sorted { history[$0].invokedAt < history[$1].invokedAt }
-        guard let middle = order.firstIndex(of: place) else { return [] }
+        guard let middle = order.firstIndex(of: position) else { return [] }
         let first = max(0, middle - shownMax / 2 - 1)
         let last = min(order.count - 1, first + shownMax)
         return order[first...last].map { index in
             let step = history[index]
             let to = step.returnedAt.map { seconds($0) } ?? "never"
-            let mark = index == place ? "> " : "  "
+            let mark = index == position ? "> " : "  "
             return "\(mark)\(seconds(step.invokedAt)) to \(to): \(describe(step))"
         }
     }

@@ -57,9 +57,9 @@ package struct FaultPlan: Hashable, Codable, Sendable {
     /// shifted so that the window starts at 0.
     package func piece(_ window: Range<Int>) -> FaultPlan {
         var faults = faults.filter { window.contains($0.startsAt) }
-        for place in faults.indices {
-            faults[place].number = place
-            faults[place].startsAt -= window.lowerBound
+        for position in faults.indices {
+            faults[position].number = position
+            faults[position].startsAt -= window.lowerBound
         }
         var settings = settings
         settings.lasts = max(window.count, faults.map(\.endsAt).max() ?? 0)

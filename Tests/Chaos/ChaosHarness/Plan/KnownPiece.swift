@@ -23,7 +23,7 @@ package struct KnownPiece: Sendable {
             seed: 512_629_171,
             lasts: 6 * 60_000,
             window: 291_000..<310_000,
-            found: "a node ended: reads on a store whose place a snapshot takes"
+            found: "a node ended: reads on a store that a snapshot replaces"
         ),
         KnownPiece(
             seed: 606_728_462,

@@ -12,10 +12,10 @@ extension ChaosReport {
         let first = lower(made.from)
         var previous = first > 0 ? writes[first - 1] : made.from
         var longest: Int64 = 0
-        for place in first..<writes.count {
-            longest = max(longest, writes[place] - previous)
-            previous = writes[place]
-            if writes[place] > end { break }
+        for position in first..<writes.count {
+            longest = max(longest, writes[position] - previous)
+            previous = writes[position]
+            if writes[position] > end { break }
         }
         return Int(longest / 1_000)
     }

@@ -62,11 +62,11 @@ struct Chart {
         var lines = ""
         var time: Int64 = 0
         while Double(time) <= end {
-            let place = Markup.number(x(time))
+            let left = Markup.number(x(time))
             lines += """
-                <line class="grid" x1="\(place)" x2="\(place)" y1="\(Markup.number(Size.top))" \
+                <line class="grid" x1="\(left)" x2="\(left)" y1="\(Markup.number(Size.top))" \
                 y2="\(Markup.number(bottom))"/>\
-                <text class="tick" x="\(place)" y="\(Markup.number(bottom + 17))" \
+                <text class="tick" x="\(left)" y="\(Markup.number(bottom + 17))" \
                 text-anchor="middle">\(Markup.clock(time))</text>\n
                 """
             time += step
@@ -135,15 +135,15 @@ struct Chart {
         }
         let base = rateTop + Size.rate
         var area = "M\(Markup.number(Size.left)) \(Markup.number(base))"
-        for (place, bucket) in timeline.buckets.enumerated() {
-            let left = Size.left + Double(place) * width
+        for (index, bucket) in timeline.buckets.enumerated() {
+            let left = Size.left + Double(index) * width
             let top = Markup.number(base - height(bucket.answered))
             area += "L\(Markup.number(left)) \(top)L\(Markup.number(left + width)) \(top)"
         }
         area += "L\(Markup.number(Size.left + inner)) \(Markup.number(base))Z"
         drawing += "<path class=\"done\" d=\"\(area)\"/>\n"
-        for (place, bucket) in timeline.buckets.enumerated() {
-            let left = Markup.number(Size.left + Double(place) * width)
+        for (index, bucket) in timeline.buckets.enumerated() {
+            let left = Markup.number(Size.left + Double(index) * width)
             var top = base
             for (count, name) in [(bucket.unknown, "unknown"), (bucket.failed, "failed")]
             where count > 0 {
@@ -198,12 +198,12 @@ struct Chart {
         let width = inner / Double(timeline.buckets.count)
         var path = ""
         var isBroken = true
-        for (place, bucket) in timeline.buckets.enumerated() {
+        for (index, bucket) in timeline.buckets.enumerated() {
             guard let found = value(bucket) else {
                 isBroken = true
                 continue
             }
-            let left = Markup.number(Size.left + (Double(place) + 0.5) * width)
+            let left = Markup.number(Size.left + (Double(index) + 0.5) * width)
             path += "\(isBroken ? "M" : "L")\(left) \(Markup.number(latencyY(found)))"
             isBroken = false
         }
@@ -221,13 +221,13 @@ struct Chart {
             y="\(Markup.number(top - 9))">\(title)</text>\n
             """
         for line in lines {
-            let place = top + height * (1 - line.share)
+            let y = top + height * (1 - line.share)
             drawing += """
                 <line class="lane" x1="\(Markup.number(Size.left))" \
-                x2="\(Markup.number(Size.width - Size.right))" y1="\(Markup.number(place))" \
-                y2="\(Markup.number(place))"/>\
+                x2="\(Markup.number(Size.width - Size.right))" y1="\(Markup.number(y))" \
+                y2="\(Markup.number(y))"/>\
                 <text class="tick" x="\(Markup.number(Size.left - 10))" \
-                y="\(Markup.number(place + 4))" text-anchor="end">\(line.name)</text>\n
+                y="\(Markup.number(y + 4))" text-anchor="end">\(line.name)</text>\n
                 """
         }
         return drawing

@@ -33,10 +33,10 @@ package enum Markup {
     /// Formats a number with thousands separators, such as `12,345`.
     package static func grouped(_ count: Int) -> String {
         var digits = String(count)
-        var place = digits.count - 3
-        while place > 0 {
-            digits.insert(",", at: digits.index(digits.startIndex, offsetBy: place))
-            place -= 3
+        var position = digits.count - 3
+        while position > 0 {
+            digits.insert(",", at: digits.index(digits.startIndex, offsetBy: position))
+            position -= 3
         }
         return digits
     }

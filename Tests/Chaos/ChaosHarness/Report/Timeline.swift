@@ -32,21 +32,21 @@ struct Timeline: Sendable {
         var buckets = [Bucket](repeating: Bucket(), count: Int(end / size) + 1)
         var latencies = [[Int64]](repeating: [], count: buckets.count)
         for sample in samples {
-            let place = min(buckets.count - 1, Int(sample.at / size))
+            let position = min(buckets.count - 1, Int(sample.at / size))
             switch sample.ending {
-            case .done: buckets[place].done += 1
-            case .refused: buckets[place].refused += 1
-            case .unknown: buckets[place].unknown += 1
-            case .failed: buckets[place].failed += 1
+            case .done: buckets[position].done += 1
+            case .refused: buckets[position].refused += 1
+            case .unknown: buckets[position].unknown += 1
+            case .failed: buckets[position].failed += 1
             }
             if sample.ending == .done || sample.ending == .refused {
-                latencies[place].append(sample.latency)
+                latencies[position].append(sample.latency)
             }
         }
-        for place in buckets.indices where !latencies[place].isEmpty {
-            let sorted = latencies[place].sorted()
-            buckets[place].middle = sorted[sorted.count / 2]
-            buckets[place].slow = sorted[min(sorted.count - 1, sorted.count * 99 / 100)]
+        for position in buckets.indices where !latencies[position].isEmpty {
+            let sorted = latencies[position].sorted()
+            buckets[position].middle = sorted[sorted.count / 2]
+            buckets[position].slow = sorted[min(sorted.count - 1, sorted.count * 99 / 100)]
         }
         self.buckets = buckets
     }

@@ -54,7 +54,7 @@ final class Journal: Sendable {
         case replaced = "a node was replaced by a new one under a new id"
         case unknownOutcome = "a command's outcome stayed unknown to its client"
         /// A command was resent with the same idempotency key and got its original response.
-        case toldAgain = "an old command was resent and got its first response"
+        case resent = "an old command was resent and got its first response"
         /// A subscriber reconnected to the change feed with its resume token.
         case resumed = "a feed resumed from its token"
         case closedByTimer = "a case was closed by the timer"

@@ -38,7 +38,7 @@ final class AppendLoad: Workload {
     func run(_ stage: Stage) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<Self.writers { group.addTask { try await self.write(stage, number) } }
-            group.addTask { try await self.look(stage) }
+            group.addTask { try await self.poll(stage) }
         }
     }
 
@@ -102,7 +102,7 @@ final class AppendLoad: Workload {
         }
     }
 
-    private func look(_ stage: Stage) async throws {
+    private func poll(_ stage: Stage) async throws {
         var turn = 0
         while !stage.isOver {
             let client = try stage.client("sven", first: turn, alone: true)

@@ -29,21 +29,21 @@ final class CreateLoad: Workload {
         let client = try stage.client(People.supervisor, first: worker)
         while !stage.isOver {
             if !own.isEmpty, Int.random(in: 0..<Self.againEvery, using: &random) == 0 {
-                let place = Int.random(in: own.indices, using: &random)
-                if !own[place].answers.isEmpty {
-                    let before = own[place].answers.count
-                    await tell(stage, client, &own[place])
-                    if own[place].answers.count > before { stage.journal.count(.toldAgain) }
+                let position = Int.random(in: own.indices, using: &random)
+                if !own[position].answers.isEmpty {
+                    let before = own[position].answers.count
+                    await send(stage, client, &own[position])
+                    if own[position].answers.count > before { stage.journal.count(.resent) }
                 }
             } else {
                 var creation = SetHistory.Creation(
                     name: "c\(worker)-\(own.count)",
                     from: stage.journal.now
                 )
-                var isLeft = await tell(stage, client, &creation)
+                var isLeft = await send(stage, client, &creation)
                 while creation.answers.isEmpty, !isLeft, !stage.isOver {
                     isLeft = Int.random(in: 0..<100, using: &random) < Self.leftPercent
-                    if !isLeft { isLeft = await tell(stage, client, &creation) }
+                    if !isLeft { isLeft = await send(stage, client, &creation) }
                 }
                 own.append(creation)
             }
@@ -55,7 +55,7 @@ final class CreateLoad: Workload {
     /// Sends the create request and records any response in `creation`. Returns true if the worker
     /// should give up: this attempt definitely failed, and no earlier one got a response.
     @discardableResult
-    private func tell(
+    private func send(
         _ stage: Stage,
         _ client: CaseClient,
         _ creation: inout SetHistory.Creation
@@ -84,7 +84,7 @@ final class CreateLoad: Workload {
             Violation(
                 check: "exactly once",
                 subject: "creation \(creation.name)",
-                message: "told again under its key it is answered otherwise",
+                message: "it got another response when it was resent with its key",
                 operations: creation.answers
             )
         )

@@ -9,7 +9,7 @@ final class FeedLoad: Workload {
     /// range.
     static let leavesAfter = 5...150
     /// How long a subscriber waits while no node responds. This is longer than any fault.
-    static let patience = Duration.seconds(120)
+    static let reconnectTimeout = Duration.seconds(120)
     /// How long the subscribers may take to catch up after the cluster is healed.
     static let finishLimit = Duration.seconds(60)
 
@@ -28,9 +28,9 @@ final class FeedLoad: Workload {
 
     /// Subscribes before the load starts, so that no event is missed.
     func prepare(_ stage: Stage) async throws {
-        for (place, name) in Self.followers.enumerated() {
-            let client = try stage.client(People.supervisor, first: place + 1)
-            let task = Task { await self.follow(stage, client, name, leaves: place == 1) }
+        for (position, name) in Self.followers.enumerated() {
+            let client = try stage.client(People.supervisor, first: position + 1)
+            let task = Task { await self.follow(stage, client, name, leaves: position == 1) }
             following.withLock { $0.append(task) }
         }
     }
@@ -54,7 +54,7 @@ final class FeedLoad: Workload {
             let limit = leaves ? Int.random(in: Self.leavesAfter, using: &random) : Int.max
             var count = 0
             do {
-                for try await event in try client.watch(request, patience: Self.patience) {
+                for try await event in try client.watch(request, patience: Self.reconnectTimeout) {
                     token = event.resumeToken
                     note(event, name)
                     count += 1

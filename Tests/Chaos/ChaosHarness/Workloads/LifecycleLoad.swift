@@ -92,7 +92,7 @@ final class LifecycleLoad: Workload {
     func run(_ stage: Stage) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
-            group.addTask { try await self.look(stage) }
+            group.addTask { try await self.poll(stage) }
             group.addTask { try await self.spy(stage) }
         }
     }
@@ -155,7 +155,7 @@ final class LifecycleLoad: Workload {
     }
 
     /// Reads the current case as a supervisor, through each node in turn.
-    private func look(_ stage: Stage) async throws {
+    private func poll(_ stage: Stage) async throws {
         var turn = 0
         while !stage.isOver {
             let client = try stage.client(People.supervisor, first: turn, alone: true)

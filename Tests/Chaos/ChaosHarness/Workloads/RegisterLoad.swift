@@ -26,7 +26,7 @@ final class RegisterLoad: Workload {
     }
 
     var summary: String {
-        let books = registers.map(\.figures)
+        let books = registers.map(\.totals)
         let cases = books.reduce(0) { $0 + $1.cases }
         return "\(cases) registers, \(books.reduce(0) { $0 + $1.operations }) operations"
     }
@@ -47,7 +47,7 @@ private final class Register: Sendable {
     /// it must handle requests that were sent after it was replaced. Short timeouts also let
     /// writers find the new leader quickly. The longest timeout lets calls succeed over a slow
     /// link.
-    static let patiences: [Duration] = [
+    static let timeouts: [Duration] = [
         .milliseconds(150), .milliseconds(300), .milliseconds(900),
     ]
     /// The error kind for a case that does not exist.
@@ -101,7 +101,7 @@ private final class Register: Sendable {
         try await withThrowingDiscardingTaskGroup { group in
             for slot in stage.cluster.slots.indices {
                 group.addTask { try await self.write(stage, slot) }
-                group.addTask { try await self.look(stage, slot) }
+                group.addTask { try await self.poll(stage, slot) }
             }
         }
     }
@@ -200,7 +200,7 @@ private final class Register: Sendable {
 
     /// Runs a reader that is pinned to one node, even if that node is isolated or paused. A paused
     /// node therefore has a read waiting when it resumes.
-    private func look(_ stage: Stage, _ slot: Int) async throws {
+    private func poll(_ stage: Stage, _ slot: Int) async throws {
         var random = stage.random("register \(number) reader \(slot)")
         let clients = try Self.clients(stage, slot)
         while !stage.isOver {
@@ -214,8 +214,8 @@ private final class Register: Sendable {
     /// Returns one client for each call timeout in `patiences`. All of them connect only to the
     /// node at `slot`.
     private static func clients(_ stage: Stage, _ slot: Int) throws -> [CaseClient] {
-        try patiences.map { patience in
-            try stage.client("sven", first: slot, alone: true, deadline: patience)
+        try timeouts.map { timeout in
+            try stage.client("sven", first: slot, alone: true, deadline: timeout)
         }
     }
 
@@ -268,7 +268,7 @@ private final class Register: Sendable {
         return violations
     }
 
-    var figures: (cases: Int, operations: Int) {
+    var totals: (cases: Int, operations: Int) {
         book.withLock { book in
             (book.order.count, book.histories.values.reduce(0) { $0 + $1.count })
         }

@@ -9,7 +9,7 @@ final class TimerLoad: Workload {
     static let pace = Duration.milliseconds(400)
     static let workers = 2
     /// The interval for polling a resolved case until it is closed.
-    static let lookInterval = Duration.milliseconds(250)
+    static let pollInterval = Duration.milliseconds(250)
     /// How long the coordinator may take to close and archive all cases after the faults are
     /// removed. It covers the period in which a case can be reopened, two runs of the archive job,
     /// and a margin for slow machines.
@@ -20,7 +20,7 @@ final class TimerLoad: Workload {
     func run(_ stage: Stage) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
-            group.addTask { try await self.look(stage) }
+            group.addTask { try await self.poll(stage) }
         }
     }
 
@@ -73,7 +73,7 @@ final class TimerLoad: Workload {
 
     /// Polls resolved cases and records, by the harness's own clock, when each is first seen
     /// closed.
-    private func look(_ stage: Stage) async throws {
+    private func poll(_ stage: Stage) async throws {
         let client = try stage.client(People.supervisor)
         while !stage.isOver {
             let newest = cases.withLock { cases in
@@ -87,7 +87,7 @@ final class TimerLoad: Workload {
                     cases.withLock { $0[id]?.seenClosed = now }
                 }
             }
-            await stage.cluster.pause(Self.lookInterval)
+            await stage.cluster.pause(Self.pollInterval)
         }
     }
 

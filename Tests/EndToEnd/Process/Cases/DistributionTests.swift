@@ -73,7 +73,7 @@ struct DistributionTests {
         let waits = Self.waits(entries, kills: kills.withLock { $0 })
         print(
             """
-            who had room got their next case within \(waits.steady) ms, \(waits.killed) ms where a node \
+            with free capacity got their next case within \(waits.steady) ms, \(waits.killed) ms where a node \
             was killed
             """
         )
@@ -104,13 +104,13 @@ struct DistributionTests {
         let kills = kills.map { Int64($0.timeIntervalSince1970 * 1_000) }
         var waiting = cases
         var inHand: [String: Int] = [:]
-        var roomSince: [String: Int64] = [:]
+        var freeSince: [String: Int64] = [:]
         var longest = (steady: Int64(0), killed: Int64(0))
         for entry in entries.sorted(by: { $0.at < $1.at }) where waiting > 0 {
             if entry.field == "owner", !entry.to.isEmpty {
                 waiting -= 1
                 inHand[entry.to, default: 0] += 1
-                if let since = roomSince[entry.to] {
+                if let since = freeSince[entry.to] {
                     let isKilled = kills.contains { since - 1_000 < $0 && $0 < entry.at }
                     let wait = entry.at - since
                     if isKilled {
@@ -119,10 +119,10 @@ struct DistributionTests {
                         longest.steady = max(longest.steady, wait)
                     }
                 }
-                roomSince[entry.to] = inHand[entry.to] == maximum ? nil : entry.at
+                freeSince[entry.to] = inHand[entry.to] == maximum ? nil : entry.at
             } else if entry.field == "status", entry.to == "closed" {
                 inHand[entry.actor, default: 0] -= 1
-                roomSince[entry.actor] = roomSince[entry.actor] ?? entry.at
+                freeSince[entry.actor] = freeSince[entry.actor] ?? entry.at
             }
         }
         return longest

@@ -26,12 +26,12 @@ struct ErasureTests {
         let nodes = try await LocalCluster(["--shards", "4"])
         let supervisor = try await nodes.enrol("sam", .supervisor)
         let intake = try await nodes.enrol("mailgate", .intake)
-        let letter = Self.mail(
+        let email = Self.mail(
             "Quentin Zweifel <q.zweifel@clinic.example>",
             "About my glioblastoma",
             "What can be done?"
         )
-        let id = try await intake.submit(.mail(letter)).caseID
+        let id = try await intake.submit(.mail(email)).caseID
         try await supervisor.execute(.note("born in 1961"), on: id)
         let other = Self.mail("Ann <ann@example.net>", "At home", Self.kept)
         let keptID = try await intake.submit(.mail(other)).caseID

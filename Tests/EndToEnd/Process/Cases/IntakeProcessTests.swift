@@ -126,15 +126,15 @@ struct IntakeProcessTests {
             var homes: [String: Set<String>] = [:]
             var refused = 0
             for (cut, outcome) in zip(cuts, outcomes) {
-                let place = "\(cut.mail.name) cut at \(cut.count), SEED=\(seed)"
+                let context = "\(cut.mail.name) cut at \(cut.count), SEED=\(seed)"
                 switch outcome {
                 case .failure(let error):
                     refused += 1
-                    #expect(error.kind == "intake-no-sender", "\(place): \(error)")
-                    #expect(error.code == .invalidArgument && error.attempts == 1, "\(place)")
-                    #expect(cut.count < cut.mail.headerEnd, "\(place): the header was whole")
+                    #expect(error.kind == "intake-no-sender", "\(context): \(error)")
+                    #expect(error.code == .invalidArgument && error.attempts == 1, "\(context)")
+                    #expect(cut.count < cut.mail.headerEnd, "\(context): the header was whole")
                 case .success(let receipt):
-                    #expect(cut.count > cut.mail.senderStart, "\(place): a sender out of nothing")
+                    #expect(cut.count > cut.mail.senderStart, "\(context): a sender out of nothing")
                     homes[cut.mail.name, default: []].insert(receipt.caseID)
                     guard !receipt.duplicate, receipt.outcome != .refused else { continue }
                     expected[Census.Raw(caseID: receipt.caseID, bytes: cut.bytes), default: 0] += 1
@@ -159,7 +159,7 @@ struct IntakeProcessTests {
     }
 
     /// Tests the largest mail that is stored in full, and larger mails.
-    @Test func overlongMails() async throws {
+    @Test func aLongMailIsStoredWholeAndAnOversizedOneIsRefused() async throws {
         try await withNode { scene in
             func mail(_ count: Int) -> [UInt8] {
                 let head = Array("From: kim@example.com\r\nSubject: long \(count)\r\n\r\n".utf8)

@@ -21,7 +21,7 @@ struct LifecycleProcessTests {
 
     // MARK: Every status, every action
 
-    @Test func everyStatusAndEveryAction() async throws {
+    @Test func everyActionLeadsToItsStatus() async throws {
         var cast = try await begin()
         let script = Script()
         let long = try await wholeLife(cast, script)

@@ -13,7 +13,7 @@ struct DamageTests {
     /// The number of positions at which the test truncates the log's last writes.
     static let tailCuts = 24
     /// The number of positions damaged in the durable part of the log.
-    static let damagedPlaces = 12
+    static let damagedOffsets = 12
     static let damagedCode: Int32 = 65
     static let unusableCode: Int32 = 78
     static let arguments = ["--shards", "2", "--log-segment-bytes", "262144"]
@@ -86,7 +86,7 @@ struct DamageTests {
         }
         var kept = 0
         for (number, cut) in (fixed + drawn).enumerated() {
-            let place = "\(name) cut \(cut) bytes into \(tail.count), SEED=\(seed)"
+            let context = "\(name) cut \(cut) bytes into \(tail.count), SEED=\(seed)"
             var segment = short
             segment.replaceSubrange(start..<start + cut, with: tail[..<cut])
             if number % 4 == 3, let end = batches.first(where: { $0 > cut }) {
@@ -101,15 +101,15 @@ struct DamageTests {
             let options = try scene.copy(of: before)
             try LogOnDisk(dataDirectory: options.dataDirectory).write(segment, to: name)
             let node = try await NodeProcess.start(options)
-            try await scene.load.expectIntact(place)
+            try await scene.load.expectIntact(context)
             let isThere = try await comments(scene) == 1
             kept += isThere ? 1 : 0
-            if cut == 0 { #expect(!isThere, "\(place): a comment out of nothing") }
-            if cut == tail.count { #expect(isThere, "\(place): nothing was cut") }
+            if cut == 0 { #expect(!isThere, "\(context): a comment out of nothing") }
+            if cut == tail.count { #expect(isThere, "\(context): nothing was cut") }
             // A client that got no response retries, and the comment is stored exactly once.
             try await scene.agent.execute(.comment("one more"), on: scene.caseID, options: key)
-            #expect(try await comments(scene) == 1, "\(place)")
-            #expect(await node.stop() == 0, "\(place)")
+            #expect(try await comments(scene) == 1, "\(context)")
+            #expect(await node.stop() == 0, "\(context)")
         }
         print(
             "cut writes: \(Self.tailCuts) starts over \(tail.count) bytes in \(batches.count) batches, kept \(kept) times"
@@ -133,7 +133,7 @@ struct DamageTests {
         // A clean shutdown marks the whole log as durable, so `mark` must be at the end of the log.
         try #require(mark.offset > 8_192 && mark.offset == LogOnDisk.end(of: bytes))
         var random = SeededGenerator(seed: seed)
-        for number in 0..<Self.damagedPlaces {
+        for number in 0..<Self.damagedOffsets {
             let position =
                 number == 0 ? mark.offset - 1 : Int.random(in: 0..<mark.offset, using: &random)
             var damaged = bytes
@@ -158,16 +158,16 @@ struct DamageTests {
             let options = try scene.copy(of: scene.options.dataDirectory)
             try LogOnDisk(dataDirectory: options.dataDirectory).write(damaged, to: name)
             let before = try FileTree(options.dataDirectory)
-            let place = "\(how) of \(mark.offset), SEED=\(seed)"
-            try await options.expectRefusal(Self.damagedCode, saying: [name, "offset"], place)
+            let context = "\(how) of \(mark.offset), SEED=\(seed)"
+            try await options.expectRefusal(Self.damagedCode, saying: [name, "offset"], context)
             let after = try FileTree(options.dataDirectory)
-            #expect(before.changes(to: after) == [], "\(place)")
+            #expect(before.changes(to: after) == [], "\(context)")
         }
         // Control: an undamaged copy starts and has all data.
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
         try await scene.load.expectIntact()
         #expect(await again.stop() == 0)
-        print("damage: \(Self.damagedPlaces) places below \(mark), all refused by name")
+        print("damage: \(Self.damagedOffsets) offsets below \(mark), all refused by name")
     }
 
     // MARK: Files that are gone, or of another time

@@ -29,9 +29,12 @@ struct HostileWireTests {
             }
             let trailer = status.metadata.bytes(ErrorDetail.trailer) ?? []
             let detail = try ErrorDetail(decoding: trailer, from: .response)
-            let place: Comment = "\(call.path): \(status)"
-            #expect(status.code == code && detail.kind == kind && detail.field == field, place)
-            #expect(words.isEmpty ? !status.message.isEmpty : status.message.contains(words), place)
+            let context: Comment = "\(call.path): \(status)"
+            #expect(status.code == code && detail.kind == kind && detail.field == field, context)
+            #expect(
+                words.isEmpty ? !status.message.isEmpty : status.message.contains(words),
+                context
+            )
         }
 
         func get(_ id: String, token: String?) throws -> WireCall {
@@ -140,7 +143,7 @@ struct HostileWireTests {
         }
     }
 
-    @Test func wrongIDsTokensAndRoles() async throws {
+    @Test func wrongIDsTokensAndRolesAreRefused() async throws {
         try await withNode { scene in
             let cast = scene.cast
             let sven = cast.supervisor.token
@@ -238,7 +241,7 @@ struct HostileWireTests {
 
     /// Tests unknown method paths and invalid message bytes. Malformed frames and headers never
     /// reach a node's services, so the RPC module's `HostileClientTests` covers them.
-    @Test func wrongPathsAndBytes() async throws {
+    @Test func wrongPathsAndBytesAreRefused() async throws {
         try await withNode { scene in
             let good = try scene.get(scene.caseID, token: scene.cast.kim.token)
             _ = try await good.run(port: scene.cast.node.options.port)
@@ -261,7 +264,7 @@ struct HostileWireTests {
     }
 
     /// An oversized message is rejected as it arrives, without being buffered.
-    @Test func overlongBodies() async throws {
+    @Test func oversizedMessagesAreRefusedOnArrival() async throws {
         try await withNode { scene in
             let megabyte = 1 << 20
             let token = scene.cast.supervisor.token
@@ -276,7 +279,7 @@ struct HostileWireTests {
     }
 
     /// Data that is not HTTP/2 closes its connection without affecting other clients.
-    @Test func garbage() async throws {
+    @Test func garbageClosesOnlyItsOwnConnection() async throws {
         try await withNode { scene in
             let port = scene.cast.node.options.port
             let preface = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
@@ -306,7 +309,9 @@ struct HostileWireTests {
             let silent = try (0..<64).map { _ in try RawSocket(port: port) }
             #expect(try await scene.cast.kim.get(scene.caseID).title == "a case")
             #expect(silent.count == 64)
-            print("garbage: \(fixed.count + 64 + silent.count) connections that were no HTTP/2")
+            print(
+                "garbageClosesOnlyItsOwnConnection: \(fixed.count + 64 + silent.count) connections that were no HTTP/2"
+            )
         }
     }
 }

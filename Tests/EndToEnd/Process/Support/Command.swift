@@ -64,10 +64,11 @@ extension NodeProcess.Options {
     }
 
     /// Runs a node that is expected to refuse to start.
-    func expectRefusal(_ status: Int32, saying words: [String], _ place: String = "") async throws {
+    func expectRefusal(_ status: Int32, saying words: [String], _ context: String = "") async throws
+    {
         let outcome = try await Command.run(program, commandLine)
-        #expect(outcome.status == status, "\(place) \(outcome)")
-        for word in words { #expect(outcome.errors.contains(word), "\(place) \(outcome)") }
+        #expect(outcome.status == status, "\(context) \(outcome)")
+        for word in words { #expect(outcome.errors.contains(word), "\(context) \(outcome)") }
     }
 }
 

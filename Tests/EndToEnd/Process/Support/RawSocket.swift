@@ -6,18 +6,18 @@ final class RawSocket {
     struct Failed: Error { let errno: Int32 }
 
     /// The receive timeout. It is longer than the server's handshake timeout.
-    static let patienceSeconds = 15
+    static let timeoutSeconds = 15
     private let descriptor: Int32
 
     init(port: Int) throws(Failed) {
         descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         guard descriptor >= 0 else { throw Failed(errno: errno) }
-        var patience = timeval(tv_sec: Self.patienceSeconds, tv_usec: 0)
+        var timeout = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
         setsockopt(
             descriptor,
             SOL_SOCKET,
             SO_RCVTIMEO,
-            &patience,
+            &timeout,
             socklen_t(MemoryLayout<timeval>.size)
         )
         var address = sockaddr_in()

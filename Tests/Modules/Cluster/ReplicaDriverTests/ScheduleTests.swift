@@ -55,21 +55,21 @@ import Testing
         _ replica: DrivenDriver,
         _ mustSee: [Int: LogIndex],
         _ acknowledged: inout LogIndex,
-        _ place: Comment
+        _ context: Comment
     ) {
         let applied = replica.ports.store.last?.index ?? .zero
         for (ticket, outcomes) in replica.ports.outcomes {
-            #expect(outcomes.count == 1, place)
+            #expect(outcomes.count == 1, context)
             for outcome in outcomes {
                 switch outcome {
                 case .applied(let index):
-                    #expect(index <= replica.ports.durable.index, place)
+                    #expect(index <= replica.ports.durable.index, context)
                     acknowledged = max(acknowledged, index)
                 case .readable:
                     // A read may be served only once the store has applied the index in `mustSee`.
-                    #expect(applied >= mustSee[ticket] ?? .zero, place)
+                    #expect(applied >= mustSee[ticket] ?? .zero, context)
                 case .failed(.overloaded), .index: break
-                case .failed(let failure): Issue.record("\(failure) \(place)")
+                case .failed(let failure): Issue.record("\(failure) \(context)")
                 }
             }
         }

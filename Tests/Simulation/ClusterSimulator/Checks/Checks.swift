@@ -93,14 +93,14 @@ final class Checks {
                     + "and its log says \(state.vote) in \(state.term)"
             }
         }
-        guard let promise = account.acknowledged else { return nil }
-        guard state.term >= promise.inTerm else {
-            return "acknowledged in term \(promise.inTerm), and its log says \(state.term)"
+        guard let acknowledged = account.acknowledged else { return nil }
+        guard state.term >= acknowledged.inTerm else {
+            return "acknowledged in term \(acknowledged.inTerm), and its log says \(state.term)"
         }
         let base = found?.base.index ?? .zero
-        guard promise.id.index > base else { return nil }
-        guard termAt(promise.id.index) == promise.id.term else {
-            return "acknowledged entry \(promise.id.index) of term \(promise.id.term), "
+        guard acknowledged.id.index > base else { return nil }
+        guard termAt(acknowledged.id.index) == acknowledged.id.term else {
+            return "acknowledged entry \(acknowledged.id.index) of term \(acknowledged.id.term), "
                 + "and its log has none"
         }
         return nil
@@ -142,24 +142,24 @@ final class Checks {
                 // a late acknowledgement for them to an old leader, and the checker must ignore it.
                 account.replaced.append((snapshot.id.index, account.term))
             }
-            if var promise = account.acknowledged, snapshot.id.index <= promise.id.index,
+            if var acknowledged = account.acknowledged, snapshot.id.index <= acknowledged.id.index,
                 account.log.term(at: snapshot.id.index) != snapshot.id.term
             {
                 // Stop requiring the replica to keep the entry that it acknowledged. A newer
                 // leader's snapshot conflicts with that entry, so it was never committed.
-                promise.id = SnapshotID(index: .zero, term: .zero)
-                account.acknowledged = promise
+                acknowledged.id = SnapshotID(index: .zero, term: .zero)
+                account.acknowledged = acknowledged
             }
             account.log.begin(behind: snapshot.id)
         }
-        if let first = write.entries.first, var promise = account.acknowledged,
-            first.index <= promise.id.index,
+        if let first = write.entries.first, var acknowledged = account.acknowledged,
+            first.index <= acknowledged.id.index,
             account.log.term(at: first.index) != first.term
         {
             // A newer leader is overwriting the entry that this replica acknowledged. Raft allows
             // that, so stop checking that the log keeps the entry.
-            promise.id = SnapshotID(index: .zero, term: .zero)
-            account.acknowledged = promise
+            acknowledged.id = SnapshotID(index: .zero, term: .zero)
+            account.acknowledged = acknowledged
         }
         record(write.entries, behind: account.log, write.group)
         let termBefore = account.log.term(at: account.log.lastIndex)
@@ -181,15 +181,16 @@ final class Checks {
         }
         var account = groups[group] ?? GroupAccount()
         for entry in entries {
-            let place = Int(entry.index.rawValue) - 1
-            while account.identities.count <= place { account.identities.append([]) }
+            let position = Int(entry.index.rawValue) - 1
+            while account.identities.count <= position { account.identities.append([]) }
             let item = ShadowLog.Item(entry)
-            if let known = account.identities[place].first(where: { $0.item.term == entry.term }) {
+            if let known = account.identities[position].first(where: { $0.item.term == entry.term })
+            {
                 if known.item != item || known.before != before {
                     world.fail("\(group): two entries \(entry.index) of term \(entry.term)")
                 }
             } else {
-                account.identities[place].append(Identity(item: item, before: before))
+                account.identities[position].append(Identity(item: item, before: before))
             }
             before = entry.term
         }
@@ -246,8 +247,8 @@ final class Checks {
     /// by then.
     private func opensTerm(_ node: NodeID, _ term: Term, _ group: GroupID, _ log: ShadowLog) {
         guard let account = groups[group], account.leaders[term] == node else { return }
-        for (place, item) in account.committed.enumerated() where item.term < term {
-            let index = LogIndex(UInt64(place) + 1)
+        for (position, item) in account.committed.enumerated() where item.term < term {
+            let index = LogIndex(UInt64(position) + 1)
             guard index > log.base.index, log.item(at: index) != item else { continue }
             return world.fail("\(group): leader \(node) lacks committed entry \(index)")
         }
@@ -261,12 +262,12 @@ final class Checks {
                 world.fail("node \(node), \(group): entry \(entry.index) applied before durable")
             }
             let item = ShadowLog.Item(entry)
-            let place = Int(entry.index.rawValue) - 1
-            if place < account.committed.count {
-                if account.committed[place] != item {
+            let position = Int(entry.index.rawValue) - 1
+            if position < account.committed.count {
+                if account.committed[position] != item {
                     world.fail("\(group): two entries \(entry.index) are committed")
                 }
-            } else if place == account.committed.count {
+            } else if position == account.committed.count {
                 account.committed.append(item)
             } else {
                 world.fail("\(group): entry \(entry.index) is committed before the one before it")
@@ -315,12 +316,13 @@ final class Checks {
             let isReplaced = account.replaced.contains {
                 $0.from <= index && $0.inTerm > message.term
             }
-            var promise = account.acknowledged ?? (SnapshotID(index: .zero, term: .zero), .zero)
-            if index >= promise.id.index, !isReplaced {
-                promise.id = SnapshotID(index: index, term: term)
+            var acknowledged =
+                account.acknowledged ?? (SnapshotID(index: .zero, term: .zero), .zero)
+            if index >= acknowledged.id.index, !isReplaced {
+                acknowledged.id = SnapshotID(index: index, term: term)
             }
-            promise.inTerm = max(promise.inTerm, message.term)
-            account.acknowledged = promise
+            acknowledged.inTerm = max(acknowledged.inTerm, message.term)
+            account.acknowledged = acknowledged
         default: return
         }
         replicas[key] = account

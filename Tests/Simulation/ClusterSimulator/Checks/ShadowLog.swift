@@ -38,10 +38,10 @@ struct ShadowLog {
     mutating func append(_ entries: [Entry]) -> Bool {
         var conflict = false
         for entry in entries where entry.index > base.index {
-            let place = Int(entry.index.rawValue - base.index.rawValue) - 1
-            if place < items.count {
-                conflict = conflict || items[place].term != entry.term
-                items.removeLast(items.count - place)
+            let position = Int(entry.index.rawValue - base.index.rawValue) - 1
+            if position < items.count {
+                conflict = conflict || items[position].term != entry.term
+                items.removeLast(items.count - position)
             }
             items.append(Item(entry))
         }
@@ -67,9 +67,9 @@ extension ShadowLog.Item {
 extension Trace {
     mutating func note(_ bytes: [UInt8]) {
         var word: UInt64 = 0
-        for (place, byte) in bytes.enumerated() {
+        for (position, byte) in bytes.enumerated() {
             word = word << 8 | UInt64(byte)
-            if place & 7 == 7 { note(word) }
+            if position & 7 == 7 { note(word) }
         }
         note(word)
     }

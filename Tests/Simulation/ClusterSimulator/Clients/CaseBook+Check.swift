@@ -42,8 +42,8 @@ extension CaseBook {
         _ reader: ShardReader
     ) throws(StoreError) -> [Step] {
         var steps: [Step] = []
-        for (place, step) in (histories[id] ?? []).enumerated() {
-            guard let scope = unknown[id]?[place] else {
+        for (position, step) in (histories[id] ?? []).enumerated() {
+            guard let scope = unknown[id]?[position] else {
                 steps.append(step)
                 continue
             }

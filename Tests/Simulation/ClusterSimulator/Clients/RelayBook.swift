@@ -59,9 +59,9 @@ final class RelayBook {
             }
             return report.entry
         }
-        for (place, event) in events.enumerated() {
+        for (position, event) in events.enumerated() {
             guard let (text, _) = event.outgoingMail else { continue }
-            let entry = UInt64(place) + 1
+            let entry = UInt64(position) + 1
             switch left.removeValue(forKey: entry) {
             case nil where !failed.contains(entry):
                 world.fail("case \(id): the answer in entry \(entry) never left")

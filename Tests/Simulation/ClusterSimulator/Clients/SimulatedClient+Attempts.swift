@@ -39,7 +39,7 @@ extension SimulatedClient {
         }
     }
 
-    struct Look: Question {
+    struct CaseRead: Question {
         let id: CaseID
 
         func ask(_ server: NodeProcess, within time: Int64, _ reply: @escaping (Reply) -> Void) {
@@ -65,12 +65,12 @@ extension SimulatedClient {
     }
 
     /// Reads a case from one node's local store, which may be stale.
-    func lookAlone(_ id: CaseID, at home: NodeID) {
+    func readStale(_ id: CaseID, at home: NodeID) {
         world.plan(after: 0) { [self] in
             defer { rest() }
             guard let server = world.node(home)?.process, server.pausedUntil <= world.now
             else { return }
-            server.lookAlone(id)
+            server.readStale(id)
         }
     }
 
@@ -92,18 +92,18 @@ extension SimulatedClient {
             guard let answer else { return end(nil) }
             do {
                 let facts = try AssignmentFacts(decoding: answer)
-                if facts.room != nil { world.coverage[.placeReserved] += 1 }
+                if facts.room != nil { world.coverage[.capacityReserved] += 1 }
                 end(facts.room)
             } catch {
-                world.fail("a place is answered with what does not decode: \(error)")
+                world.fail("the answer to a reservation does not decode: \(error)")
             }
         }
     }
 
     /// Tells the coordinator whether the case slot that it reserved for an agent was actually used.
-    func giveBack(_ place: Reservation, _ result: ShardResult) {
+    func giveBack(_ reservation: Reservation, _ result: ShardResult) {
         let wasAccepted = if case .accepted = result { true } else { false }
-        askCoordinator(.used(place, wasAccepted: wasAccepted)) { _ in }
+        askCoordinator(.used(reservation, wasAccepted: wasAccepted)) { _ in }
     }
 
     /// Sends a request to the coordinator through a random node.
@@ -150,7 +150,7 @@ extension SimulatedClient {
         guard world.now < deadline else { return done(.failed(.outcomeUnknown)) }
         if isRetry { world.coverage[.retriedByKey] += 1 }
         // A read may go to any node.
-        let isAnywhere = question is Look && world.chance(world.options.readAnywherePercent)
+        let isAnywhere = question is CaseRead && world.chance(world.options.readAnywherePercent)
         let target =
             (world.isHealing ? nil : home)
             ?? (isAnywhere ? nil : leaders[shard]) ?? world.pick(world.nodes).id
@@ -163,13 +163,13 @@ extension SimulatedClient {
                 ask(shard, until: deadline, question, isRetry: true, done)
             }
         }
-        let patience = attemptTime()
-        world.plan(after: patience) { again(after: 0, nil) }
+        let timeout = attemptTime()
+        world.plan(after: timeout) { again(after: 0, nil) }
         world.call(
             from: endpoint,
             to: target,
             by: nil,
-            { server, answer in question.ask(server, within: patience, answer) },
+            { server, answer in question.ask(server, within: timeout, answer) },
             { (reply: Reply) in
                 guard !isOver else { return }
                 switch reply {

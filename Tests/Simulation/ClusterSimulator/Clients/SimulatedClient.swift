@@ -8,9 +8,9 @@ final class SimulatedClient {
     /// operations, which would weaken the test.
     private static let casesMax = 40
     /// The average pause between the reads of a read-only client, in microseconds.
-    private static let lookTime: Int64 = 25_000
+    private static let pollInterval: Int64 = 25_000
     /// The timeout of a read-only client, in microseconds.
-    private static let lookPatience: Int64 = 300_000
+    private static let pollTimeout: Int64 = 300_000
 
     let endpoint: UInt64
     unowned let world: World
@@ -38,7 +38,7 @@ final class SimulatedClient {
 
     func rest() {
         isBusy = false
-        let thinkTime = home == nil ? world.options.thinkTime : Self.lookTime
+        let thinkTime = home == nil ? world.options.thinkTime : Self.pollInterval
         world.plan(after: world.draw(0...2 * thinkTime)) { [self] in
             if !isFinishing { act() }
         }
@@ -48,7 +48,7 @@ final class SimulatedClient {
         isBusy = true
         if let shard = world.book.untoldShard { return tellRules(to: shard) }
         let ids = world.book.caseIDs
-        if home != nil { return look(ids) }
+        if home != nil { return poll(ids) }
         if ids.isEmpty || ids.count < Self.casesMax && world.chance(12) {
             return world.chance(25) ? submitMail() : create()
         }
@@ -75,18 +75,18 @@ final class SimulatedClient {
         }
     }
 
-    private func look(_ ids: [CaseID]) {
+    private func poll(_ ids: [CaseID]) {
         guard let id = ids.suffix(world.options.hotCases).randomElement(using: &world.random) else {
             return rest()
         }
-        if let home, world.chance(30) { return lookAlone(id, at: home) }
-        read(id, until: world.now + Self.lookPatience) { [self] _ in rest() }
+        if let home, world.chance(30) { return readStale(id, at: home) }
+        read(id, until: world.now + Self.pollTimeout) { [self] _ in rest() }
     }
 
     /// Returns how long to wait for a response before trying another node.
     func attemptTime() -> Int64 {
         home == nil || world.isHealing
-            ? world.draw(world.options.attemptTime) : Self.lookPatience
+            ? world.draw(world.options.attemptTime) : Self.pollTimeout
     }
 
     func nextWords() -> String {
@@ -142,13 +142,13 @@ final class SimulatedClient {
     private func perform(_ command: CaseCommand, _ scope: IdempotencyScope) {
         let shard = command.target?.shard ?? home(of: scope)
         let from = Int64(world.steps)
-        let patience: Int64 =
+        let timeout: Int64 =
             world.isHealing ? 60_000_000 : world.pick([400_000, 3_000_000, 9_000_000])
-        attempt(shard, until: world.now + patience, .onCase(command, scope)) { [self] reply in
+        attempt(shard, until: world.now + timeout, .onCase(command, scope)) { [self] reply in
             if case .result(let result) = reply,
-                case .reserved(let place) = command.assignment?.room
+                case .reserved(let reservation) = command.assignment?.room
             {
-                giveBack(place, result)
+                giveBack(reservation, result)
                 // Give up if the coordinator's reservation for this assignment is no longer valid:
                 // it was revoked, or there is a new coordinator.
                 if result == .refused(.staleEpoch) { return rest() }
@@ -162,13 +162,13 @@ final class SimulatedClient {
                     }
                     world.book.created(receipt, command, key: scope.digest, from: from)
                     world.book.settled(scope, command)
-                    return lookBack(receipt.id)
+                    return readBack(receipt.id)
                 }
                 if let id = command.target {
                     world.book.note(id, .command(command), world.book.output(result, of: id), from)
                     if case .refused(let refusal) = result, !refusal.isRemembered { return rest() }
                     world.book.settled(scope, command)
-                    return lookBack(id)
+                    return readBack(id)
                 }
             default:
                 if let id = command.target {
@@ -180,7 +180,7 @@ final class SimulatedClient {
     }
 
     /// Sometimes reads the case immediately after a write, possibly from another node.
-    private func lookBack(_ id: CaseID) {
+    private func readBack(_ id: CaseID) {
         guard !isFinishing, world.chance(world.options.readBackPercent) else { return rest() }
         read(id, until: world.now + 3_000_000) { [self] _ in rest() }
     }
@@ -213,7 +213,7 @@ final class SimulatedClient {
     /// Reads a case linearizably. Passes true to `done` if a response arrived in time.
     func read(_ id: CaseID, until deadline: Int64, _ done: @escaping (Bool) -> Void) {
         let from = Int64(world.steps)
-        ask(id.shard, until: deadline, Look(id: id)) { [self] reply in
+        ask(id.shard, until: deadline, CaseRead(id: id)) { [self] reply in
             if case .seen(let view) = reply {
                 world.coverage[.readServed] += 1
                 world.book.note(id, .read, .seen(view), from)

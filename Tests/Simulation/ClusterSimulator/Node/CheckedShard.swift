@@ -93,8 +93,8 @@ final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
     var installer: SnapshotInstaller { machine.installer }
     var membership: [UInt8] { machine.membership }
 
-    func copy(to place: StoreLocation) throws -> SnapshotInfo {
-        let info = try machine.copy(to: place)
+    func copy(to location: StoreLocation) throws -> SnapshotInfo {
+        let info = try machine.copy(to: location)
         world.coverage[.snapshotMade] += 1
         return info
     }

@@ -95,8 +95,8 @@ final class NodeProcess: @unchecked Sendable {
         for group in world.groups {
             if let shard = group.shard, isLeaving(shard) { world.checks.forget(node.id, group) }
             try world.checks.recovered(node.id, group, recovered[group], opened)
-            let place = group.shard.map(location) ?? location("system")
-            if try recovery.finishInstallation(of: group, at: place, StoreKind(group)) {
+            let storeLocation = group.shard.map(location) ?? location("system")
+            if try recovery.finishInstallation(of: group, at: storeLocation, StoreKind(group)) {
                 world.coverage[.installationResumed] += 1
             }
         }
@@ -424,7 +424,7 @@ final class NodeProcess: @unchecked Sendable {
     /// Reads a shard linearizably, whichever node leads it. Replies with nil if the read fails.
     private func readDispatch(
         _ shard: ShardID,
-        _ place: DispatchPlace,
+        _ cursor: DispatchPlace,
         _ reply: @escaping @Sendable (DispatchPage?) -> Void
     ) {
         let group = shards[Int(shard.rawValue)]
@@ -434,7 +434,8 @@ final class NodeProcess: @unchecked Sendable {
             }
             reply(
                 onStore { () throws(StoreError) in
-                    try machine.read { reader throws(StoreError) in try reader.dispatch(from: place)
+                    try machine.read { reader throws(StoreError) in
+                        try reader.dispatch(from: cursor)
                     }
                 }
             )
@@ -453,7 +454,7 @@ final class NodeProcess: @unchecked Sendable {
 
     /// Reads a case from the local replica without contacting the leader. Checks that the result is
     /// no staler than the replica reports, using the case versions that clients have seen.
-    func lookAlone(_ id: CaseID) {
+    func readStale(_ id: CaseID) {
         guard !shards.isEmpty, let replica = shards[Int(id.shard.rawValue)].local,
             replica.isRunning, let age = replica.ageMilliseconds
         else { return }
@@ -475,7 +476,7 @@ final class NodeProcess: @unchecked Sendable {
 
     /// The poll interval and the total timeout for leadership transfer at shutdown, in
     /// microseconds.
-    private static let resignTime: (look: Int64, all: Int64) = (50_000, 3_000_000)
+    private static let resignTime: (poll: Int64, all: Int64) = (50_000, 3_000_000)
 
     /// Shuts down gracefully: transfers leadership before the process exits.
     func resign() {
@@ -484,7 +485,7 @@ final class NodeProcess: @unchecked Sendable {
     }
 
     private func endWhenOthersLead(by deadline: Int64) {
-        plan(after: Self.resignTime.look) { [self] in
+        plan(after: Self.resignTime.poll) { [self] in
             let leads = replicas.contains { $0.leadership.leader == node.id }
             if leads, world.now < deadline { return endWhenOthersLead(by: deadline) }
             world.killed(node)
@@ -522,10 +523,10 @@ extension NodeProcess: ShardFactory {
 
     func location(of shard: ShardID) -> StoreLocation { location("shard-\(shard)") }
 
-    func machine(of shard: ShardID, at place: StoreLocation) throws -> CheckedShard {
+    func machine(of shard: ShardID, at storeLocation: StoreLocation) throws -> CheckedShard {
         var limits = Self.storeLimits
         limits.versionKnown = node.versionKnown ?? .newest
-        let store = try ShardStore(at: place, shard: shard, configuration: limits)
+        let store = try ShardStore(at: storeLocation, shard: shard, configuration: limits)
         let machine = ShardMachine(store: store, files: recovery.files) { [weak self] in
             self?.failed($0)
         }

@@ -3,7 +3,7 @@
 package enum Encounter: String, CaseIterable, Sendable {
     // Injected faults.
     case crashOfProcess = "process killed"
-    case gracefulStop = "process stopped in peace"
+    case gracefulStop = "process stopped gracefully"
     case powerCut = "power cut"
     case powerCutDuringInstall = "power cut while a snapshot is installed"
     case powerCutDuringWrite = "power cut in the midst of a disk operation"
@@ -59,7 +59,7 @@ package enum Encounter: String, CaseIterable, Sendable {
     case mailPostponed = "answer to be tried again"
     case mailRefused = "answer refused by the relay"
     case caseDeleted = "case deleted"
-    case ownerLeft = "owner's leaving told to a shard"
+    case ownerLeft = "shard notified of a removed owner"
     case readServed = "linearizable read served"
     case readElsewhere = "linearizable read served by a follower"
     case readStale = "read of one store alone"
@@ -72,7 +72,7 @@ package enum Encounter: String, CaseIterable, Sendable {
     case caseOffered = "case offered to somebody"
     case offerEnded = "offer that nobody accepted"
     case ownerAbsent = "case taken from an owner who was not there"
-    case placeReserved = "place reserved for a case"
+    case capacityReserved = "capacity reserved for a case"
     case coordinatorChanged = "coordinator failed over"
     case epochFenced = "stale coordinator refused"
     case corruptionRefused = "damaged log refused"
@@ -85,8 +85,8 @@ package struct Coverage: Sendable {
     package init() {}
 
     package subscript(encounter: Encounter) -> UInt64 {
-        get { counts[Self.place(encounter)] }
-        set { counts[Self.place(encounter)] = newValue }
+        get { counts[Self.index(encounter)] }
+        set { counts[Self.index(encounter)] = newValue }
     }
 
     /// The faults and code paths that were never hit.
@@ -94,12 +94,12 @@ package struct Coverage: Sendable {
 
     /// Adds the counts of another run.
     package mutating func add(_ other: Coverage) {
-        for place in counts.indices { counts[place] += other.counts[place] }
+        for index in counts.indices { counts[index] += other.counts[index] }
     }
 
-    private static let places: [Encounter: Int] = Dictionary(
+    private static let indexes: [Encounter: Int] = Dictionary(
         uniqueKeysWithValues: Encounter.allCases.enumerated().map { ($1, $0) }
     )
 
-    private static func place(_ encounter: Encounter) -> Int { places[encounter] ?? 0 }
+    private static func index(_ encounter: Encounter) -> Int { indexes[encounter] ?? 0 }
 }

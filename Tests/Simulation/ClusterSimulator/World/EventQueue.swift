@@ -21,12 +21,12 @@ struct EventQueue {
     mutating func add(at time: Int64, _ action: @escaping Action) {
         planned += 1
         heap.append(Event(time: time, number: planned, action: action))
-        var place = heap.count - 1
-        while place > 0 {
-            let parent = (place - 1) / 2
-            guard heap[place].isBefore(heap[parent]) else { break }
-            heap.swapAt(place, parent)
-            place = parent
+        var position = heap.count - 1
+        while position > 0 {
+            let parent = (position - 1) / 2
+            guard heap[position].isBefore(heap[parent]) else { break }
+            heap.swapAt(position, parent)
+            position = parent
         }
     }
 
@@ -35,15 +35,15 @@ struct EventQueue {
         guard let first = heap.first, let last = heap.popLast() else { return nil }
         guard !heap.isEmpty else { return (first.time, first.action) }
         heap[0] = last
-        var place = 0
+        var position = 0
         while true {
-            var smallest = place
-            for child in [2 * place + 1, 2 * place + 2] where child < heap.count {
+            var smallest = position
+            for child in [2 * position + 1, 2 * position + 2] where child < heap.count {
                 if heap[child].isBefore(heap[smallest]) { smallest = child }
             }
-            guard smallest != place else { break }
-            heap.swapAt(place, smallest)
-            place = smallest
+            guard smallest != position else { break }
+            heap.swapAt(position, smallest)
+            position = smallest
         }
         return (first.time, first.action)
     }

@@ -14,7 +14,7 @@ struct SimulatedNetwork {
     private var cut: Set<Link> = []
 
     /// A kind of connection between two endpoints. Each kind can fail independently.
-    enum CaseChannel: CaseIterable {
+    enum Channel: CaseIterable {
         /// Raft messages between replicas.
         case replicas
         /// RPCs, snapshots and client requests.
@@ -24,13 +24,13 @@ struct SimulatedNetwork {
     private struct Link: Hashable {
         let from: UInt64
         let to: UInt64
-        let channel: CaseChannel
+        let channel: Channel
     }
 
     init(_ options: NetworkOptions) { self.options = options }
 
     /// Cuts a link in one direction.
-    mutating func cutLink(_ from: UInt64, _ to: UInt64, _ channels: [CaseChannel]) {
+    mutating func cutLink(_ from: UInt64, _ to: UInt64, _ channels: [Channel]) {
         for channel in channels { cut.insert(Link(from: from, to: to, channel: channel)) }
     }
 
@@ -48,7 +48,7 @@ struct SimulatedNetwork {
     func fate(
         _ from: UInt64,
         _ to: UInt64,
-        _ channel: CaseChannel,
+        _ channel: Channel,
         _ random: inout SeededGenerator,
         _ coverage: inout Coverage
     ) -> [Int64] {

@@ -11,7 +11,7 @@ import ReplicaStore
 /// time and stay healthy.
 extension World {
     /// The interval between health checks, in microseconds.
-    private static var lookTime: Int64 { 100_000 }
+    private static var pollInterval: Int64 { 100_000 }
     /// The timeout for a simulation's final checks, in microseconds. They wait for requests to dead
     /// nodes to time out, and for the dispatcher to finish, which includes offering a declined case
     /// again.
@@ -38,10 +38,10 @@ extension World {
         for client in clients { client.finish() }
         repair()
         let deadline = now + options.healTime
-        plan(after: Self.lookTime) { [unowned self] in look(deadline) }
+        plan(after: Self.pollInterval) { [unowned self] in poll(deadline) }
     }
 
-    private func look(_ deadline: Int64) {
+    private func poll(_ deadline: Int64) {
         let disturbance = disturbance
         if disturbance != nil { calmSince = latestTime }
         if let late = checks.timers.late(at: latestTime, calm: calmSince) {
@@ -58,13 +58,13 @@ extension World {
                         + lastTrouble.suffix(4).joined(separator: "; ")
                 )
             }
-            plan(after: Self.lookTime) { [unowned self] in look(deadline) }
+            plan(after: Self.pollInterval) { [unowned self] in poll(deadline) }
         } else if !book.hasFinalReads {
             // Start a new timeout for the final read of all cases. Waiting for the cases' timers
             // may have used up nearly all of the previous timeout.
             let deadline = now + Self.readTime
             book.readAll(deadline)
-            plan(after: Self.lookTime) { [unowned self] in look(deadline) }
+            plan(after: Self.pollInterval) { [unowned self] in poll(deadline) }
         } else {
             isDone = true
         }

@@ -6,7 +6,7 @@ import ReplicaDriver
 extension World {
     /// How long a node with a wrong clock may keep leading, in microseconds. This allows time for a
     /// clock check and its response, a second check, and a few attempts to transfer leadership.
-    private static let clockPatience: Int64 = 8_000_000
+    private static let wrongClockTimeout: Int64 = 8_000_000
 
     /// How far a timestamp may be ahead of the correct clocks, in milliseconds. Nodes compare
     /// clocks over the network, so they can be off by one round trip.
@@ -35,7 +35,7 @@ extension World {
             process.plan(after: 0) { [unowned self, unowned process] in
                 for delay in stride(from: Int64(0), through: 20_000, by: 2_000) {
                     process.plan(after: delay) { [unowned self, unowned process] in
-                        for id in book.caseIDs.suffix(3) { process.lookAlone(id) }
+                        for id in book.caseIDs.suffix(3) { process.readStale(id) }
                     }
                 }
             }
@@ -185,7 +185,7 @@ extension World {
         guard !isHealing else { return }
         let isOff = abs(node.clock.offset) > 2 * ClockJudge.boundMilliseconds * 1_000
         let rightAt = isOff ? last : now
-        if now - rightAt > Self.clockPatience,
+        if now - rightAt > Self.wrongClockTimeout,
             let replica = node.process?.replicas.first(where: { $0.view.role == .leader })
         {
             fail("\(replica.group): node \(node.id) leads, off by \(node.clock.offset) us")

@@ -6,7 +6,7 @@ import RaftCore
 /// may break.
 extension World {
     /// The time after which the sender gives up on a snapshot transfer, in microseconds.
-    private static let patience: Int64 = 5_000_000
+    private static let transferTimeout: Int64 = 5_000_000
     /// The bandwidth of a link.
     private static let bytesPerMicrosecond = 4
 
@@ -25,7 +25,7 @@ extension World {
             if !arrived { coverage[.snapshotSendFailed] += 1 }
             reply(arrived)
         }
-        sender.plan(after: Self.patience) { answer(false) }
+        sender.plan(after: Self.transferTimeout) { answer(false) }
         let (from, to) = (sender.node.id.rawValue, message.to.rawValue)
         let way = Int64(bytes.count / Self.bytesPerMicrosecond)
         guard let delay = network.fate(from, to, .calls, &random, &coverage).first else { return }

@@ -187,7 +187,7 @@ package struct WorldOptions: Sendable {
             hasWatchers = true
             network.calm()
         case 22..<36:
-            haveManyLook()
+            addManyReaders()
         case 82..<88:
             // Inject only process pauses, to test how a node handles the outdated messages that it
             // receives when it resumes.
@@ -235,7 +235,7 @@ package struct WorldOptions: Sendable {
             (network.dropPerMille, network.duplicatePerMille) = (0, 200)
             (network.delayPerMille, network.longDelay) = (200, 1_000_000)
             slowMachineFactor = 1
-        case 4, 14, 17, 31: haveManyLook()
+        case 4, 14, 17, 31: addManyReaders()
         case 1, 5, 13, 21, 25:
             (placesReplicas, changeEvery, shards, nodes) = (true, 1_500_000, 3, 3)
             (spares, hasWatchers, busyTime) = (1, false, max(busyTime, 30_000_000))
@@ -246,7 +246,7 @@ package struct WorldOptions: Sendable {
     /// Sets options that expose stale reads: a lagging replica, lost messages, and many clients
     /// that read one case through random nodes. The values were tuned to find such bugs as quickly
     /// as possible.
-    private mutating func haveManyLook() {
+    private mutating func addManyReaders() {
         keepNothing()
         (slowMachineFactor, network.dropPerMille, network.dropsCalls) = (10, 300, false)
         (syncTime, thinkTime, hotCases) = (100...1_000, 10_000, 1)

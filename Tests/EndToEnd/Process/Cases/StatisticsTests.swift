@@ -13,7 +13,7 @@ import Testing
     .enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python"),
     .timeLimit(.minutes(3))
 )
-struct FiguresTests {
+struct StatisticsTests {
     static let agents = 4
     static let rounds = 3
     static let casesOfARound = 20
@@ -82,16 +82,16 @@ struct FiguresTests {
             return outcome.output
         }
         let parts = ["--by", "queue", "--by", "agent", "--by", "channel", "--output", "json"]
-        var (figures, export, after) = ("", "", "")
+        var (statistics, export, after) = ("", "", "")
         repeat {
-            figures = try await output(["stats", "--days", "2"] + parts)
+            statistics = try await output(["stats", "--days", "2"] + parts)
             export = try await output(["export"])
             after = try await output(["stats", "--days", "2"] + parts)
-        } while figures != after
+        } while statistics != after
         let script = try Command.python(
-            "figures.py",
+            "statistics_check.py",
             nodes.directory.write(export, to: "export.jsonl"),
-            nodes.directory.write(figures, to: "figures.jsonl")
+            nodes.directory.write(statistics, to: "statistics.jsonl")
         )
         let outcome = try await ChildProcess.outcome(script)
         print(outcome.output)

@@ -1,6 +1,6 @@
 """Counts again what `casectl stats --by queue --by agent --by channel` says, from what `casectl export` wrote.
 
-usage: figures.py EXPORT FIGURES, both with a JSON object a line. Both queues promise an answer in a second and a
+usage: statistics_check.py EXPORT STATISTICS, both with a JSON object a line. Both queues have an SLA target of an answer in a second and a
 solution in three, at all hours, and days are those of UTC.
 """
 
@@ -31,8 +31,8 @@ def lines(path):
 class Life:
     """One case, step by step."""
 
-    def __init__(self, case, entries, figures):
-        self.case, self.figures = case, figures
+    def __init__(self, case, entries, statistics):
+        self.case, self.statistics = case, statistics
         moves = [e["from"] for e in entries if e["field"] == "queue"]
         self.queue = moves[0] if moves else case["queue"]
         self.status, self.owner = "new", ""
@@ -47,7 +47,7 @@ class Life:
 
     def count(self, at, agent, **more):
         day = datetime.datetime.fromtimestamp(at / 1_000, datetime.UTC).date().isoformat()
-        row = self.figures[day, self.queue, agent or "", self.case["channel"]]
+        row = self.statistics[day, self.queue, agent or "", self.case["channel"]]
         for name, value in more.items():
             row[name].append(value)
 
@@ -160,7 +160,7 @@ def is_same(name, mine, theirs):
     return abs(mine - theirs) <= (mine * 0.05 if near else 0)
 
 
-def main(export, figures):
+def main(export, statistics):
     cases, entries = {}, collections.defaultdict(list)
     for line in lines(export):
         if "case_id" in line:
@@ -181,11 +181,11 @@ def main(export, figures):
         for key in [key for key in counted if key[0] == before]:
             for name in ("waiting", "open", "pending"):
                 counted[day, *key[1:]][name] += counted[key][name]
-    said = {(row["day"], row["queue"], row["agent"], row["channel"]): row for row in lines(figures)}
+    said = {(row["day"], row["queue"], row["agent"], row["channel"]): row for row in lines(statistics)}
     wrong = []
     for key in sorted(set(counted) | set(said)):
         mine, theirs = expected(counted[key]), said.get(key, {})
-        wrong += [f"{key} {name}: {value} by the entries, {theirs.get(name)} by the figures"
+        wrong += [f"{key} {name}: {value} by the entries, {theirs.get(name)} by the statistics"
                   for name, value in mine.items() if not is_same(name, value, theirs.get(name, 0))]
     print("\n".join(wrong))
     total = expected({name: [v for row in counted.values() for v in row[name]] for name in (
