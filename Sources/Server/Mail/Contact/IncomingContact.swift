@@ -101,7 +101,7 @@ package struct IncomingContact: Equatable, Sendable {
     /// Returns the first non-empty candidate: the subject, the first line of `text`, or `name` (a
     /// file's or person's name).
     package static func title(_ subject: String, text: String, name: String) -> String {
-        let titles = [subject, LastMessage.firstLine(text), name]
+        let titles = [subject, LastMessageRecord.firstLine(text), name]
         return titles.first { !$0.isEmpty } ?? defaultText
     }
 
