@@ -102,8 +102,7 @@ let server = [
         "Sources/Server/CaseServices",
         uses: [
             "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime",
-            "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "RaftCore",
-            "ReplicaStore",
+            "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "ReplicaStore",
             "ShardRuntime", "Logging", "NIOCore", "NIOPosix",
         ]
     ),

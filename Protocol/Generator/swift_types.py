@@ -437,7 +437,7 @@ class Choice(Message):
             elif self.values(m):
                 body = [f"self = .{m.name}(try reader.take())"]
             else:
-                body = [f'guard try reader.take() else {{ throw reader.fault({m.number}, "must be true") }}', f"self = .{m.name}"]
+                body = [f'guard try reader.take() else {{ throw reader.malformed({m.number}, "must be true") }}', f"self = .{m.name}"]
             lines += block(f"case {m.number}:", body)[:-1]
         return switch("reader.field", lines + ["default: throw reader.unexpected"])
 

@@ -100,10 +100,10 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     /// A shard's nightly run counts as finished as soon as it has begun.
     case skipsArchiving
     /// An assignment in flight does not count toward the agent's load.
-    case forgetsPlaces
+    case forgetsReservations
     /// The capacity reserved for assigning a case to an agent is freed too early, before the case
     /// counts toward the agent's load.
-    case freesPlacesEarly
+    case freesReservationsEarly
     /// A new coordinator assigns cases before it has read all shards.
     case givesBeforeItKnows
 

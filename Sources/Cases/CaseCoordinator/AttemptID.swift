@@ -72,8 +72,8 @@ package enum ProposalAnswer: Hashable, Sendable {
 /// An action that the host performs on behalf of the coordinator, which does no I/O itself.
 package enum CoordinatorEffect: Hashable, Sendable {
     /// Propose a command at the shard's leader, and give up after
-    /// `PlannerLimits.tellMillisecondsMax`. Respond with `.shardAnswered`.
-    case tell(ShardID, ShardCommand, AttemptID)
+    /// `PlannerLimits.sendMillisecondsMax`. Respond with `.shardAnswered`.
+    case send(ShardID, ShardCommand, AttemptID)
     /// Read the next page of cases from the shard, starting after the given cursor. The read must
     /// be linearizable. Respond with `.shardRead`.
     case read(ShardID, DispatchPlace, AttemptID)

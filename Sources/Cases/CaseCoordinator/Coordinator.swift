@@ -98,7 +98,7 @@ package struct Coordinator: Sendable {
         case .shardRead(let attemptID, let page):
             guard attemptID.epoch == epoch else { return [] }
             return dispatcher.read(attemptID.attempt, page, &attempts)
-        case .presence(let report): return dispatcher.heard(report, &attempts)
+        case .presence(let report): return dispatcher.receive(report, &attempts)
         case .reservationUsed(let reservation, let wasAccepted):
             guard reservation.epoch == epoch else { return [] }
             return dispatcher.used(reservation.number, wasAccepted: wasAccepted, &attempts)

@@ -12,7 +12,7 @@ package enum PlannerLimits {
     /// It is half of the coordinator's timeout, so a command cannot be proposed after the
     /// coordinator has given up on it. Otherwise commands could be reordered: a delayed "agent
     /// removed" could be applied after a later "agent restored".
-    package static let tellMillisecondsMax: Int64 = 1_000
+    package static let sendMillisecondsMax: Int64 = 1_000
     /// The maximum retry backoff in ticks. The backoff starts at one tick and doubles with each
     /// failure. A shard that regains a leader is retried within half a second.
     package static let restTicksMax: UInt64 = 5
@@ -27,7 +27,7 @@ package enum PlannerLimits {
     package static let proposalsInFlightMax = 16
     /// The number of ticks (five seconds) after which an unused reservation of an agent's capacity
     /// is cancelled. An assignment takes less time than this if its shard has a leader.
-    package static let placeTicksMax: UInt64 = 50
+    package static let reservationTicksMax: UInt64 = 50
     /// The interval in ticks (ten seconds) for polling a shard for changed cases. Shards also
     /// announce their changes, but an announcement can be lost when the leader changes.
     package static let dispatchRecheckTicks: UInt64 = 100

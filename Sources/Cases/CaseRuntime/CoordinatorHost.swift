@@ -36,14 +36,14 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         var zone: (name: String, rules: ZoneRules) = ("", .utc)
         /// The next due time that each shard has reported. It is used only for metrics.
         var due: [ShardID: Timestamp] = [:]
-        var looks = CaseViewers()
+        var viewers = CaseViewers()
     }
 
     /// Reads one page of a shard's cases. Replies with nil if the page is currently unavailable.
     package typealias Reading =
         @Sendable (
             _ shard: ShardID,
-            _ place: DispatchPlace,
+            _ cursor: DispatchPlace,
             _ reply: @escaping @Sendable (DispatchPage?) -> Void
         ) -> Void
 
@@ -135,28 +135,28 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     }
 
     /// Passes a shard's changes to the coordinator. Called on the store's thread.
-    package func coordinatorNews(_ shard: ShardID, _ news: ShardChange) {
-        receive(shard, news)
+    package func notifyCoordinator(_ shard: ShardID, _ change: ShardChange) {
+        receive(shard, change)
         // A coordinator on another node normally learns of the change from its own replica of this
         // shard. Notify it directly if it has no such replica. Also do so if the change affects
         // case assignment, because that replica lags and a free agent should not have to wait.
         let group = shards[Int(shard.rawValue)]
         guard group.isLeader, let leader = system.leader, leader != node,
             let placement = system.machine.state.placement(of: shard),
-            news.needsDispatch || !system.machine.state.belongs(leader, to: placement)
+            change.needsDispatch || !system.machine.state.belongs(leader, to: placement)
         else { return }
-        let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
-        peers.announce(news, of: group.group, to: leader, within: time)
+        let time = TimeAmount.milliseconds(PlannerLimits.sendMillisecondsMax)
+        peers.announce(change, of: group.group, to: leader, within: time)
     }
 
     /// Handles a shard's change notification from this node or a peer.
-    package func receive(_ shard: ShardID, _ news: ShardChange) {
+    package func receive(_ shard: ShardID, _ change: ShardChange) {
         eventLoop.execute { [self] in
-            if let due = news.due {
+            if let due = change.due {
                 state.value.due[shard] = min(state.value.due[shard] ?? due, due)
                 step(.dueAt(shard, due))
             }
-            if news.needsDispatch { step(.shardChanged(shard)) }
+            if change.needsDispatch { step(.shardChanged(shard)) }
         }
     }
 
@@ -169,7 +169,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         let leader = system.leader
         guard leader != node else { return answer(question, reply) }
         guard let leader else { return reply(.failure(.notLeader(leader: leader))) }
-        let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
+        let time = TimeAmount.milliseconds(PlannerLimits.sendMillisecondsMax)
         peers.read(question.encodedBytes, group: .system, at: leader, within: time, reply: reply)
     }
 
@@ -198,7 +198,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
                 reply(.success(board.encodedBytes))
             case .look(let reader, let id):
                 let now = clock.now()
-                let others = state.value.looks.note(reader, at: id, now: now)
+                let others = state.value.viewers.note(reader, at: id, now: now)
                 reply(.success(LookerNames(names: others).encodedBytes))
             case .presence(let report):
                 step(.presence(report))
@@ -294,11 +294,11 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
                 metadata: ["node": "\(node)"]
             )
             state.value.coordinator = nil
-        case .tell(let shard, var command, let attemptID):
+        case .send(let shard, var command, let attemptID):
             if case .sweep(let epoch, let asOf, let limit) = command {
                 command = sweep(epoch, asOf: asOf, limit: limit)
             }
-            let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
+            let time = TimeAmount.milliseconds(PlannerLimits.sendMillisecondsMax)
             shards[Int(shard.rawValue)].propose(command, within: time) {
                 [self, command] outcome in
                 let answer = outcome.value.map { ShardAnswer($0) } ?? .failed
@@ -307,8 +307,8 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
                     step(.shardAnswered(attemptID, answer))
                 }
             }
-        case .read(let shard, let place, let attemptID):
-            read(shard, place) { [self] page in
+        case .read(let shard, let cursor, let attemptID):
+            read(shard, cursor) { [self] page in
                 eventLoop.execute { [self] in step(.shardRead(attemptID, page)) }
             }
         case .propose(let command, let attemptID):

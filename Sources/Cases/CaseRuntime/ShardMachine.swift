@@ -91,25 +91,25 @@ package final class ShardMachine: StoredMachine {
     package func answers(_ results: [AppliedResult]) -> [ShardResult?] {
         var answers: [ShardResult?] = []
         answers.reserveCapacity(results.count)
-        var news = ShardChange()
+        var change = ShardChange()
         for result in results {
             if !result.changes.isEmpty { hasChanges.store(true, ordering: .relaxed) }
-            if let at = result.dueAt { news.due = min(news.due ?? at, at) }
-            if result.changes.contains(where: \.movesCase) { news.needsDispatch = true }
+            if let at = result.dueAt { change.due = min(change.due ?? at, at) }
+            if result.changes.contains(where: \.movesCase) { change.needsDispatch = true }
             if case .answered(let answer, _) = result.outcome {
                 answers.append(answer)
             } else {
                 answers.append(nil)
             }
         }
-        if news != ShardChange() { tell(news) }
+        if change != ShardChange() { notify(change) }
         return answers
     }
 
     /// Notifies listeners of a change whose transaction is not committed yet. To see the change,
     /// they must use a linearizable read, which waits for the commit.
-    private func tell(_ news: ShardChange) {
-        for listener in listeners.withLock({ $0 }) { listener.coordinatorNews(shard, news) }
+    private func notify(_ change: ShardChange) {
+        for listener in listeners.withLock({ $0 }) { listener.notifyCoordinator(shard, change) }
     }
 
     package func commit() throws {
@@ -144,7 +144,7 @@ extension ShardMachine {
         // Report the snapshot's earliest case timer to the coordinator. Timers are normally
         // reported when commands are applied, but installing the snapshot skipped those commands.
         let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }
-        tell(ShardChange(due: due, needsDispatch: true))
+        notify(ShardChange(due: due, needsDispatch: true))
         for listener in listeners.withLock({ $0 }) { listener.shardChanged(shard) }
     }
 }
@@ -160,14 +160,14 @@ package protocol ShardListener: Sendable {
     func feedRewritten(_ shard: ShardID)
     /// Called when an applied change concerns the coordinator. The transaction is not committed
     /// yet, so read linearizably to see it.
-    func coordinatorNews(_ shard: ShardID, _ news: ShardChange)
+    func notifyCoordinator(_ shard: ShardID, _ change: ShardChange)
 }
 
 extension ShardListener {
     package var isWatching: Bool { false }
     package func shardChanged(_ shard: ShardID) {}
     package func feedRewritten(_ shard: ShardID) {}
-    package func coordinatorNews(_ shard: ShardID, _ news: ShardChange) {}
+    package func notifyCoordinator(_ shard: ShardID, _ change: ShardChange) {}
 }
 
 extension ShardMachine: RoutedMachine {

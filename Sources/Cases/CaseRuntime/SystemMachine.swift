@@ -103,7 +103,7 @@ package final class SystemMachine: StoredMachine {
         try store.apply(batch)
         let next = Version(state: state, applied: applied)
         cell.withLock { $0 = next }
-        tellListeners(state)
+        notifyListeners(state)
         return answers
     }
 
@@ -142,10 +142,10 @@ extension SystemMachine {
             let loaded = try Self.load(store)
             cell.withLock { $0 = loaded }
         }
-        tellListeners(state)
+        notifyListeners(state)
     }
 
-    private func tellListeners(_ state: SystemState) {
+    private func notifyListeners(_ state: SystemState) {
         for listener in listeners.withLock({ $0 }) { listener(state) }
     }
 }

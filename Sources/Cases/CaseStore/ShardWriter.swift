@@ -230,7 +230,7 @@ final class ShardWriter {
         do {
             return try StampedShardCommand(decoding: entry.payload)
         } catch {
-            throw .undecodableCommand(index: entry.index, fault: error)
+            throw .undecodableCommand(index: entry.index, error: error)
         }
     }
 

@@ -80,7 +80,7 @@ package struct RaftConfiguration: Sendable {
     ///
     /// etcd's Raft test scripts do not expect this behaviour. Source: TiKV's raft-rs, where groups
     /// got stuck this way.
-    package var tellsCommitToCandidates = true
+    package var sendsCommitToCandidates = true
     /// Whether a leader steps down automatically when it is removed or demoted.
     package var stepsDownOnRemoval = true
     /// Whether a leader appends configuration changes without validating them against the current

@@ -10,7 +10,7 @@
 /// finish.
 struct PreferredLeader {
     /// The preferred leader's condition at one tick.
-    enum Standing {
+    enum PeerStatus {
         case leads
         /// The preferred leader could take over from this replica: it has caught up and has
         /// responded recently.
@@ -47,14 +47,14 @@ struct PreferredLeader {
     }
 
     /// Advances by one tick.
-    /// - Parameter standing: The preferred leader's condition. Nil if this replica is the preferred
+    /// - Parameter peerStatus: The preferred leader's condition. Nil if this replica is the preferred
     ///   leader, or if neither of the two leads.
     /// - Returns: Whether to transfer leadership now.
-    mutating func tick(_ standing: Standing?) -> Bool {
+    mutating func tick(_ peerStatus: PeerStatus?) -> Bool {
         sinceReturn = min(sinceReturn + 1, pauseMax)
-        ledTicks = standing == .leads ? min(ledTicks + 1, pauseMax) : 0
+        ledTicks = peerStatus == .leads ? min(ledTicks + 1, pauseMax) : 0
         if ledTicks == pauseMax { pause = 0 }
-        switch standing {
+        switch peerStatus {
         case .fit:
             fitTicks += 1
             silentTicks = 0
@@ -63,7 +63,9 @@ struct PreferredLeader {
             if silentTicks > silentTicksMax { fitTicks = 0 }
         case .leads, .unfit, nil: fitTicks = 0
         }
-        guard standing == .fit, fitTicks >= fitTicksMin, sinceReturn >= pause else { return false }
+        guard peerStatus == .fit, fitTicks >= fitTicksMin, sinceReturn >= pause else {
+            return false
+        }
         pause = min(max(2 * pause, pauseMin), pauseMax)
         fitTicks = 0
         sinceReturn = 0

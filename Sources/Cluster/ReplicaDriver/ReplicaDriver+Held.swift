@@ -41,7 +41,7 @@ extension ReplicaDriver {
 
     /// Sends the delayed commit index updates and writes the pending commit index to the log.
     /// Called on every tick.
-    mutating func tellHeld() {
+    mutating func reportHeld() {
         noticesAreAwaited = false
         sendNotices()
         guard let state = takeUnwritten() else { return }

@@ -47,12 +47,12 @@ extension ReplicaDriver {
     package mutating func handOver() -> Bool {
         let status = raft.status
         guard status.role == .leader, status.transferee == .none else { return true }
-        let heard = status.progress.filter {
+        let active = status.progress.filter {
             $0.id != id && !$0.progress.isLearner && $0.progress.recentActive
         }
-        let ready = heard.filter { status.isCaughtUp($0.id) == true }
+        let ready = active.filter { status.isCaughtUp($0.id) == true }
         let candidates =
-            ready.isEmpty ? heard.sorted { $0.progress.match > $1.progress.match } : ready
+            ready.isEmpty ? active.sorted { $0.progress.match > $1.progress.match } : ready
         guard !candidates.isEmpty else { return false }
         let turn = ready.isEmpty ? handOvers : UInt64(group.rawValue) &+ handOvers
         handOvers &+= 1
@@ -63,15 +63,15 @@ extension ReplicaDriver {
     /// Returns leadership to the preferred leader once it has been healthy long enough. See
     /// `PreferredLeader`.
     mutating func giveBackIfFit() {
-        let standing = standingOfPreferred()
-        guard leaderPreference.tick(standing), let preferredLeader else { return }
+        let peerStatus = statusOfPreferred()
+        guard leaderPreference.tick(peerStatus), let preferredLeader else { return }
         leaderReturns += 1
         beginTransfer(to: preferredLeader)
     }
 
     /// Returns whether the preferred leader already leads or is healthy enough to lead. Nil if this
     /// replica could not hand leadership to it anyway, for example because a third node leads.
-    private mutating func standingOfPreferred() -> PreferredLeader.Standing? {
+    private mutating func statusOfPreferred() -> PreferredLeader.PeerStatus? {
         guard let node = preferredLeader, node != id, !isStopped else { return nil }
         guard leads else { return raft.brief.lead == node ? .leads : nil }
         guard !isHandingOver else { return nil }

@@ -43,9 +43,9 @@ struct ReadQueue<Ticket: Sendable> {
             forStore[forStore.count - 1].tickets += tickets
             return
         }
-        var place = forStore.endIndex
-        while place > 0, forStore[place - 1].index > index { place -= 1 }
-        forStore.insert((index, tickets), at: place)
+        var slot = forStore.endIndex
+        while slot > 0, forStore[slot - 1].index > index { slot -= 1 }
+        forStore.insert((index, tickets), at: slot)
     }
 
     /// Removes and returns the reads whose index has been applied.

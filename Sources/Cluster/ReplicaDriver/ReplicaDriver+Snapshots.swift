@@ -62,8 +62,8 @@ extension ReplicaDriver {
         } else {
             copies.made.append(SnapshotCopies.Copy(id: id))
         }
-        for place in copies.made.indices where copies.made[place].id != id {
-            copies.made[place].isStale = true
+        for slot in copies.made.indices where copies.made[slot].id != id {
+            copies.made[slot].isStale = true
         }
         dropStaleCopies()
         raft.storage.snapshot = Snapshot(id: id, configuration: configuration)
@@ -71,14 +71,14 @@ extension ReplicaDriver {
 
     mutating func sendCopy(_ message: Message) {
         guard let id = message.snapshot?.id,
-            let place = copies.made.firstIndex(where: { $0.id == id }),
+            let slot = copies.made.firstIndex(where: { $0.id == id }),
             !copies.refusals.contains(where: { $0.node == message.to })
         else {
             raft.step(.reportSnapshot(message.to, arrived: false))
             return
         }
-        copies.made[place].sends += 1
-        copies.made[place].ticksUnused = 0
+        copies.made[slot].sends += 1
+        copies.made[slot].ticksUnused = 0
         copies.receivers[message.to] = .max
         copies.progress[message.to]?.tick = ticks
         ports.sendSnapshot(message)
@@ -96,29 +96,29 @@ extension ReplicaDriver {
         copies.receivers[node] = arrived ? ticks + limits.progressTicksMax : nil
         copies.refusals.removeAll { $0.node == node }
         if !arrived { copies.refusals.append((node, limits.snapshotRetryTicks)) }
-        guard let place = copies.made.firstIndex(where: { $0.id == id }) else { return }
-        copies.made[place].sends -= 1
-        copies.made[place].ticksUnused = 0
-        assert(copies.made[place].sends >= 0, "each send is answered once")
+        guard let slot = copies.made.firstIndex(where: { $0.id == id }) else { return }
+        copies.made[slot].sends -= 1
+        copies.made[slot].ticksUnused = 0
+        assert(copies.made[slot].sends >= 0, "each send is answered once")
         dropStaleCopies()
     }
 
     mutating func passTickOfCopies() {
         copies.pauseTicks = max(0, copies.pauseTicks - 1)
-        for place in copies.refusals.indices { copies.refusals[place].ticks -= 1 }
+        for slot in copies.refusals.indices { copies.refusals[slot].ticks -= 1 }
         copies.refusals.removeAll { $0.ticks <= 0 }
         guard !copies.made.isEmpty else { return }
-        for place in copies.made.indices where copies.made[place].sends == 0 {
-            copies.made[place].ticksUnused += 1
-            if copies.made[place].ticksUnused >= limits.snapshotUnusedTicks {
-                copies.made[place].isStale = true
+        for slot in copies.made.indices where copies.made[slot].sends == 0 {
+            copies.made[slot].ticksUnused += 1
+            if copies.made[slot].ticksUnused >= limits.snapshotUnusedTicks {
+                copies.made[slot].isStale = true
             }
         }
         dropStaleCopies()
     }
 
     mutating func forgetCopyUnlessSent() {
-        for place in copies.made.indices { copies.made[place].isStale = true }
+        for slot in copies.made.indices { copies.made[slot].isStale = true }
         (copies.receivers, copies.progress) = ([:], [:])
         dropStaleCopies()
     }
@@ -183,8 +183,8 @@ extension ReplicaDriver {
         }
         raft.storage.compact(through: end)
         let base = raft.storage.base.index
-        for place in copies.made.indices where copies.made[place].id.index < base {
-            copies.made[place].isStale = true
+        for slot in copies.made.indices where copies.made[slot].id.index < base {
+            copies.made[slot].isStale = true
         }
         dropStaleCopies()
         return min(base, safe)

@@ -156,7 +156,7 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         ticks += 1
         raft.step(.tick)
         passTickOfCopies()
-        tellHeld()
+        reportHeld()
         giveBackIfFit()
         guard writesUnderWay > 0 else { return }
         ticksWithoutReceipt += 1

@@ -90,15 +90,15 @@ package struct SnapshotInstaller: Sendable {
     /// Returns the location for this process's outgoing snapshot with the given number, and removes
     /// any old file there.
     package func outgoing(_ number: UInt64) throws(StoreError) -> StoreLocation {
-        let place = location.named("\(outgoingPrefix)\(number)")
-        try removeWithSidecars(place.path)
-        return place
+        let copy = location.named("\(outgoingPrefix)\(number)")
+        try removeWithSidecars(copy.path)
+        return copy
     }
 
     /// Removes an outgoing snapshot file.
-    package func removeOutgoing(_ place: StoreLocation) throws(StoreError) {
-        precondition(place.name.hasPrefix(outgoingPrefix), "only copies made for others")
-        try removeWithSidecars(place.path)
+    package func removeOutgoing(_ copy: StoreLocation) throws(StoreError) {
+        precondition(copy.name.hasPrefix(outgoingPrefix), "only copies made for others")
+        try removeWithSidecars(copy.path)
     }
 
     /// Removes the store and all its related files. The store must be closed, and its group must

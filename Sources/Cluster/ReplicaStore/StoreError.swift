@@ -17,7 +17,7 @@ package enum StoreError: Error, Equatable, Sendable {
     /// The cluster uses a version that this program does not support. Stop the node and upgrade it.
     case newerVersion(found: ClusterVersion, known: ClusterVersion)
     /// The log carries a command that this program doesn't know. Stop the replica; start a newer program.
-    case undecodableCommand(index: LogIndex, fault: ProtoDecodingError)
+    case undecodableCommand(index: LogIndex, error: ProtoDecodingError)
     /// The caller skipped log entries, which is a bug. Stop the replica.
     case gap(expected: LogIndex, got: LogIndex)
     /// The disk is full and the transaction was rolled back. Free some space, then apply the batch
@@ -91,8 +91,8 @@ extension StoreError: CustomStringConvertible {
             "the file has format \(found); this program knows \(known)"
         case .newerVersion(let found, let known):
             "the cluster has version \(found), and this program knows versions up to \(known): run a newer one"
-        case .undecodableCommand(let index, let fault):
-            "log entry \(index) is no command that this program knows; run a newer one: \(fault)"
+        case .undecodableCommand(let index, let error):
+            "log entry \(index) is no command that this program knows; run a newer one: \(error)"
         case .gap(let expected, let got): "expected log entry \(expected), got \(got)"
         case .diskFull: "the disk is full; nothing was changed"
         case .inputOutput(let code, let message): "input or output failed (\(code)): \(message)"

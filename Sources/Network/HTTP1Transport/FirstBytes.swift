@@ -54,7 +54,7 @@ final class FirstBytes: ChannelDuplexHandler {
                 // until the session is verified. Do this only if the request is complete. Otherwise
                 // a slow client could keep a protected connection open.
                 let isWhole = bytes.readableBytesView.suffix(4).elementsEqual("\r\n\r\n".utf8)
-                if isWhole { connections.keepsPlace(context.channel, true) }
+                if isWhole { connections.setBusy(context.channel, true) }
                 begin(context.channel)
             } else {
                 phase = .waiting

@@ -33,7 +33,7 @@ package struct HTTP1Connection: Sendable {
     }
 
     private final class SenderBox: Sendable {
-        let value = Mutex(Sender(.stranger, name: ""))
+        let value = Mutex(Sender(.anonymous, name: ""))
     }
 
     /// Bodies up to this many bytes don't count toward a budget, so large requests never block
@@ -78,7 +78,7 @@ package struct HTTP1Connection: Sendable {
     ) async throws -> Identity {
         guard let current else { return try await ask() }
         let (connections, channel) = (current.connections, current.channel)
-        connections.keepsPlace(channel, true)
+        connections.setBusy(channel, true)
         do {
             let identity = try await ask()
             let known = sender(identity)
@@ -87,7 +87,7 @@ package struct HTTP1Connection: Sendable {
             if let cookie = current.cookie { current.turns.remember(cookie) }
             return identity
         } catch {
-            connections.keepsPlace(channel, false)
+            connections.setBusy(channel, false)
             throw error
         }
     }
@@ -125,24 +125,24 @@ package struct HTTP1Connection: Sendable {
         return try await use(body)
     }
 
-    /// Reads the request body, and asks `hasRoom` for each new size. The connection may be evicted
+    /// Reads the request body, and asks `hasCapacity` for each new size. The connection may be evicted
     /// during the read, so that slow clients cannot occupy all connection slots.
     private func collect(
         _ request: Request,
         upTo bytesMax: Int,
-        hasRoom: (Int) -> Bool
+        hasCapacity: (Int) -> Bool
     ) async throws -> ByteBuffer {
-        connections.keepsPlace(channel, false)
-        defer { connections.keepsPlace(channel, connections.caller(channel) != .stranger) }
+        connections.setBusy(channel, false)
+        defer { connections.setBusy(channel, connections.caller(channel) != .anonymous) }
         var body = ByteBuffer()
         do {
             for try await part in request.body {
                 let count = body.readableBytes + part.readableBytes
                 guard count <= bytesMax else { throw HTTPError(.contentTooLarge) }
-                guard hasRoom(count) else { throw HTTPError(.serviceUnavailable) }
+                guard hasCapacity(count) else { throw HTTPError(.serviceUnavailable) }
                 // Restart the idle timeout while a large file makes progress on a slow line.
                 if count / ArrivalBudget.stepBytes > body.readableBytes / ArrivalBudget.stepBytes {
-                    connections.heard(channel)
+                    connections.touch(channel)
                 }
                 body.writeImmutableBuffer(part)
             }

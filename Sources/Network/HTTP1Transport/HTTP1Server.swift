@@ -116,8 +116,8 @@ package final class HTTP1Server: Sendable {
                 turns,
                 cookie: request.headers[.cookie]
             )
-            connections.heard(channel)
-            defer { connections.keepsPlace(channel, false) }
+            connections.touch(channel)
+            defer { connections.setBusy(channel, false) }
             var response: Response
             do {
                 response = try await HTTP1Connection.$current.withValue(connection) {
@@ -129,10 +129,10 @@ package final class HTTP1Server: Sendable {
             response.headers[.date] = date()
             // Close an unauthenticated connection after one response. Only new connections are
             // throttled, so keep-alive would let the client bypass the limit.
-            let isStrangers = connections.caller(channel) == .stranger
-            if isStrangers { response.headers[.connection] = "close" }
+            let isAnonymous = connections.caller(channel) == .anonymous
+            if isAnonymous { response.headers[.connection] = "close" }
             try await writer.write(response: response.head, body: response.body)
-            if isStrangers { channel.close(promise: nil) }
+            if isAnonymous { channel.close(promise: nil) }
         }
     }
 

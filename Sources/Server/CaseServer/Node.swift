@@ -208,8 +208,10 @@ package final class Node: Service, Sendable {
         )
         let coordinator = coordinator
         network?.routes.forward(to: coordinator)
+        var router = RPCRouter(refusal: RPCStatus.invalid)
         features = Features(
             context,
+            router: &router,
             coordinator: coordinator,
             cluster: ClusterService(
                 context: context,
@@ -227,8 +229,6 @@ package final class Node: Service, Sendable {
         )
         factory.setListeners(features.listeners + [coordinator])
         replicaManager.start()
-        var router = RPCRouter(refusal: RPCStatus.invalid)
-        features.register(in: &router)
         // Register the health and reflection services without authentication, because their clients
         // have no token.
         router.gate = nil

@@ -7,7 +7,7 @@ import Mail
 import RPC
 import ShardRuntime
 
-/// Wires up a node's features: their RPCs and their background jobs.
+/// A node's features. Each has one paragraph in `init`, which registers its calls and its jobs.
 package final class Features: Sendable {
     /// The maximum request size. It is large enough for the longest text plus the largest allowed
     /// fields, tags and channel information.
@@ -20,23 +20,15 @@ package final class Features: Sendable {
         MailboxService.name, BackupService.name,
     ]
 
-    private let context: ServiceContext
-    private let assignments: Assignments
-    private let cluster: ClusterService
-    private let watch: WatchService
-    private let mail: MailSender
-    private let sentCopies: SentCopies
-    private let accounts: MailAccounts
-    private let intake: IntakeService
-    private let mailboxes: MailboxReaders
-    private let rules: ServiceRules
-    private let upgrades: Upgrades
-    private let problems: ProblemReports
     package let backup: BackupJobs
-    private let absent: AbsentOwners<ShardMachine>
+    /// The features that are notified of every change to a local shard.
+    package let listeners: [any ShardListener]
+    private let watch: WatchService
+    private let jobs: [@Sendable () async -> Void]
 
     /// - Parameters:
     ///   - context: gives access to the node's Raft groups.
+    ///   - router: receives the client RPCs, and the gate that authenticates them.
     ///   - coordinator: reserves room within an agent's case limit before a case is assigned.
     ///   - cluster: serves the cluster RPCs.
     ///   - mailSecretPath: the file with the mail relay's password or token. Empty if there is
@@ -47,6 +39,7 @@ package final class Features: Sendable {
     ///   - logger: receives messages for the operator.
     package init(
         _ context: ServiceContext,
+        router: inout RPCRouter,
         coordinator: CoordinatorHost,
         cluster: ClusterService,
         mailSecretPath: String,
@@ -55,103 +48,116 @@ package final class Features: Sendable {
         metrics: MetricRegistry,
         logger: Logger
     ) {
-        self.context = context
-        self.cluster = cluster
-        assignments = Assignments(context: context, coordinator: coordinator)
+        var jobs: [@Sendable () async -> Void] = []
+        var log: RateLimitedLogger { RateLimitedLogger(logger) }
+        router.gate = { call in context.admit(call) }
+        router.messageBytesMax = Self.requestBytesMax
+
+        let assignments = Assignments(context: context, coordinator: coordinator)
+        let cases = CasesService(context: context, assignments: assignments)
+        cases.register(in: &router)
+        ListService(cases: cases).register(in: &router)
+        StatisticsService(context: context).register(in: &router)
+
         watch = WatchService(context: context)
-        accounts = MailAccounts(context, relaySecretPath: mailSecretPath)
-        intake = IntakeService(context: context)
-        backup = BackupJobs(
-            accounts: accounts,
-            scratchPath: scratchPath,
-            log: RateLimitedLogger(logger)
+        watch.register(in: &router)
+
+        let directory = DirectoryService(context: context, assignments: assignments)
+        directory.register(in: &router)
+        ChangesService(context: context, directory: directory).register(in: &router)
+
+        let desk = DeskService(cases: cases, directory: directory)
+        router.unary(CasesMethods.desk, calling: desk.answer)
+
+        let absent = AbsentOwners(
+            context.shards,
+            presence: context.presence,
+            clock: context.clock,
+            eventLoop: context.system.replica.eventLoop,
+            ask: { coordinator.ask($0, $1) },
+            directory: { context.system.machine.state },
+            read: { context.read($1, of: $0, $2) },
+            salt: { ServiceContext.randomBytes(CaseLimits.saltBytes) }
         )
-        mailboxes = MailboxReaders(
-            accounts: accounts,
-            intake: intake,
-            metrics: metrics,
-            log: RateLimitedLogger(logger)
-        )
-        coordinator.mailboxes.withLock { [mailboxes] in $0 = mailboxes }
-        sentCopies = SentCopies(accounts: accounts, log: RateLimitedLogger(logger))
-        mail = MailSender(
+        jobs.append {
+            absent.start()
+            await untilCancelled()
+            absent.stop()
+        }
+
+        let rules = ServiceRules(context: context, log: log)
+        jobs.append { await rules.run() }
+
+        let accounts = MailAccounts(context, relaySecretPath: mailSecretPath)
+        let sentCopies = SentCopies(accounts: accounts, log: log)
+        let mail = MailSender(
             context: context,
             accounts: accounts,
             sentCopies: sentCopies,
             metrics: metrics,
             logger: logger
         )
-        rules = ServiceRules(context: context, log: RateLimitedLogger(logger))
-        upgrades = Upgrades(context: context, log: RateLimitedLogger(logger))
-        problems = ProblemReports(
+        MailService(cases: cases).register(in: &router)
+        jobs.append {
+            mail.start()
+            async let filing: Void = sentCopies.run()
+            await untilCancelled()
+            // Wait for mail in flight, so that stopping a node causes no duplicates.
+            await mail.stop()
+            await filing
+            await sentCopies.flush()
+        }
+
+        let intake = IntakeService(context: context)
+        let mailboxes = MailboxReaders(
+            accounts: accounts,
+            intake: intake,
+            metrics: metrics,
+            log: log
+        )
+        coordinator.mailboxes.withLock { $0 = mailboxes }
+        MailboxService(accounts: accounts).register(in: &router)
+        jobs.append { await mailboxes.run() }
+
+        cluster.register(in: &router)
+
+        let upgrades = Upgrades(context: context, log: log)
+        upgrades.register(in: &router)
+        jobs.append { await upgrades.run() }
+
+        backup = BackupJobs(accounts: accounts, scratchPath: scratchPath, log: log)
+        BackupService(jobs: backup).register(in: &router)
+        jobs.append { [backup] in await backup.run() }
+
+        let problems = ProblemReports(
             context: context,
             backup: backup,
             machine: machineProblems,
-            log: RateLimitedLogger(logger)
+            log: log
         )
-        absent = AbsentOwners(
-            context.shards,
-            presence: context.presence,
-            clock: context.clock,
-            eventLoop: context.system.replica.eventLoop,
-            ask: { coordinator.ask($0, $1) },
-            directory: { [context] in context.system.machine.state },
-            read: { [context] in context.read($1, of: $0, $2) },
-            salt: { ServiceContext.randomBytes(CaseLimits.saltBytes) }
-        )
-    }
+        jobs.append { await problems.run() }
 
-    /// The features that are notified of every change to a local shard.
-    package var listeners: [any ShardListener] { [watch, mail] }
+        // The calls below carry whole mails and files.
+        router.messageBytesMax = Self.contactBytesMax
+        intake.register(in: &router)
+        context.serve(&router, CasesMethods.upload, FilesService(cases: cases).upload)
+
+        listeners = [watch, mail]
+        self.jobs = jobs
+    }
 
     /// The number of open watch streams.
     package var watchCount: Int { watch.count }
 
-    /// Registers all client RPCs. As a side effect, leaves `router.messageBytesMax` set to
-    /// `contactBytesMax`.
-    package func register(in router: inout RPCRouter) {
-        router.gate = { [context] call in context.admit(call) }
-        router.messageBytesMax = Self.requestBytesMax
-        let cases = CasesService(context: context, assignments: assignments)
-        cases.register(in: &router)
-        ListService(cases: cases).register(in: &router)
-        MailService(cases: cases).register(in: &router)
-        StatisticsService(context: context).register(in: &router)
-        watch.register(in: &router)
-        let directory = DirectoryService(context: context, assignments: assignments)
-        directory.register(in: &router)
-        router.unary(
-            CasesMethods.desk,
-            calling: DeskService(cases: cases, directory: directory).answer
-        )
-        ChangesService(context: context, directory: directory).register(in: &router)
-        cluster.register(in: &router)
-        upgrades.register(in: &router)
-        BackupService(jobs: backup).register(in: &router)
-        MailboxService(accounts: accounts).register(in: &router)
-        router.messageBytesMax = Self.contactBytesMax
-        intake.register(in: &router)
-        context.serve(&router, CasesMethods.upload, FilesService(cases: cases).upload)
-    }
-
-    /// Runs the background jobs until the task is cancelled. Then waits for mail in flight, so that
-    /// stopping a node causes no duplicates.
+    /// Runs the background jobs until the task is cancelled, and waits until each has stopped.
     package func work() async {
-        mail.start()
-        absent.start()
-        async let spreading: Void = upgrades.run()
-        async let reading: Void = mailboxes.run()
-        async let filing: Void = sentCopies.run()
-        async let shipping: Void = backup.run()
-        async let reporting: Void = problems.run()
-        await rules.run()
-        _ = await (spreading, reading, shipping, reporting)
-        absent.stop()
-        await mail.stop()
-        await filing
-        await sentCopies.flush()
+        await withDiscardingTaskGroup { group in
+            for job in jobs { group.addTask(operation: job) }
+        }
     }
 
     /// Ends all watch streams. Their clients resume on other nodes.
     package func endWatches() { watch.stop() }
 }
+
+private func untilCancelled() async { while await pause(.seconds(3_600)) {} }

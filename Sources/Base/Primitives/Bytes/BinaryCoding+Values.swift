@@ -9,7 +9,7 @@ extension BinaryCodable where Self: RawRepresentable, RawValue == UInt8 {
     @inlinable public init(from reader: inout ByteReader) throws(ProtoDecodingError) {
         let raw = try reader.byte()
         guard let value = Self(rawValue: raw) else {
-            throw reader.fault("\(raw) is no \(Self.self)")
+            throw reader.malformed("\(raw) is no \(Self.self)")
         }
         self = value
     }
@@ -22,7 +22,7 @@ extension BinaryCodable where Self: RawRepresentable, RawValue == UInt64 {
     /// Reads the raw value. Throws if it is invalid for the type.
     @inlinable public init(from reader: inout ByteReader) throws(ProtoDecodingError) {
         guard let value = Self(rawValue: try reader.unsigned()) else {
-            throw reader.fault("a number is no \(Self.self)")
+            throw reader.malformed("a number is no \(Self.self)")
         }
         self = value
     }
@@ -40,7 +40,9 @@ extension ShardID: BinaryCodable {
     /// Reads the shard number. Throws if it is `ShardID.countMax` or more.
     @inlinable public init(from reader: inout ByteReader) throws(ProtoDecodingError) {
         let number = try reader.unsigned()
-        guard number < UInt64(ShardID.countMax) else { throw reader.fault("a shard above 1023") }
+        guard number < UInt64(ShardID.countMax) else {
+            throw reader.malformed("a shard above 1023")
+        }
         self.init(UInt16(number))
     }
 }
@@ -112,7 +114,7 @@ extension SHA256Digest: BinaryCodable {
     /// Reads what `encode` wrote.
     @inlinable public init(from reader: inout ByteReader) throws(ProtoDecodingError) {
         guard let digest = SHA256Digest(bytes: Array(try reader.raw(32))) else {
-            throw reader.fault("a digest has not 32 bytes")
+            throw reader.malformed("a digest has not 32 bytes")
         }
         self = digest
     }
@@ -153,7 +155,7 @@ extension ByteReader {
     /// Reads an LEB128 varint of at most 32 bits.
     @inlinable public mutating func unsigned32() throws(ProtoDecodingError) -> UInt32 {
         guard let number = UInt32(exactly: try unsigned()) else {
-            throw fault("a number has more than 32 bits")
+            throw malformed("a number has more than 32 bits")
         }
         return number
     }

@@ -113,13 +113,13 @@ public struct ByteReader: Sendable {
     @inlinable public var remaining: Int { bytes.endIndex - position }
 
     /// Creates a decoding error at the current offset.
-    @inlinable public func fault(_ reason: String) -> ProtoDecodingError {
+    @inlinable public func malformed(_ reason: String) -> ProtoDecodingError {
         ProtoDecodingError(offset: offset, reason: reason)
     }
 
     /// Reads one byte.
     @inlinable public mutating func byte() throws(ProtoDecodingError) -> UInt8 {
-        guard remaining >= 1 else { throw fault("ends where a byte was expected") }
+        guard remaining >= 1 else { throw malformed("ends where a byte was expected") }
         defer { position += 1 }
         return bytes[position]
     }
@@ -129,7 +129,7 @@ public struct ByteReader: Sendable {
         switch try byte() {
         case 0: return false
         case 1: return true
-        default: throw fault("a flag is neither 0 nor 1")
+        default: throw malformed("a flag is neither 0 nor 1")
         }
     }
 
@@ -140,8 +140,8 @@ public struct ByteReader: Sendable {
         var shift: UInt64 = 0
         while true {
             let next = try byte()
-            guard shift < 63 || next <= 1 else { throw fault("a number has more than 64 bits") }
-            guard next != 0 || shift == 0 else { throw fault("a number is longer than needed") }
+            guard shift < 63 || next <= 1 else { throw malformed("a number has more than 64 bits") }
+            guard next != 0 || shift == 0 else { throw malformed("a number is longer than needed") }
             value |= UInt64(next & 0x7F) << shift
             if next & 0x80 == 0 { return value }
             shift += 7
@@ -169,7 +169,7 @@ public struct ByteReader: Sendable {
         _ count: Int
     ) throws(ProtoDecodingError) -> ArraySlice<UInt8> {
         guard count >= 0, count <= remaining else {
-            throw fault("ends \(count) bytes too early")
+            throw malformed("ends \(count) bytes too early")
         }
         defer { position += count }
         return bytes[position..<position + count]
@@ -189,7 +189,7 @@ public struct ByteReader: Sendable {
             bytes.allSatisfy { $0 < 0x80 } ? String(decoding: bytes, as: UTF8.self) : nil
         }
         guard let text = ascii ?? String(validating: raw, as: UTF8.self) else {
-            throw fault("a text is not UTF-8")
+            throw malformed("a text is not UTF-8")
         }
         return text
     }
@@ -222,13 +222,13 @@ public struct ByteReader: Sendable {
     /// least one byte.
     @inlinable mutating func count() throws(ProtoDecodingError) -> Int {
         let count = try unsigned()
-        guard count <= UInt64(remaining) else { throw fault("a length passes the end") }
+        guard count <= UInt64(remaining) else { throw malformed("a length passes the end") }
         return Int(count)
     }
 
     /// Fails unless everything was read.
     @inlinable public func finish() throws(ProtoDecodingError) {
-        guard remaining == 0 else { throw fault("\(remaining) bytes too many") }
+        guard remaining == 0 else { throw malformed("\(remaining) bytes too many") }
     }
 }
 

@@ -35,17 +35,17 @@ extension UnsafeRawBufferPointer {
     /// strings.
     func hasSameBytes(as other: UnsafeRawBufferPointer) -> Bool {
         guard count == other.count else { return false }
-        var place = 0
-        while place + 8 <= count {
-            let left = loadUnaligned(fromByteOffset: place, as: UInt64.self)
-            guard left == other.loadUnaligned(fromByteOffset: place, as: UInt64.self) else {
+        var cursor = 0
+        while cursor + 8 <= count {
+            let left = loadUnaligned(fromByteOffset: cursor, as: UInt64.self)
+            guard left == other.loadUnaligned(fromByteOffset: cursor, as: UInt64.self) else {
                 return false
             }
-            place += 8
+            cursor += 8
         }
-        while place < count {
-            guard self[place] == other[place] else { return false }
-            place += 1
+        while cursor < count {
+            guard self[cursor] == other[cursor] else { return false }
+            cursor += 1
         }
         return true
     }

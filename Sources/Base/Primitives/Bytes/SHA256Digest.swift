@@ -80,13 +80,13 @@ public enum Hex {
     /// Encodes each byte as two hexadecimal digits.
     public static func encode(_ bytes: some Collection<UInt8>) -> String {
         String(unsafeUninitializedCapacity: bytes.count * 2) { buffer in
-            var place = 0
+            var cursor = 0
             for byte in bytes {
-                buffer[place] = digits[Int(byte >> 4)]
-                buffer[place + 1] = digits[Int(byte & 15)]
-                place += 2
+                buffer[cursor] = digits[Int(byte >> 4)]
+                buffer[cursor + 1] = digits[Int(byte & 15)]
+                cursor += 2
             }
-            return place
+            return cursor
         }
     }
 

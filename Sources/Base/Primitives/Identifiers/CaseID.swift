@@ -61,10 +61,10 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
     public var description: String {
         String(unsafeUninitializedCapacity: 13) { characters in
             var fold = UInt8(0)
-            for place in 0..<12 {
-                let digit = UInt8(truncatingIfNeeded: rawValue >> UInt64(55 - 5 * place)) & 31
+            for cursor in 0..<12 {
+                let digit = UInt8(truncatingIfNeeded: rawValue >> UInt64(55 - 5 * cursor)) & 31
                 fold = Damm32.fold(fold, digit)
-                characters[place] = Crockford.alphabet[Int(digit)]
+                characters[cursor] = Crockford.alphabet[Int(digit)]
             }
             characters[12] = Crockford.alphabet[Int(Damm32.check(after: fold))]
             return 13

@@ -32,28 +32,28 @@ public struct ProtoDecodingError: Error, Equatable, Sendable, CustomStringConver
 
     /// The error as it leaves a message of the given type.
     @usableFromInline func leaving(_ message: any ProtoMessage.Type) -> ProtoDecodingError {
-        var fault = self
-        fault.reason = "\(message): \(reason)"
+        var error = self
+        error.reason = "\(message): \(reason)"
         if let name = message.fieldNames.first(where: { $0.key == field })?.value {
-            fault.path = name + (path.isEmpty || path.hasPrefix("[") ? "" : ".") + path
+            error.path = name + (path.isEmpty || path.hasPrefix("[") ? "" : ".") + path
         } else if field != 0, path.isEmpty {
-            fault.problem = "field \(field) \(problem)"
+            error.problem = "field \(field) \(problem)"
         }
-        fault.field = 0
-        return fault
+        error.field = 0
+        return error
     }
 
     /// The error as it leaves the value of a field.
     @usableFromInline func leaving(field: UInt64) -> ProtoDecodingError {
-        var fault = self
-        fault.field = field
-        return fault
+        var error = self
+        error.field = field
+        return error
     }
 
     /// The error as it leaves one item of a repeated field.
     @usableFromInline func leaving(item: Int) -> ProtoDecodingError {
-        var fault = self
-        fault.path = "[\(item)]" + (path.isEmpty ? "" : ".") + path
-        return fault
+        var error = self
+        error.path = "[\(item)]" + (path.isEmpty ? "" : ".") + path
+        return error
     }
 }

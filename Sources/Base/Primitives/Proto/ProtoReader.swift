@@ -57,12 +57,12 @@ public struct ProtoReader: ~Copyable {
     }
 
     /// Creates a decoding error at the current offset.
-    public func fault(_ reason: String) -> ProtoDecodingError {
+    public func malformed(_ reason: String) -> ProtoDecodingError {
         ProtoDecodingError(offset: position, reason: reason)
     }
 
     /// Creates a decoding error about a field.
-    public func fault(
+    public func malformed(
         _ field: UInt64,
         _ problem: String,
         isUnknown: Bool = false
@@ -73,7 +73,8 @@ public struct ProtoReader: ~Copyable {
     /// The error to throw if the current field is not an expected one.
     public var unexpected: ProtoDecodingError {
         field == .max
-            ? fault("no field is set") : fault(field, "is unknown to this program", isUnknown: true)
+            ? malformed("no field is set")
+            : malformed(field, "is unknown to this program", isUnknown: true)
     }
 
     /// Reads the current field's value, for example a member of a `oneof`.
@@ -90,12 +91,12 @@ public struct ProtoReader: ~Copyable {
         _ number: UInt64
     ) throws(ProtoDecodingError) -> Value {
         guard try reaches(number) else {
-            guard let value = Value.protoDefault else { throw fault(number, "is required") }
+            guard let value = Value.protoDefault else { throw malformed(number, "is required") }
             return value
         }
         let value: Value = try single(number)
         guard !value.isProtoDefault || origin == .request else {
-            throw fault(number, "spells out its default")
+            throw malformed(number, "spells out its default")
         }
         return value
     }
@@ -115,7 +116,7 @@ public struct ProtoReader: ~Copyable {
     ) throws(ProtoDecodingError) -> Value? {
         guard try reaches(number) else { return nil }
         let value: Value? = try takeIfKnown()
-        guard field != number else { throw fault(number, "is given twice") }
+        guard field != number else { throw malformed(number, "is given twice") }
         return value
     }
 
@@ -185,14 +186,14 @@ public struct ProtoReader: ~Copyable {
         _ number: UInt64
     ) throws(ProtoDecodingError) -> Value {
         let value: Value = try take()
-        guard field != number else { throw fault(number, "is given twice") }
+        guard field != number else { throw malformed(number, "is given twice") }
         return value
     }
 
     /// Throws if another of a `oneof`'s members follows the one that was read.
     public func endOneOf(_ members: @autoclosure () -> [UInt64]) throws(ProtoDecodingError) {
         guard field != .max, members().contains(field) else { return }
-        throw fault(field, "is given beside another member of its oneof")
+        throw malformed(field, "is given beside another member of its oneof")
     }
 
     /// Starts reading the nested message in the current field.
@@ -213,7 +214,7 @@ public struct ProtoReader: ~Copyable {
     public mutating func advance() throws(ProtoDecodingError) {
         guard position < end else { return field = .max }
         let tag = try varint()
-        guard tag >= 8, tag &>> 3 >= field else { throw fault(tag >> 3, "is out of order") }
+        guard tag >= 8, tag &>> 3 >= field else { throw malformed(tag >> 3, "is out of order") }
         (field, wireType) = (tag &>> 3, tag & 7)
     }
 
@@ -236,7 +237,7 @@ public struct ProtoReader: ~Copyable {
         case .delimited: _ = try delimited()
         case .fixed32: _ = try fixed(4)
         case .fixed64: _ = try fixed(8)
-        case nil: throw fault("a field has an unknown wire type")
+        case nil: throw malformed("a field has an unknown wire type")
         }
     }
 
@@ -279,7 +280,7 @@ public struct ProtoReader: ~Copyable {
     @usableFromInline mutating func countField() throws(ProtoDecodingError) {
         requestFields += 1
         guard requestFields <= Self.requestFieldsMax else {
-            throw fault("has more than \(Self.requestFieldsMax) fields and items")
+            throw malformed("has more than \(Self.requestFieldsMax) fields and items")
         }
     }
 
@@ -292,7 +293,7 @@ public struct ProtoReader: ~Copyable {
     }
 
     @inlinable func expect(_ type: WireType) throws(ProtoDecodingError) {
-        guard wireType == type.rawValue else { throw fault(field, "has the wrong wire type") }
+        guard wireType == type.rawValue else { throw malformed(field, "has the wrong wire type") }
     }
 
     @usableFromInline mutating func varint() throws(ProtoDecodingError) -> UInt64 {
@@ -300,15 +301,15 @@ public struct ProtoReader: ~Copyable {
         while position < end {
             let byte = bytes[position]
             position &+= 1
-            guard shift < 63 || byte <= 1 else { throw fault("a number has more than 64 bits") }
+            guard shift < 63 || byte <= 1 else { throw malformed("a number has more than 64 bits") }
             guard byte != 0 || shift == 0 || origin == .request else {
-                throw fault("a number is longer than needed")
+                throw malformed("a number is longer than needed")
             }
             value |= UInt64(byte & 0x7F) &<< shift
             if byte < 0x80 { return value }
             shift &+= 7
         }
-        throw fault("ends within a number")
+        throw malformed("ends within a number")
     }
 
     @usableFromInline mutating func delimited() throws(ProtoDecodingError) -> UnsafeBufferPointer<
@@ -332,7 +333,7 @@ public struct ProtoReader: ~Copyable {
     }
 
     private func fitting(_ length: UInt64) throws(ProtoDecodingError) -> Int {
-        guard length <= UInt64(end - position) else { throw fault("a length passes the end") }
+        guard length <= UInt64(end - position) else { throw malformed("a length passes the end") }
         return Int(length)
     }
 }

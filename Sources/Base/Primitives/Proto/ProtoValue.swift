@@ -68,7 +68,7 @@ extension ProtoEnumeration {
         guard let number = UInt8(exactly: try reader.varint()), let value = Self(rawValue: number)
         else {
             let problem = "has a value that is unknown to this program"
-            throw reader.fault(reader.field, problem, isUnknown: true)
+            throw reader.malformed(reader.field, problem, isUnknown: true)
         }
         self = value
     }
@@ -133,7 +133,7 @@ extension ProtoMessage {
         do throws(ProtoDecodingError) {
             try self.init(fields: &reader)
             _ = try reader.reaches(.max)
-            if let brokenInvariant { throw reader.fault(brokenInvariant) }
+            if let brokenInvariant { throw reader.malformed(brokenInvariant) }
         } catch {
             throw error.leaving(Self.self)
         }
@@ -158,7 +158,7 @@ extension ProtoWrapper {
 
     @inlinable public init(from reader: inout ProtoReader) throws(ProtoDecodingError) {
         guard let value = Self(rawValue: try RawValue(from: &reader)) else {
-            throw reader.fault(reader.field, "is not valid")
+            throw reader.malformed(reader.field, "is not valid")
         }
         self = value
     }
@@ -176,7 +176,7 @@ extension ProtoValue where Self: FixedWidthInteger {
         let bits = try reader.varint()
         self.init(truncatingIfNeeded: bits)
         guard UInt64(truncatingIfNeeded: self) == bits else {
-            throw reader.fault(reader.field, "is out of range")
+            throw reader.malformed(reader.field, "is out of range")
         }
     }
 }
@@ -197,7 +197,7 @@ extension Bool: ProtoValue {
 
     public init(from reader: inout ProtoReader) throws(ProtoDecodingError) {
         let number = try reader.varint()
-        guard number <= 1 else { throw reader.fault(reader.field, "is neither 0 nor 1") }
+        guard number <= 1 else { throw reader.malformed(reader.field, "is neither 0 nor 1") }
         self = number == 1
     }
 }
@@ -220,7 +220,7 @@ extension String: ProtoValue {
         let isIntact = withUTF8 {
             UnsafeRawBufferPointer($0).hasSameBytes(as: UnsafeRawBufferPointer(bytes))
         }
-        guard isIntact else { throw reader.fault(reader.field, "is not UTF-8") }
+        guard isIntact else { throw reader.malformed(reader.field, "is not UTF-8") }
         if reader.origin == .request { self = GraphemeClusters.shortened(self) }
     }
 }
@@ -262,7 +262,7 @@ extension Timestamp: ProtoWrapper {}
 extension ShardID: ProtoWrapper {
     public init(from reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.init(try UInt16(from: &reader))
-        guard rawValue < Self.countMax else { throw reader.fault(reader.field, "is no shard") }
+        guard rawValue < Self.countMax else { throw reader.malformed(reader.field, "is no shard") }
     }
 }
 

@@ -68,14 +68,14 @@ public struct ProtoWriter: ~Copyable {
     }
 
     @inlinable mutating func varint(_ number: UInt64) {
-        var place = claim(number < 0x80 ? 1 : (70 &- number.leadingZeroBitCount) / 7)
+        var cursor = claim(number < 0x80 ? 1 : (70 &- number.leadingZeroBitCount) / 7)
         var rest = number
         while rest >= 0x80 {
-            place.pointee = UInt8(truncatingIfNeeded: rest) | 0x80
-            place += 1
+            cursor.pointee = UInt8(truncatingIfNeeded: rest) | 0x80
+            cursor += 1
             rest &>>= 7
         }
-        place.pointee = UInt8(truncatingIfNeeded: rest)
+        cursor.pointee = UInt8(truncatingIfNeeded: rest)
     }
 
     @inlinable mutating func delimited(_ bytes: UnsafeBufferPointer<UInt8>) {

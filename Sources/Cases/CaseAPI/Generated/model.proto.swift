@@ -428,7 +428,7 @@ public enum EscalationTarget: Hashable, Sendable, ProtoMessage {
         case 2:
             self = .team(try reader.take())
         case 3:
-            guard try reader.take() else { throw reader.fault(3, "must be true") }
+            guard try reader.take() else { throw reader.malformed(3, "must be true") }
             self = .supervisor
         default: throw reader.unexpected
         }

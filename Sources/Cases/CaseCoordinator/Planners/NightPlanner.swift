@@ -186,7 +186,7 @@ struct NightPlanner: Sendable {
             limit: PlannerLimits.erasePageCases
         )
         return [
-            .tell(
+            .send(
                 next.key,
                 command,
                 AttemptID(epoch: epoch, planner: .night, attempt: next.attempt)
@@ -209,7 +209,7 @@ struct NightPlanner: Sendable {
                 boundary: night.boundary,
                 limit: PlannerLimits.page(shards: PlannerLimits.nightShardsInFlightMax)
             )
-        return .tell(
+        return .send(
             shard,
             command,
             AttemptID(epoch: epoch, planner: .night, attempt: attempt)

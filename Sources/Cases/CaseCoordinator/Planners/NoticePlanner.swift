@@ -36,7 +36,7 @@ struct NoticePlanner: Sendable {
     private var notices = Table<UInt64, OwnerNotice>()
     /// Tracks which shards have confirmed each notice that an agent was removed or restored.
     /// Confirmations appear here before the system group stores them.
-    private var told = Table<Key, Bool>()
+    private var notified = Table<Key, Bool>()
     private var shards = RetryQueue<Key>(limit: PlannerLimits.noticesInFlightMax)
     private var records = RetryQueue<Key>(limit: PlannerLimits.proposalsInFlightMax)
 
@@ -56,12 +56,12 @@ struct NoticePlanner: Sendable {
         for notice in chosen where !isBusyWithEarlier(notice) {
             current[notice.generation] = notice
         }
-        for key in told.sortedKeys where current[key.generation] == nil { told[key] = nil }
+        for key in notified.sortedKeys where current[key.generation] == nil { notified[key] = nil }
         notices = current
         for notice in current.sorted {
             for shard in notice.shardsDone.missing(of: shardCount) {
                 let key = Key(notice, shard)
-                if told[key] == nil { shards.want(key) } else { records.want(key) }
+                if notified[key] == nil { shards.want(key) } else { records.want(key) }
             }
         }
         let isOpen = { (key: Key) in
@@ -88,7 +88,7 @@ struct NoticePlanner: Sendable {
         }
         _ = shards.finish(attempt)
         if notices[key.generation] != nil {
-            told[key] = true
+            notified[key] = true
             records.want(key)
         }
         return startRecords(&attempts) + startShards(&attempts)
@@ -136,7 +136,7 @@ struct NoticePlanner: Sendable {
                 )
             case .back: .ownerBack(epoch: epoch, principal: notice.principal)
             }
-        return .tell(
+        return .send(
             key.shard,
             command,
             AttemptID(epoch: epoch, planner: .notice, attempt: attempt)

@@ -158,7 +158,7 @@ struct SweepPlanner: Sendable {
             shards[position].asOf = asOf
             shards[position].toldLag = lag
             shards[position].announced = nil
-            return .tell(
+            return .send(
                 shard,
                 .sweep(epoch: epoch, asOf: asOf, limit: pageMax),
                 AttemptID(epoch: epoch, planner: .sweep, attempt: attempt)

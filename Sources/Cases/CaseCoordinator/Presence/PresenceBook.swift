@@ -25,7 +25,7 @@ package struct PresenceBook: Sendable {
     private var beganAt: Timestamp?
     private var people: [PrincipalID: Person] = [:]
     /// The time of each node's last full report.
-    private var heardAt: [NodeID: Timestamp] = [:]
+    private var reportedAt: [NodeID: Timestamp] = [:]
 
     package init(_ times: PresenceTimes = PresenceTimes()) { self.times = times }
 
@@ -33,13 +33,13 @@ package struct PresenceBook: Sendable {
     mutating func begin(at now: Timestamp) { beganAt = beganAt ?? now }
 
     /// Applies a node's presence report.
-    mutating func hear(_ report: PresenceReport, at now: Timestamp) {
+    mutating func receive(_ report: PresenceReport, at now: Timestamp) {
         let node = report.node
         if report.isWhole {
-            let silence = now - (heardAt[node] ?? now)
+            let silence = now - (reportedAt[node] ?? now)
             let isLong = silence.milliseconds > 3 * times.report.milliseconds
             if isLong || report.age <= silence { forgiveOutage(of: node, at: now) }
-            heardAt[node] = now
+            reportedAt[node] = now
             // Treat a person's web UI on this node as closed unless the report lists it as open.
             // Waiting for a "closed" report would not work, because a restarted node has forgotten
             // its earlier connections.
@@ -161,7 +161,7 @@ package struct PresenceBook: Sendable {
     /// of the last report from the person's node, so an outage of that node does not count as
     /// inactivity. The result is at most `times.outage` before `now`.
     private func time(of person: Person?, _ now: Timestamp) -> Timestamp {
-        guard let person, let heardAt = heardAt[person.node] else { return now }
-        return max(heardAt, now + TimeSpan(milliseconds: -times.outage.milliseconds))
+        guard let person, let reportedAt = reportedAt[person.node] else { return now }
+        return max(reportedAt, now + TimeSpan(milliseconds: -times.outage.milliseconds))
     }
 }

@@ -33,7 +33,7 @@ package struct PresenceLog: Sendable {
     package mutating func acted(_ id: PrincipalID, on typed: CaseID?, at now: Timestamp) -> Bool {
         var person = people[id] ?? Person()
         let pause = TimeSpan(milliseconds: times.quiet.milliseconds / 2)
-        let isNews = person.activeAt.map { $0 + pause <= now } ?? true
+        let hasReturned = person.activeAt.map { $0 + pause <= now } ?? true
         person.activeAt = max(person.activeAt ?? now, now)
         if let typed {
             person.typedAt[typed] = now
@@ -44,7 +44,7 @@ package struct PresenceLog: Sendable {
             }
         }
         people[id] = person
-        return isNews
+        return hasReturned
     }
 
     /// Clears the activity of a person who has gone offline.

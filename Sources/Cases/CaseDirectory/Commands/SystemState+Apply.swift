@@ -32,7 +32,7 @@ extension SystemState {
         term: Term
     ) -> SystemResult {
         guard let scope = stamped.scope, cluster != nil else {
-            return carryOut(stamped, index: index, term: term)
+            return execute(stamped, index: index, term: term)
         }
         if let refusal = refusal(of: scope, by: stamped.by) { return .refused(refusal) }
         let digest = scope.digest
@@ -45,7 +45,7 @@ extension SystemState {
                 .tooMany(field: "idempotency keys", limit: UInt32(SystemLimits.resultsMax))
             )
         }
-        let result = carryOut(stamped, index: index, term: term)
+        let result = execute(stamped, index: index, term: term)
         store(
             .result(
                 RememberedResult(
@@ -85,7 +85,7 @@ extension SystemState {
         }
     }
 
-    private mutating func carryOut(
+    private mutating func execute(
         _ stamped: StampedSystemCommand,
         index: LogIndex,
         term: Term
@@ -196,7 +196,7 @@ extension SystemState {
         case .nightShardDone(let number, let shard, _): try nightDone(number, shard: shard)
         case .nightFinished(let number, _): try finish(number)
         case .noticeShardDone(let principal, let generation, let shard, _):
-            try told(principal, generation: generation, shard: shard)
+            try markNotified(principal, generation: generation, shard: shard)
         case .raiseClusterVersion(let version): try raise(to: version)
         case .reportVersion(let node, let known): try report(known, of: node)
         default: try edit(command)

@@ -104,7 +104,7 @@ extension SystemState {
 
     /// Records that a shard now knows that `principal` lost or regained the right to own cases.
     /// Does nothing if `generation` is outdated.
-    mutating func told(
+    mutating func markNotified(
         _ principal: PrincipalID,
         generation: UInt64,
         shard: ShardID

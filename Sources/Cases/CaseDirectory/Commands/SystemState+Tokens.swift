@@ -56,12 +56,12 @@ extension SystemState {
             }
             dropped.append(oldest)
         }
-        let makesRoom = held.count >= SystemLimits.tokensPerPrincipalMax
-        let count = tokenTable.count - sessionCount - (makesRoom ? dropped.count : 0)
+        let evictsOldest = held.count >= SystemLimits.tokensPerPrincipalMax
+        let count = tokenTable.count - sessionCount - (evictsOldest ? dropped.count : 0)
         guard count < SystemLimits.tokensMax || token.kind == .node else {
             throw .tooMany(field: "tokens", limit: UInt32(SystemLimits.tokensMax))
         }
-        if makesRoom {
+        if evictsOldest {
             for token in dropped {
                 if token.isLive(at: meta.now) { end(tokensBegun(with: token.id)) }
                 erase(.token(token))

@@ -334,9 +334,9 @@ package struct ClusterSettings: Hashable, Sendable {
         )
     }
 
-    private static func assign<Value>(_ value: Value?, to place: inout Value) -> Bool {
+    private static func assign<Value>(_ value: Value?, to setting: inout Value) -> Bool {
         guard let value else { return false }
-        place = value
+        setting = value
         return true
     }
 

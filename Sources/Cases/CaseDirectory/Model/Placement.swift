@@ -114,9 +114,9 @@ private struct Loads {
                     && !targets[$0].contains(nodes[least])
                     && targets[$0].count >= SystemLimits.replicasTarget
             }),
-            let place = targets[shard].firstIndex(of: nodes[most])
+            let slot = targets[shard].firstIndex(of: nodes[most])
         {
-            targets[shard][place] = nodes[least]
+            targets[shard][slot] = nodes[least]
             counts[most] -= 1
             counts[least] += 1
             moved.insert(shard)

@@ -8,14 +8,14 @@ struct ResultMemory: Sendable {
     private var byDigest: [SHA256Digest: RememberedResult] = [:]
     /// The results in expiry order, sorted by (at, digest). Elements before `head` count as
     /// removed.
-    private var order: [Place] = []
+    private var order: [SortKey] = []
     private var head = 0
 
-    private struct Place: Hashable, Sendable {
+    private struct SortKey: Hashable, Sendable {
         var at: Timestamp
         var digest: SHA256Digest
 
-        func precedes(_ other: Place) -> Bool {
+        func precedes(_ other: SortKey) -> Bool {
             at != other.at
                 ? at < other.at
                 : digest.bytes.lexicographicallyPrecedes(other.digest.bytes)
@@ -40,14 +40,14 @@ struct ResultMemory: Sendable {
     mutating func insert(_ result: RememberedResult) {
         remove(result.digest)
         byDigest[result.digest] = result
-        let place = Place(at: result.at, digest: result.digest)
-        order.insert(place, at: position(of: place))
+        let key = SortKey(at: result.at, digest: result.digest)
+        order.insert(key, at: position(of: key))
         assert(order.count - head == byDigest.count)
     }
 
     mutating func remove(_ digest: SHA256Digest) {
         guard let known = byDigest.removeValue(forKey: digest) else { return }
-        let position = position(of: Place(at: known.at, digest: digest))
+        let position = position(of: SortKey(at: known.at, digest: digest))
         assert(order[position].digest == digest)
         if position == head {
             head += 1
@@ -60,13 +60,13 @@ struct ResultMemory: Sendable {
         }
     }
 
-    /// Returns the index of the first element that is not ordered before `place`.
-    private func position(of place: Place) -> Int {
+    /// Returns the index of the first element that is not ordered before `key`.
+    private func position(of key: SortKey) -> Int {
         var low = head
         var high = order.count
         while low < high {
             let middle = low + (high - low) / 2
-            if order[middle].precedes(place) { low = middle + 1 } else { high = middle }
+            if order[middle].precedes(key) { low = middle + 1 } else { high = middle }
         }
         return low
     }

@@ -98,7 +98,9 @@ extension PosixZone {
             ? offset + 3_600 : -(try scanner.time(hoursMax: 24))
         let start = try scanner.change()
         let end = try scanner.change()
-        guard scanner.isAtEnd else { throw scanner.fault("a zone's rule goes on after its end") }
+        guard scanner.isAtEnd else {
+            throw scanner.malformed("a zone's rule goes on after its end")
+        }
         self.init(
             offset: offset,
             summer: Summer(offset: summerOffset, start: start, end: end)
@@ -107,45 +109,45 @@ extension PosixZone {
 
     private struct Scanner {
         let text: [UInt8]
-        var place = 0
+        var cursor = 0
 
-        var isAtEnd: Bool { place == text.count }
-        var peek: UInt8? { place < text.count ? text[place] : nil }
+        var isAtEnd: Bool { cursor == text.count }
+        var peek: UInt8? { cursor < text.count ? text[cursor] : nil }
 
-        func fault(_ reason: String) -> ProtoDecodingError {
-            ProtoDecodingError(offset: place, reason: reason)
+        func malformed(_ reason: String) -> ProtoDecodingError {
+            ProtoDecodingError(offset: cursor, reason: reason)
         }
 
         mutating func take(_ byte: UInt8) -> Bool {
             guard peek == byte else { return false }
-            place += 1
+            cursor += 1
             return true
         }
 
         /// Skips a zone abbreviation such as `CET`, or any text between `<` and `>`.
         mutating func name() throws(ProtoDecodingError) {
-            let start = place
+            let start = cursor
             if take(UInt8(ascii: "<")) {
-                while let byte = peek, byte != UInt8(ascii: ">") { place += 1 }
-                guard take(UInt8(ascii: ">")) else { throw fault("a zone's name has no end") }
+                while let byte = peek, byte != UInt8(ascii: ">") { cursor += 1 }
+                guard take(UInt8(ascii: ">")) else { throw malformed("a zone's name has no end") }
             } else {
                 while let byte = peek, (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
                 {
-                    place += 1
+                    cursor += 1
                 }
             }
-            guard place - start >= 3 else { throw fault("a zone's name was expected") }
+            guard cursor - start >= 3 else { throw malformed("a zone's name was expected") }
         }
 
         mutating func number(max: Int64) throws(ProtoDecodingError) -> Int64 {
-            let start = place
+            let start = cursor
             var value: Int64 = 0
             while let byte = peek, (0x30...0x39).contains(byte) {
                 value = value * 10 + Int64(byte - 0x30)
-                guard value <= max else { throw fault("a number above \(max)") }
-                place += 1
+                guard value <= max else { throw malformed("a number above \(max)") }
+                cursor += 1
             }
-            guard place > start else { throw fault("a number was expected") }
+            guard cursor > start else { throw malformed("a number was expected") }
             return value
         }
 
@@ -163,7 +165,7 @@ extension PosixZone {
 
         /// Parses `,day[/time]`.
         mutating func change() throws(ProtoDecodingError) -> Change {
-            guard take(UInt8(ascii: ",")) else { throw fault("a rule's date was expected") }
+            guard take(UInt8(ascii: ",")) else { throw malformed("a rule's date was expected") }
             let day = try day()
             let seconds = take(UInt8(ascii: "/")) ? try time(hoursMax: 167) : 7_200
             return Change(day: day, seconds: seconds)
@@ -172,16 +174,16 @@ extension PosixZone {
         private mutating func day() throws(ProtoDecodingError) -> Day {
             if take(UInt8(ascii: "J")) {
                 let number = try number(max: 365)
-                guard number >= 1 else { throw fault("day 0 of a count from 1") }
+                guard number >= 1 else { throw malformed("day 0 of a count from 1") }
                 return .julian(number)
             }
             guard take(UInt8(ascii: "M")) else { return .zeroBased(try number(max: 365)) }
             let month = try number(max: 12)
-            guard take(UInt8(ascii: ".")) else { throw fault("a week was expected") }
+            guard take(UInt8(ascii: ".")) else { throw malformed("a week was expected") }
             let week = try number(max: 5)
-            guard take(UInt8(ascii: ".")) else { throw fault("a weekday was expected") }
+            guard take(UInt8(ascii: ".")) else { throw malformed("a weekday was expected") }
             let weekday = try number(max: 6)
-            guard month >= 1, week >= 1 else { throw fault("month or week 0") }
+            guard month >= 1, week >= 1 else { throw malformed("month or week 0") }
             return .monthly(month: month, week: week, weekday: weekday)
         }
     }

@@ -32,12 +32,12 @@ extension ZoneRules {
         var reader = ByteReader(bytes)
         let (version, first) = try Self.header(&reader)
         guard version >= UInt8(ascii: "2") else {
-            throw reader.fault("a zone file of version 1 has no rules for the years to come")
+            throw reader.malformed("a zone file of version 1 has no rules for the years to come")
         }
         _ = try reader.raw(first.blockBytes(timeBytes: 4))
         let (_, counts) = try Self.header(&reader)
-        guard counts.leap == 0 else { throw reader.fault("a zone with leap seconds") }
-        guard counts.type > 0 else { throw reader.fault("a zone file without types") }
+        guard counts.leap == 0 else { throw reader.malformed("a zone with leap seconds") }
+        guard counts.type > 0 else { throw reader.malformed("a zone file without types") }
 
         var times: [Int64] = []
         for _ in 0..<counts.time { times.append(try Self.number64(&reader)) }
@@ -46,7 +46,7 @@ extension ZoneRules {
         for _ in 0..<counts.type {
             let offset = Int64(Int32(bitPattern: try Self.number32(&reader)))
             guard Self.offsets.contains(offset) else {
-                throw reader.fault("an offset of more than a day")
+                throw reader.malformed("an offset of more than a day")
             }
             offsets.append(offset)
             _ = try reader.raw(2)
@@ -63,7 +63,7 @@ extension ZoneRules {
         _ reader: inout ByteReader
     ) throws(ProtoDecodingError) -> (UInt8, Counts) {
         guard Array(try reader.raw(magic.count)) == magic else {
-            throw reader.fault("not a zone file")
+            throw reader.malformed("not a zone file")
         }
         let version = try reader.byte()
         _ = try reader.raw(15)
@@ -71,7 +71,7 @@ extension ZoneRules {
         for _ in 0..<6 {
             let number = try number32(&reader)
             guard number <= UInt32(fileBytesMax) else {
-                throw reader.fault("a count passes the end")
+                throw reader.malformed("a count passes the end")
             }
             numbers.append(Int(number))
         }
@@ -94,11 +94,15 @@ extension ZoneRules {
     ) throws(ProtoDecodingError) -> [Change] {
         var changes: [Change] = []
         for (time, type) in zip(times, types) {
-            guard Int(type) < offsets.count else { throw reader.fault("a type that is not there") }
-            guard changes.last.map({ $0.at < time }) ?? true else {
-                throw reader.fault("changes out of order")
+            guard Int(type) < offsets.count else {
+                throw reader.malformed("a type that is not there")
             }
-            guard timesAllowed.contains(time) else { throw reader.fault("a change out of time") }
+            guard changes.last.map({ $0.at < time }) ?? true else {
+                throw reader.malformed("changes out of order")
+            }
+            guard timesAllowed.contains(time) else {
+                throw reader.malformed("a change out of time")
+            }
             changes.append(Change(at: time, offset: offsets[Int(type)]))
         }
         return changes
@@ -112,7 +116,7 @@ extension ZoneRules {
     {
         let newline = UInt8(ascii: "\n")
         let start = reader.offset
-        guard try reader.byte() == newline else { throw reader.fault("no footer") }
+        guard try reader.byte() == newline else { throw reader.malformed("no footer") }
         var text: [UInt8] = []
         while true {
             let byte = try reader.byte()

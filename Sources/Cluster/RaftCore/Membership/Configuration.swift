@@ -90,6 +90,6 @@ extension Configuration: BinaryCodable {
             learnersNext: try reader.array(),
             autoLeave: try reader.bool()
         )
-        guard isValid else { throw reader.fault("a configuration contradicts itself") }
+        guard isValid else { throw reader.malformed("a configuration contradicts itself") }
     }
 }

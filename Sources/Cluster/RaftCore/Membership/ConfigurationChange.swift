@@ -110,10 +110,10 @@ extension ConfigurationChange: BinaryCodable {
         let transition = try reader.value(Transition.self)
         let steps = try reader.array(of: Step.self)
         guard steps.count <= Self.stepsMax else {
-            throw reader.fault("more than \(Self.stepsMax) steps")
+            throw reader.malformed("more than \(Self.stepsMax) steps")
         }
         guard transition != .single || steps.count == 1 else {
-            throw reader.fault("a single change without exactly one step")
+            throw reader.malformed("a single change without exactly one step")
         }
         self.init(transition: transition, steps: steps, context: try reader.data())
     }

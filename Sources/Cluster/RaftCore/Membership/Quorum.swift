@@ -130,8 +130,8 @@ extension LogIndex {
 extension [NodeID] {
     /// Inserts `id` into a sorted list, unless it is already present.
     mutating func insertSorted(_ id: NodeID) {
-        let place = firstIndex { $0 >= id } ?? endIndex
-        if place < endIndex, self[place] == id { return }
-        insert(id, at: place)
+        let slot = firstIndex { $0 >= id } ?? endIndex
+        if slot < endIndex, self[slot] == id { return }
+        insert(id, at: slot)
     }
 }

@@ -87,7 +87,7 @@ extension RaftCore {
         // Respond with the request's term, not the local term. The local term may be older during a
         // pre-vote, and the candidate would then ignore the response.
         sendAfterWrite(
-            tellingCommit(Message(answer, to: message.from, term: message.term))
+            addingCommit(Message(answer, to: message.from, term: message.term))
         )
         if message.kind == .vote {
             assert(vote == .none || vote == message.from, "one vote a term")
@@ -98,12 +98,12 @@ extension RaftCore {
 
     /// Builds a vote rejection that carries this replica's current term.
     func rejection(_ answer: Message.Kind, to candidate: NodeID) -> Message {
-        tellingCommit(Message(answer, to: candidate, term: term, reject: true))
+        addingCommit(Message(answer, to: candidate, term: term, reject: true))
     }
 
-    /// Adds the commit index to a vote response. See `RaftConfiguration.tellsCommitToCandidates`.
-    private func tellingCommit(_ answer: Message) -> Message {
-        guard settings.tellsCommitToCandidates, let logTerm = log.term(at: log.committed) else {
+    /// Adds the commit index to a vote response. See `RaftConfiguration.sendsCommitToCandidates`.
+    private func addingCommit(_ answer: Message) -> Message {
+        guard settings.sendsCommitToCandidates, let logTerm = log.term(at: log.committed) else {
             return answer
         }
         var answer = answer

@@ -9,9 +9,9 @@ extension RaftCore {
     /// as a term change and a later vote. It then confirms only the older write. Otherwise the vote
     /// could be sent before it is durable.
     mutating func persisted(_ receipt: StorageReceipt) -> Refusal? {
-        let place = writes.firstIndex { $0.last == receipt.last && $0.term == receipt.term }
-        guard receipt.group == settings.group, let place else { return .unknownReceipt }
-        let done = writes[...place]
+        let slot = writes.firstIndex { $0.last == receipt.last && $0.term == receipt.term }
+        guard receipt.group == settings.group, let slot else { return .unknownReceipt }
+        let done = writes[...slot]
         writes.removeFirst(done.count)
         for write in done {
             release(write.held)

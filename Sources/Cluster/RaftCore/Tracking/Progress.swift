@@ -169,16 +169,16 @@ struct ProgressTable: Hashable, Sendable {
     subscript(id: NodeID) -> Progress? {
         get { ids.firstIndex(of: id).map { values[$0] } }
         set {
-            let place = ids.firstIndex { $0 >= id } ?? ids.endIndex
-            let known = place < ids.endIndex && ids[place] == id
+            let slot = ids.firstIndex { $0 >= id } ?? ids.endIndex
+            let known = slot < ids.endIndex && ids[slot] == id
             switch (newValue, known) {
-            case (let value?, true): values[place] = value
+            case (let value?, true): values[slot] = value
             case (let value?, false):
-                ids.insert(id, at: place)
-                values.insert(value, at: place)
+                ids.insert(id, at: slot)
+                values.insert(value, at: slot)
             case (nil, true):
-                ids.remove(at: place)
-                values.remove(at: place)
+                ids.remove(at: slot)
+                values.remove(at: slot)
             case (nil, false): break
             }
         }
@@ -186,12 +186,12 @@ struct ProgressTable: Hashable, Sendable {
 
     /// Changes one member's progress in place; nil if `id` is not a member.
     mutating func update<Result>(_ id: NodeID, _ body: (inout Progress) -> Result) -> Result? {
-        guard let place = ids.firstIndex(of: id) else { return nil }
-        return body(&values[place])
+        guard let slot = ids.firstIndex(of: id) else { return nil }
+        return body(&values[slot])
     }
 
     /// Changes the progress of every member in place.
     mutating func updateAll(_ body: (NodeID, inout Progress) -> Void) {
-        for place in ids.indices { body(ids[place], &values[place]) }
+        for slot in ids.indices { body(ids[slot], &values[slot]) }
     }
 }

@@ -100,7 +100,7 @@ final class FreeFiles {
             guard newFiles >= wanted else { return false }
         } catch {
             guard case .diskFull = error else { throw error }
-            for place in files.indices where files[place].isReused { try overwrite(place) }
+            for slot in files.indices where files[slot].isReused { try overwrite(slot) }
             return true
         }
         for file in files where file.isReused { try remove(file.name) }
@@ -110,8 +110,8 @@ final class FreeFiles {
 
     /// Overwrites a spare segment file with zeros. Unlike creating a new file, this needs no free
     /// disk space. A crash is harmless, because the file's contents are no longer needed.
-    private func overwrite(_ place: Int) throws(LogError) {
-        let old = files[place].name
+    private func overwrite(_ slot: Int) throws(LogError) {
+        let old = files[slot].name
         let file = try fileSystem.open(path(old))
         var filled: UInt64 = 0
         while filled < segmentBytes {
@@ -123,7 +123,7 @@ final class FreeFiles {
         file.close()
         let name = String(old.dropLast(Self.reusedSuffix.count)) + Self.zeroedSuffix
         try fileSystem.rename(path(old), to: path(name))
-        files[place] = File(name: name, isReused: false)
+        files[slot] = File(name: name, isReused: false)
     }
 
     /// Deletes spare files in excess of `count`, including a partly built file.

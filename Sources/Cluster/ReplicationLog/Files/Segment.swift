@@ -18,7 +18,7 @@ final class Segment {
     }
 
     /// The bytes still available for batches.
-    var room: UInt64 { header.segmentBytes - end }
+    var freeBytes: UInt64 { header.segmentBytes - end }
 
     var name: String { Self.name(of: generation) }
 
@@ -77,7 +77,7 @@ final class Segment {
     ) throws(LogError) -> Segment {
         let path = "\(directory)/\(name(of: generation))"
         let file = try fileSystem.open(path)
-        let count = try file.read(into: scratch.room(0, LogFormat.segmentHeaderBytes), at: 0)
+        let count = try file.read(into: scratch.region(0, LogFormat.segmentHeaderBytes), at: 0)
         let header = try SegmentHeader(
             scratch.slice(0, count),
             generation: generation,

@@ -15,7 +15,7 @@ final class BatchBuffer {
 
     var isEmpty: Bool { records == 0 }
     /// The bytes still available for records.
-    var room: Int { buffer.count - count }
+    var freeBytes: Int { buffer.count - count }
     var capacity: Int { buffer.count - LogFormat.batchHeaderBytes }
 
     /// Starts an empty batch.
@@ -76,18 +76,18 @@ final class BatchBuffer {
 
     private func append(_ header: RecordHeader, body: (Int) -> Void) -> EntryLocation {
         let bytes = RecordHeader.bytes + header.bodyBytes
-        precondition(bytes <= room, "the caller makes room first")
-        let place = LogPosition(
+        precondition(bytes <= freeBytes, "the caller makes room first")
+        let recordPosition = LogPosition(
             generation: position.generation,
             offset: position.offset + UInt64(count)
         )
         body(count + RecordHeader.bytes)
-        header.write(to: buffer, at: count, position: place)
+        header.write(to: buffer, at: count, position: recordPosition)
         count += bytes
         records += 1
         return EntryLocation(
-            generation: UInt32(place.generation),
-            offset: UInt32(place.offset),
+            generation: UInt32(recordPosition.generation),
+            offset: UInt32(recordPosition.offset),
             bytes: UInt32(bytes)
         )
     }

@@ -19,7 +19,7 @@ final class RawBuffer {
     }
 
     /// Returns a writable view of a byte range.
-    func room(_ start: Int, _ count: Int) -> UnsafeMutableRawBufferPointer {
+    func region(_ start: Int, _ count: Int) -> UnsafeMutableRawBufferPointer {
         UnsafeMutableRawBufferPointer(rebasing: bytes[start..<start + count])
     }
 
@@ -29,12 +29,12 @@ final class RawBuffer {
 
     func put(_ data: [UInt8], at offset: Int) {
         guard !data.isEmpty else { return }
-        room(offset, data.count).copyBytes(from: data)
+        region(offset, data.count).copyBytes(from: data)
     }
 
     func clear(_ start: Int, _ count: Int) {
         guard count > 0 else { return }
-        room(start, count).initializeMemory(as: UInt8.self, repeating: 0)
+        region(start, count).initializeMemory(as: UInt8.self, repeating: 0)
     }
 }
 

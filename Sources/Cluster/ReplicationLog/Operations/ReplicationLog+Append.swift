@@ -42,7 +42,7 @@ extension ReplicationLog {
         // Before accepting entries, create any missing spare segment files. If the disk is full,
         // this throws and the entries are refused.
         if hasEntries { try free.fill(to: configuration.reserveSegments) }
-        if !batch.isEmpty, bytes > batch.room, bytes <= batch.capacity { try commitBatch() }
+        if !batch.isEmpty, bytes > batch.freeBytes, bytes <= batch.capacity { try commitBatch() }
         if bytes > 0 { try openBatch(takesReserve: !hasEntries) }
     }
 
@@ -59,7 +59,7 @@ extension ReplicationLog {
     /// Ensures that a batch is open in a segment with enough space for a maximum-size batch.
     func openBatch(takesReserve: Bool) throws(LogError) {
         guard batch.isEmpty else { return }
-        if current.room < UInt64(configuration.batchBytesMax)
+        if current.freeBytes < UInt64(configuration.batchBytesMax)
             || current.header.batchBytesMax < UInt64(configuration.batchBytesMax)
         {
             try roll(takesReserve: takesReserve)
@@ -94,7 +94,7 @@ extension ReplicationLog {
             try compact(group, through: through)
         case .removeGroup(let group):
             guard groups[group] != nil else { return }
-            try makeRoom(LogFormat.recordBytesOverheadMax)
+            try makeSpace(LogFormat.recordBytesOverheadMax)
             _ = batch.append(.removal, group: group)
             groups[group] = nil
             retirementIsDue = true
@@ -123,7 +123,7 @@ extension ReplicationLog {
     private func put(_ entry: Entry, _ index: GroupIndex) throws(LogError) {
         let record = LogRecord.entry(term: entry.term, index: entry.index)
         try require(record, index)
-        try makeRoom(Self.recordBytes(of: entry))
+        try makeSpace(Self.recordBytes(of: entry))
         let replaces = entry.index.rawValue <= index.lastIndex
         if replaces { observe(.truncate, .begin) }
         index.apply(record, at: batch.append(entry, group: index.group))
@@ -135,7 +135,7 @@ extension ReplicationLog {
         try require(record, index)
         var bytes = LogFormat.recordBytesOverheadMax
         if case .configuration(let data) = record { bytes += data.count }
-        try makeRoom(bytes)
+        try makeSpace(bytes)
         index.apply(record, at: batch.append(record, group: index.group))
         touch(index)
     }
@@ -148,8 +148,8 @@ extension ReplicationLog {
 
     /// Ensures that the open batch has space for a record. A full batch is written and synced
     /// first.
-    private func makeRoom(_ bytes: Int) throws(LogError) {
-        if !batch.isEmpty, bytes > batch.room { try commitBatch() }
+    private func makeSpace(_ bytes: Int) throws(LogError) {
+        if !batch.isEmpty, bytes > batch.freeBytes { try commitBatch() }
         // Allow use of the segment files that are reserved for a full disk. `admit` has already
         // accepted this append, so it must not fail halfway.
         try openBatch(takesReserve: true)

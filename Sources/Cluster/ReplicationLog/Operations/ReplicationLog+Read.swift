@@ -81,9 +81,12 @@ extension ReplicationLog {
             let last = lastOfRun(index, from: next, through: through)
             let end = index.entries.location(of: last)?.end ?? location.end
             let buffer = try read(location, bytes: Int(end - location.offset))
-            while next <= last, let place = index.entries.location(of: next) {
-                let bytes = buffer.slice(Int(place.offset - location.offset), Int(place.bytes))
-                found.append(try decode(bytes, index, next, place))
+            while next <= last, let entryLocation = index.entries.location(of: next) {
+                let bytes = buffer.slice(
+                    Int(entryLocation.offset - location.offset),
+                    Int(entryLocation.bytes)
+                )
+                found.append(try decode(bytes, index, next, entryLocation))
                 next += 1
             }
         }
@@ -109,7 +112,10 @@ extension ReplicationLog {
         }
         let segment = segments[Int(UInt64(location.generation) - first.generation)]
         let buffer = bytes <= Self.readBytesMax ? readBuffer : RawBuffer(count: bytes)
-        let count = try segment.file.read(into: buffer.room(0, bytes), at: UInt64(location.offset))
+        let count = try segment.file.read(
+            into: buffer.region(0, bytes),
+            at: UInt64(location.offset)
+        )
         guard count == bytes else {
             throw .corrupted(
                 file: segment.path,

@@ -115,7 +115,7 @@ extension ReplicationLog {
         let entries =
             resets ? try load(index, from: index.entries.first, through: index.lastIndex) : []
         let bytes = movedBytes(index, from: segment)
-        if !batch.isEmpty, bytes > batch.room { try commitBatch() }
+        if !batch.isEmpty, bytes > batch.freeBytes { try commitBatch() }
         try openBatch(takesReserve: true)
         let record = LogRecord.state(index.state(resets: resets))
         index.apply(record, at: batch.append(record, group: index.group))

@@ -61,7 +61,7 @@ extension ReplicationLog {
     func commitBatch() throws(LogError) {
         guard !batch.isEmpty else { return }
         let bytes = batch.sealed()
-        precondition(batch.position == durableEnd && UInt64(bytes.count) <= current.room)
+        precondition(batch.position == durableEnd && UInt64(bytes.count) <= current.freeBytes)
         observe(.write, .begin)
         try current.file.write(bytes, at: current.end)
         observe(.write, .end)
@@ -128,7 +128,7 @@ extension ReplicationLog {
     }
 
     /// Whether the current segment is more than half full, so that the next one should be prepared.
-    var isNextSegmentDue: Bool { current.room < current.header.segmentBytes / 2 }
+    var isNextSegmentDue: Bool { current.freeBytes < current.header.segmentBytes / 2 }
 
     /// Frees the oldest segment and prepares the next one, if due. Runs after the writes were
     /// acknowledged. A disk-full error is ignored here, because a later write reports it if it

@@ -22,17 +22,17 @@ package final class ClockExchange: Sendable {
 
     private struct State {
         var task: RepeatedTask?
-        var lookedAt: Int64?
+        var polledAt: Int64?
         /// True once a majority of the clocks has been sampled.
         var hasCompared = false
         var isOff = false
         var offset = TimeSpan(milliseconds: 0)
         /// The status that each peer reported in the last poll.
-        var standings: [NodeID: Standing] = [:]
+        var statuses: [NodeID: PeerStatus] = [:]
     }
 
     /// A peer's report of whether it accepts leadership and which nodes it can reach.
-    private struct Standing {
+    private struct PeerStatus {
         var takesLeadership: Bool
         var hears: Set<NodeID>
     }
@@ -107,14 +107,14 @@ package final class ClockExchange: Sendable {
         let now = clock.machine.monotonicMilliseconds()
         let isDue = state.withLock { state in
             let pause = state.hasCompared ? Self.milliseconds : Self.firstMilliseconds
-            let isDue = state.lookedAt.map { now - $0 >= pause } ?? true
-            if isDue { state.lookedAt = now }
+            let isDue = state.polledAt.map { now - $0 >= pause } ?? true
+            if isDue { state.polledAt = now }
             // Call `awaitComparison` while holding the lock. Otherwise a clock comparison could
             // succeed just before the call, which would then mark the clock as unchecked again.
             if !state.hasCompared { clock.awaitComparison() }
             return isDue
         }
-        if isDue { look() }
+        if isDue { poll() }
     }
 
     /// Switches to the local clock, because a single node has no other clock to compare with.
@@ -128,46 +128,46 @@ package final class ClockExchange: Sendable {
         }
     }
 
-    private func look() {
+    private func poll() {
         let others = peers.peers
         let round = Round(of: others.count)
         for peer in others {
-            peers.look(at: peer, within: .milliseconds(Self.milliseconds)) { [weak self] look in
+            peers.probe(at: peer, within: .milliseconds(Self.milliseconds)) { [weak self] probe in
                 guard let self else { return }
-                note(look, of: peer)
-                if let look {
+                note(probe, of: peer)
+                if let probe {
                     watch.take(
                         ClockReading(
                             node: peer,
-                            peerWall: look.wall,
+                            peerWall: probe.wall,
                             wall: clock.machine.wall(),
-                            sentAt: look.sentAt,
-                            receivedAt: look.receivedAt
+                            sentAt: probe.sentAt,
+                            receivedAt: probe.receivedAt
                         )
                     )
                 }
-                if round.isOver() || !state.withLock({ $0.hasCompared }) { judge() }
+                if round.isOver() || !state.withLock({ $0.hasCompared }) { evaluate() }
             }
         }
     }
 
-    private func note(_ look: PeerLook?, of peer: NodeID) {
-        let standing = look.map {
-            Standing(takesLeadership: $0.takesLeadership, hears: Set($0.hears))
+    private func note(_ probe: PeerProbe?, of peer: NodeID) {
+        let status = probe.map {
+            PeerStatus(takesLeadership: $0.takesLeadership, hears: Set($0.hears))
         }
-        state.withLock { $0.standings[peer] = standing }
+        state.withLock { $0.statuses[peer] = status }
     }
 
     /// Returns whether leadership may be transferred to `node`. The node must accept leadership and
     /// reach every peer that this node reaches, so that no follower loses contact with its leader.
     private func mayLead(_ node: NodeID) -> Bool {
-        guard let standing = state.withLock({ $0.standings[node] }) else { return false }
-        let heard = Set(peers.alive).subtracting([node])
-        return standing.takesLeadership && heard.isSubset(of: standing.hears)
+        guard let status = state.withLock({ $0.statuses[node] }) else { return false }
+        let reachable = Set(peers.alive).subtracting([node])
+        return status.takesLeadership && reachable.isSubset(of: status.hears)
             && system.state.drainedNode != node
     }
 
-    private func judge() {
+    private func evaluate() {
         let voters = voters
         guard voters.count > 1 else { return }
         let (wall, monotonic) = (clock.machine.wall(), clock.machine.monotonicMilliseconds())

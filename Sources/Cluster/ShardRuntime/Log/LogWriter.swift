@@ -15,16 +15,16 @@ import Synchronization
 /// A full disk is not fatal. Refused writes stay queued in order and are retried on each tick.
 /// Meanwhile `isFull` stops new proposals.
 ///
-/// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `looksQuiet` and `overwriting` are accessed
+/// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `pollsQuiet` and `overwriting` are accessed
 /// only on `lane`. A mutex protects the other state.
 package final class LogWriter: @unchecked Sendable {
     /// How long the log must be idle before it saves its last synced position in the metadata file.
     package static let idleMarkMilliseconds: Int64 = 200
     /// The number of idle ticks after which the log is shrunk (five seconds).
-    static let quietLooks = 25
+    static let quietPolls = 25
     /// The minimum number of ticks between two purges of erased data from the log (fifteen
     /// seconds). One purge covers all erasures in that time.
-    static let overwritingLooks = 75
+    static let overwritingPolls = 75
     /// The maximum number of queued jobs. Only a bug can reach it: a replica has one write and an
     /// occasional compaction in flight, so even 1,025 groups stay far below it.
     static let jobsMax = 1 << 16
@@ -60,7 +60,7 @@ package final class LogWriter: @unchecked Sendable {
         /// file.
         var isDirty = false
 
-        var lacksRoom: Bool { isFull || fullStores > 0 }
+        var lacksSpace: Bool { isFull || fullStores > 0 }
     }
 
     private let log: ReplicationLog
@@ -78,9 +78,9 @@ package final class LogWriter: @unchecked Sendable {
     /// because the disk is full.
     private var unsynced: [Job] = []
     /// The number of consecutive ticks without writes.
-    private var looksQuiet = 0
+    private var pollsQuiet = 0
     /// Whether a purge of erased data is pending, and the ticks since the last purge began.
-    private var overwriting = (isWanted: false, looks: LogWriter.overwritingLooks)
+    private var overwriting = (isWanted: false, polls: LogWriter.overwritingPolls)
 
     /// - Parameters:
     ///   - log: An open log. The writer takes exclusive ownership of it.
@@ -110,13 +110,13 @@ package final class LogWriter: @unchecked Sendable {
     package var isFull: Bool { queue.withLock { $0.isFull } }
 
     /// Whether the log or any store is out of disk space.
-    package var lacksRoom: Bool { queue.withLock { $0.lacksRoom } }
+    package var lacksSpace: Bool { queue.withLock { $0.lacksSpace } }
 
     /// Reports that a store on the same disk has no space to apply entries. Thread-safe.
     func storeRanFull() { report { $0.fullStores += 1 } }
 
     /// Reports that a store is no longer waiting for disk space. It undoes `storeRanFull`.
-    func storeHasRoom() { report { $0.fullStores -= 1 } }
+    func storeHasSpace() { report { $0.fullStores -= 1 } }
 
     /// Queues a job for the next batch. It can be called from any thread, and the reply runs on the
     /// writer's thread. After a failure or `close`, jobs are dropped without a reply, because the
@@ -141,8 +141,8 @@ package final class LogWriter: @unchecked Sendable {
             }
             goOnOverwriting()
             if isFull { return writeBatch() }
-            looksQuiet = isDirty || isBusy ? 0 : looksQuiet + 1
-            if looksQuiet == Self.quietLooks {
+            pollsQuiet = isDirty || isBusy ? 0 : pollsQuiet + 1
+            if pollsQuiet == Self.quietPolls {
                 write {
                     try log.shrink()
                     segments.store(log.segmentCount, ordering: .relaxed)
@@ -167,9 +167,9 @@ package final class LogWriter: @unchecked Sendable {
     func overwrite() { lane.submit { [self] in overwriting.isWanted = true } }
 
     private func goOnOverwriting() {
-        overwriting.looks += 1
+        overwriting.polls += 1
         if overwriting.isWanted, !log.isBeingOverwritten,
-            overwriting.looks >= Self.overwritingLooks
+            overwriting.polls >= Self.overwritingPolls
         {
             overwriting = (false, 0)
             log.beginOverwriting()
@@ -250,12 +250,12 @@ package final class LogWriter: @unchecked Sendable {
 
     private func setFull(_ isFull: Bool) { report { $0.isFull = isFull } }
 
-    /// Applies `change`, and calls `onFull` if `lacksRoom` changed as a result.
+    /// Applies `change`, and calls `onFull` if `lacksSpace` changed as a result.
     private func report(_ change: (inout Queue) -> Void) {
         let (before, after) = queue.withLock { queue in
-            let before = queue.lacksRoom
+            let before = queue.lacksSpace
             change(&queue)
-            return (before, queue.lacksRoom)
+            return (before, queue.lacksSpace)
         }
         if before != after { onFull(after) }
     }

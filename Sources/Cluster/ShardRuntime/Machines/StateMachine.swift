@@ -75,9 +75,9 @@ package protocol MachineFile: Sendable {
     /// Returns a checksum of all rows that must be identical on every replica.
     func replicaChecksum() throws(StoreError) -> SHA256Digest
 
-    /// Writes a consistent snapshot of the file to `place`, where no file may exist yet. Runs on
+    /// Writes a consistent snapshot of the file to `destination`, where no file may exist yet. Runs on
     /// the snapshot thread, concurrently with `apply`.
-    func copy(to place: StoreLocation) throws -> SnapshotInfo
+    func copy(to destination: StoreLocation) throws -> SnapshotInfo
 
     /// Closes the file permanently. No other thread may still be using it.
     func close() throws

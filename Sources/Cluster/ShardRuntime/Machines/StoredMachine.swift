@@ -71,10 +71,10 @@ extension StoredMachine {
         }
     }
 
-    package func copy(to place: StoreLocation) throws -> SnapshotInfo {
+    package func copy(to destination: StoreLocation) throws -> SnapshotInfo {
         let store = stores.now
         do {
-            return try store.snapshot(to: place)
+            return try store.snapshot(to: destination)
         } catch {
             // If the store was replaced during the copy, report `busy` so that the caller retries
             // with the new store.

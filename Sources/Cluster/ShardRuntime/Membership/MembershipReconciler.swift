@@ -22,15 +22,15 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
     /// its retry would wait a second.
     static var catchingUpMax: Int { PeerLimits.snapshotsMax }
 
-    /// A completion callback. `room` is the number of members that may still be added in this
+    /// A completion callback. `capacity` is the number of members that may still be added in this
     /// reconciliation pass.
-    private typealias Next = @Sendable (_ room: Int) -> Void
+    private typealias Next = @Sendable (_ capacity: Int) -> Void
     private typealias Members = (voters: [NodeID], learners: [NodeID])
 
     private let shards: [GroupRoute<Machine>]
     private let system: GroupRoute<System>
     private let logger: Logger
-    private let isLooking = Atomic(false)
+    private let isReconciling = Atomic(false)
     private let isStopped = Atomic(false)
 
     /// - Parameters:
@@ -56,7 +56,7 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
                 delay: .milliseconds(Self.milliseconds)
             ) { [weak self] task in
                 guard let self, !isStopped.load(ordering: .relaxed) else { return task.cancel() }
-                look()
+                reconcile()
             }
         }
     }
@@ -64,25 +64,25 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
     /// Stops reconciliation. A change that is already in flight may still complete.
     package func stop() { isStopped.store(true, ordering: .relaxed) }
 
-    private func look() {
+    private func reconcile() {
         guard !system.machine.state.shardMap.isEmpty,
-            !isLooking.exchange(true, ordering: .relaxed)
+            !isReconciling.exchange(true, ordering: .relaxed)
         else { return }
-        moveSystem { [self] room in look(at: 0, room) }
+        moveSystem { [self] capacity in reconcile(at: 0, capacity) }
     }
 
     /// Reconciles the shards one at a time, starting at index `first`.
-    private func look(at first: Int, _ room: Int) {
+    private func reconcile(at first: Int, _ capacity: Int) {
         let state = system.machine.state
         for (position, placement) in state.shardMap.enumerated().dropFirst(first)
         where shards[position].isLeader && !isStopped.load(ordering: .relaxed) {
             guard state.isInPlace(placement) else {
-                return move(shards[position], placement.shard, room) { [self] room in
-                    look(at: position + 1, room)
+                return move(shards[position], placement.shard, capacity) { [self] capacity in
+                    reconcile(at: position + 1, capacity)
                 }
             }
         }
-        isLooking.store(false, ordering: .relaxed)
+        isReconciling.store(false, ordering: .relaxed)
     }
 
     private func moveSystem(_ next: @escaping Next) {
@@ -98,8 +98,8 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
                 let others = state.nodesForReplicas.filter { !voters.contains($0) }
                 return (voters, others + state.nodesLeaving)
             }
-            step(system, seen, Self.catchingUpMax, wanted) { [self] room in
-                removeReplaced(seen) { next(room) }
+            step(system, seen, Self.catchingUpMax, wanted) { [self] capacity in
+                removeReplaced(seen) { next(capacity) }
             }
         }
     }
@@ -107,16 +107,16 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
     private func move(
         _ route: GroupRoute<Machine>,
         _ shard: ShardID,
-        _ room: Int,
+        _ capacity: Int,
         _ next: @escaping Next
     ) {
         route.status { [self] seen in
-            guard let seen else { return next(room) }
+            guard let seen else { return next(capacity) }
             report(shard, seen) { [self] in
                 step(
                     route,
                     seen,
-                    room,
+                    capacity,
                     { [system] _ in
                         let state = system.machine.state
                         // Change nothing while updates to the shard map are pending. Otherwise this
@@ -135,26 +135,26 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
     private func step<Group: RoutedMachine>(
         _ route: GroupRoute<Group>,
         _ seen: RaftStatus,
-        _ room: Int,
+        _ capacity: Int,
         _ wanted: @escaping @Sendable (RaftStatus) -> Members,
         _ next: @escaping Next
     ) {
-        let room = seen.isCatchingUp ? room - 1 : room
-        guard let first = seen.move(to: wanted(seen)), !first.adds || room > 0 else {
-            return next(room)
+        let capacity = seen.isCatchingUp ? capacity - 1 : capacity
+        guard let first = seen.move(to: wanted(seen)), !first.adds || capacity > 0 else {
+            return next(capacity)
         }
         system.read { [self] failure in
-            guard failure == nil else { return next(room) }
+            guard failure == nil else { return next(capacity) }
             route.status { [self] status in
                 guard let status, let change = status.move(to: wanted(status)) else {
-                    return next(room)
+                    return next(capacity)
                 }
-                carryOut(change, route) { next(change.adds ? room - 1 : room) }
+                perform(change, route) { next(change.adds ? capacity - 1 : capacity) }
             }
         }
     }
 
-    private func carryOut<Group: RoutedMachine>(
+    private func perform<Group: RoutedMachine>(
         _ change: ConfigurationChange,
         _ route: GroupRoute<Group>,
         _ next: @escaping @Sendable () -> Void

@@ -116,10 +116,10 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
             known.mapVersion = state.mapVersion
             return true
         }
-        if isNewer { look() }
+        if isNewer { reconcile() }
     }
 
-    private func look() { lane.submit { [self] in settle(system.machine.state) } }
+    private func reconcile() { lane.submit { [self] in settle(system.machine.state) } }
 
     private func settle(_ map: System.State) {
         for (route, placement) in zip(routes, map.shardMap) {
@@ -160,7 +160,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
         _ make: @escaping @Sendable () throws -> ReplicaHost<Machine>
     ) {
         state.withLock { _ = $0.busy.insert(shard) }
-        withRoom { [self] in
+        retryingWhileFull { [self] in
             let replica = try make()
             logger.info("replica added", metadata: ["shard": "\(shard)"])
             run(replica)
@@ -171,7 +171,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
 
     /// Runs a file operation on the manager's serial queue, and retries it while the disk is full.
     /// A full disk does not stop the node.
-    private func withRoom(_ job: @escaping @Sendable () throws -> Void) {
+    private func retryingWhileFull(_ job: @escaping @Sendable () throws -> Void) {
         lane.submit { [self] in
             do {
                 return try job()
@@ -182,7 +182,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
             }
             guard state.withLock({ !$0.isStopped }) else { return }
             system.eventLoop.scheduleTask(in: .milliseconds(Self.askMilliseconds)) { [self] in
-                withRoom(job)
+                retryingWhileFull(job)
             }
         }
     }
@@ -191,13 +191,13 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
 
     private func release(_ shard: ShardID, _ route: GroupRoute<Machine>) {
         state.withLock { _ = $0.busy.insert(shard) }
-        askMap(shard) { [self] mayGo in
+        readMap(shard) { [self] mayGo in
             guard mayGo, let replica = route.close() else { return settled(shard) }
             factory.dismiss(replica)
             replica.retire { [self] in
                 // The replica has stopped. Read the shard map again before deleting its data, in
                 // case the shard was assigned back to this node meanwhile.
-                askMap(shard) { [self] mayGo in
+                readMap(shard) { [self] mayGo in
                     mayGo ? remove(replica, shard) : takeBack(replica, shard, route)
                 }
             }
@@ -206,7 +206,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
 
     /// Reads the shard map linearizably and replies whether the replica may be removed. Retries
     /// until the read succeeds.
-    private func askMap(_ shard: ShardID, _ reply: @escaping @Sendable (Bool) -> Void) {
+    private func readMap(_ shard: ShardID, _ reply: @escaping @Sendable (Bool) -> Void) {
         system.read { [self] failure in
             guard failure != nil else {
                 let map = system.machine.state
@@ -214,7 +214,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
             }
             guard state.withLock({ !$0.isStopped }) else { return }
             system.eventLoop.scheduleTask(in: .milliseconds(Self.askMilliseconds)) { [self] in
-                askMap(shard, reply)
+                readMap(shard, reply)
             }
         }
     }
@@ -226,13 +226,13 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
         _ shard: ShardID,
         _ route: GroupRoute<Machine>
     ) {
-        withRoom { [self] in
+        retryingWhileFull { [self] in
             // Wait for the group's queued log writes, because one of them may install a snapshot
             // over the store.
             _ = try factory.recovery.found(replica.group)
             guard !factory.recovery.log.isFull else { throw StoreError.diskFull }
             behind(replica.storeLanes) { [self] in
-                withRoom { try replica.machine.file?.close() }
+                retryingWhileFull { try replica.machine.file?.close() }
                 open(shard, route) { [self] in
                     let count = system.machine.state.shardMap.count
                     return try factory.recovered(shard, of: count, founding: Configuration())
@@ -245,13 +245,13 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
     /// are no longer in use.
     private func remove(_ replica: ReplicaHost<Machine>, _ shard: ShardID) {
         let location = factory.location(of: shard)
-        withRoom { [self] in
+        retryingWhileFull { [self] in
             try left.begin(location)
             logger.info("replica removed", metadata: ["shard": "\(shard)"])
             let job = LogWriter.Job(remove: replica.group) { [self] in
                 behind(replica.storeLanes) { [self] in
-                    withRoom { try replica.machine.file?.close() }
-                    withRoom { [self] in
+                    retryingWhileFull { try replica.machine.file?.close() }
+                    retryingWhileFull { [self] in
                         try factory.removeStore(of: shard)
                         try left.finish(location)
                         settled(shard)
@@ -271,7 +271,7 @@ package final class ReplicaManager<Factory: ShardFactory, System: SystemGroupMac
     /// meanwhile.
     private func settled(_ shard: ShardID) {
         state.withLock { _ = $0.busy.remove(shard) }
-        look()
+        reconcile()
     }
 
     /// Stops opening and removing replicas, and waits for the work in progress.

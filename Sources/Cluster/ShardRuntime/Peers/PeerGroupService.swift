@@ -114,7 +114,7 @@ package final class PeerGroupService: Sendable {
     package func register(in router: inout RPCRouter) {
         unary(&router, PeerMethods.propose, \.hello, propose)
         unary(&router, PeerMethods.readIndex, \.hello, readIndex)
-        unary(&router, PeerMethods.look, \.hello, look)
+        unary(&router, PeerMethods.look, \.hello, probe)
         unary(&router, PeerMethods.read, \.hello, read)
         unary(&router, PeerMethods.announce, \.hello, announce)
         unary(&router, PeerMethods.led, \.hello, led)
@@ -150,13 +150,13 @@ package final class PeerGroupService: Sendable {
     }
 
     @Sendable
-    private func look(_ request: LookRequest, _ reply: MessageReply<LookResponse>) {
+    private func probe(_ request: LookRequest, _ reply: MessageReply<LookResponse>) {
         reply.complete(
             LookResponse.with {
                 $0.wallMs = SystemClock.wall().rawValue
                 $0.knowsCaller = system.state.hasTakenPart(NodeID(request.hello.from))
                 $0.hears = links.alive.map(\.rawValue)
-                $0.takesLeadership = !isLeaving.load(ordering: .relaxed) && !log.lacksRoom
+                $0.takesLeadership = !isLeaving.load(ordering: .relaxed) && !log.lacksSpace
             }
         )
     }
@@ -201,8 +201,8 @@ package final class PeerGroupService: Sendable {
     ) {
         if let shard = GroupID(rawValue: request.group).shard {
             let due = request.dueAt == 0 ? nil : Timestamp(rawValue: request.dueAt)
-            let news = ShardChange(due: due, needsDispatch: request.movesCases)
-            coordinator.withLock { $0 }?.receive(shard, news)
+            let change = ShardChange(due: due, needsDispatch: request.movesCases)
+            coordinator.withLock { $0 }?.receive(shard, change)
         }
         reply.complete(AnnounceResponse())
     }

@@ -150,7 +150,7 @@ package final class PeerLink: Sendable {
         )
         state.value.phase = .greeting(stream)
         stream.writer.write(PeerFrame.with { $0.hello = handshake.hello(to: peer) }.encodedBytes)
-        stream.messages.receive { [weak self] inbound in self?.hear(inbound, attempt) }
+        stream.messages.receive { [weak self] inbound in self?.receive(inbound, attempt) }
         eventLoop.scheduleTask(in: .milliseconds(PeerLimits.helloMillisecondsMax)) {
             [weak self] in
             guard let self, attempt == self.state.value.attempt,
@@ -162,9 +162,9 @@ package final class PeerLink: Sendable {
 
     /// Handles an event of the streaming call. An immediate refusal arrives on the calling thread,
     /// and all other events arrive on the event loop.
-    private func hear(_ inbound: RPCInbound, _ attempt: UInt64) {
+    private func receive(_ inbound: RPCInbound, _ attempt: UInt64) {
         guard eventLoop.inEventLoop else {
-            return eventLoop.execute { [self] in hear(inbound, attempt) }
+            return eventLoop.execute { [self] in receive(inbound, attempt) }
         }
         switch inbound {
         case .message(let bytes): greet(bytes, attempt)

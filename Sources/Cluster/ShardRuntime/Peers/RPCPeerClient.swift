@@ -88,17 +88,17 @@ package struct RPCPeerClient: PeerClient {
         }
     }
 
-    package func look(
+    package func probe(
         at node: NodeID,
         within time: TimeAmount,
-        reply: @escaping @Sendable (PeerLook?) -> Void
+        reply: @escaping @Sendable (PeerProbe?) -> Void
     ) {
         let request = LookRequest.with { $0.hello = links.handshake.hello(to: node) }
         let sentAt = SystemClock.monotonicMilliseconds()
         ask(node, PeerMethods.look, request, within: time) { result in
             guard case .success(let response) = result else { return reply(nil) }
             reply(
-                PeerLook(
+                PeerProbe(
                     wall: Timestamp(rawValue: response.wallMs),
                     sentAt: sentAt,
                     receivedAt: SystemClock.monotonicMilliseconds(),
@@ -111,7 +111,7 @@ package struct RPCPeerClient: PeerClient {
     }
 
     package func announce(
-        _ news: ShardChange,
+        _ change: ShardChange,
         of group: GroupID,
         to node: NodeID,
         within time: TimeAmount
@@ -119,8 +119,8 @@ package struct RPCPeerClient: PeerClient {
         let request = AnnounceRequest.with {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
-            $0.dueAt = news.due?.rawValue ?? 0
-            $0.movesCases = news.needsDispatch
+            $0.dueAt = change.due?.rawValue ?? 0
+            $0.movesCases = change.needsDispatch
         }
         ask(node, PeerMethods.announce, request, within: time) { _ in }
     }

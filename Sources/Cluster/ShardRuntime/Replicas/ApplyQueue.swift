@@ -19,13 +19,13 @@ package struct ApplyQueue<Ticket: Sendable> {
     /// The maximum number of log entries that may wait to be applied, or stay in an open
     /// transaction. Applying this many takes about 50 ms, which bounds the time per shard that a
     /// new leader needs to catch up.
-    static var patientEntriesMax: Int { 1_024 }
+    static var deferredEntriesMax: Int { 1_024 }
     /// The maximum total payload size of the log entries that wait to be applied. The same limit
     /// holds for the entries in an open transaction.
-    static var patientBytesMax: Int { 1 << 20 }
+    static var deferredBytesMax: Int { 1 << 20 }
     /// The maximum time for which applying an entry is deferred (one second). While a client
     /// watches the change feed, the limit is one tick instead.
-    static var patientTicksMax: Int { 40 }
+    static var deferredTicksMax: Int { 40 }
     /// A read that allows stale data causes deferred entries to be applied only if they have waited
     /// this many ticks (250 ms). With a lower value, frequent reads would prevent batching.
     static var staleTicksMax: Int { 10 }
@@ -50,7 +50,7 @@ package struct ApplyQueue<Ticket: Sendable> {
 
     /// Whether entries may be deferred for batching. If false, they are applied and committed
     /// immediately.
-    let isPatient: Bool
+    let mayDefer: Bool
     package private(set) var entries: [DeliveredEntry<Ticket>] = []
     private var bytes = 0
     package private(set) var open = Open()
@@ -82,8 +82,8 @@ package struct ApplyQueue<Ticket: Sendable> {
     /// The value is a quarter of that limit, to leave capacity for new requests.
     let ticketsMax: Int
 
-    package init(isPatient: Bool, inFlightMax: Int = .max) {
-        self.isPatient = isPatient
+    package init(mayDefer: Bool, inFlightMax: Int = .max) {
+        self.mayDefer = mayDefer
         ticketsMax = max(1, inFlightMax / 4)
     }
 
@@ -127,24 +127,24 @@ package struct ApplyQueue<Ticket: Sendable> {
 
     private func mustApply(_ isCommitWanted: Bool) -> Bool {
         guard let first = entries.first, let last = entries.last else { return false }
-        return !isPatient || leads || isCommitWanted || isDraining || hasChange
+        return !mayDefer || leads || isCommitWanted || isDraining || hasChange
             || first.entry.index <= awaited
-            || ticksWaiting >= Self.patientTicksMax
-            || entries.count >= Self.patientEntriesMax
-            || bytes >= Self.patientBytesMax
+            || ticksWaiting >= Self.deferredTicksMax
+            || entries.count >= Self.deferredEntriesMax
+            || bytes >= Self.deferredBytesMax
             || last.ticket != nil
     }
 
     /// Whether the open transaction must be committed now.
     func mustCommit(isCommitWanted: Bool) -> Bool {
         guard let first = open.entries.first else { return false }
-        return !isPatient || (!leads && !isDraining) || isCommitWanted || open.isUrgent
+        return !mayDefer || (!leads && !isDraining) || isCommitWanted || open.isUrgent
             // If the disk was full, commit now to find out whether it has space again.
             || isFull
             || (first.entry.index <= awaited && !isAwaitedDraining)
-            || open.ticks >= Self.patientTicksMax
-            || open.entries.count >= Self.patientEntriesMax
-            || open.bytes >= Self.patientBytesMax
+            || open.ticks >= Self.deferredTicksMax
+            || open.entries.count >= Self.deferredEntriesMax
+            || open.bytes >= Self.deferredBytesMax
             || open.tickets >= ticketsMax
     }
 

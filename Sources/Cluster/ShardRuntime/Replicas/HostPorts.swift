@@ -66,7 +66,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         self.node = node
         // Always apply the system group's entries immediately. Every node checks permissions
         // against its own replica of that group, so the replica must be current.
-        queue = Mutex(ApplyQueue(isPatient: group != .system, inFlightMax: inFlightMax))
+        queue = Mutex(ApplyQueue(mayDefer: group != .system, inFlightMax: inFlightMax))
         self.machine = machine
         log = environment.log
         lane = environment.storeLane
@@ -167,9 +167,9 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         }
         guard let batch else { return answerUnknown(queue.withLock { $0.takeAll() }) }
         do {
-            try carryOut(batch)
+            try applyBatch(batch)
         } catch StoreError.diskFull, StoreError.busy {
-            return waitForRoom(batch)
+            return waitForSpace(batch)
         } catch {
             answerUnknown(batch)
             return fail(error)
@@ -177,7 +177,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         do {
             try commitIfDue()
         } catch StoreError.diskFull, StoreError.busy {
-            return waitForRoom([])
+            return waitForSpace([])
         } catch {
             return fail(error)
         }
@@ -187,7 +187,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         if queue.withLock({ $0.taskEnded(isCommitWanted: isCommitWanted) }) { scheduleApply() }
     }
 
-    private func carryOut(_ batch: [DeliveredEntry<Ticket>]) throws {
+    private func applyBatch(_ batch: [DeliveredEntry<Ticket>]) throws {
         guard !batch.isEmpty else { return }
         let began = SystemClock.monotonicNanoseconds()
         let answers = try machine.apply(
@@ -238,7 +238,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     /// Schedules a retry after the transaction was rolled back because the disk is full or stalled.
     /// This replica should not lead until the retry succeeds.
-    private func waitForRoom(_ batch: [DeliveredEntry<Ticket>]) {
+    private func waitForSpace(_ batch: [DeliveredEntry<Ticket>]) {
         let isRetired = queue.withLock { queue in
             queue.putBack(batch)
             return queue.isRetired
@@ -258,7 +258,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
             return queue.isFull != isFull
         }
         guard hasChanged else { return }
-        if isFull { log.storeRanFull() } else { log.storeHasRoom() }
+        if isFull { log.storeRanFull() } else { log.storeHasSpace() }
     }
 
     /// Stops applying entries after a fatal error. Waiting callers get `.outcomeUnknown`, because

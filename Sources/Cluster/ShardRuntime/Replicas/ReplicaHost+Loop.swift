@@ -139,7 +139,7 @@ extension ReplicaHost {
             if isTick { age.ticked(at: now) }
             guard leads else { return }
             let isAlone = state.driver.membership.isSingleVoter
-            age.heard(state.driver.commitIndex, at: now, isSure: isAlone)
+            age.leaderCommitted(state.driver.commitIndex, at: now, isSure: isAlone)
         }
     }
 
@@ -151,7 +151,8 @@ extension ReplicaHost {
         let now = state.driver.currentLeadership
         let term = state.termAlone ?? now.term
         state.termAlone = term
-        let isAlone = heardAt.withLock { $0 == .min } && now.leader == nil && now.term == term
+        let isAlone =
+            leaderContactAt.withLock { $0 == .min } && now.leader == nil && now.term == term
         guard isAlone, !state.isResigning else {
             return state.ticksAlone = ReplicaTicker.electionTicks
         }
@@ -301,20 +302,20 @@ extension ReplicaHost {
         // transfer again immediately.
         if message.kind == .timeoutNow, state.isResigning { return }
         if message.kind == .append || message.kind == .heartbeat {
-            hear(message, state)
+            noteLeaderContact(message, state)
         }
         state.driver.receive(message)
     }
 
-    private func hear(_ message: Message, _ state: LoopState) {
+    private func noteLeaderContact(_ message: Message, _ state: LoopState) {
         let now = monotonic
-        heardAt.withLock { $0 = now }
+        leaderContactAt.withLock { $0 = now }
         // Ignore heartbeats from older terms, and from a leader that has not committed in its term
         // yet (index 0).
         guard message.kind == .heartbeat, message.index > .zero,
             message.term >= state.driver.currentLeadership.term
         else { return }
-        age.withLock { $0.heard(message.index, at: now) }
+        age.withLock { $0.leaderCommitted(message.index, at: now) }
     }
 
     private func receiveSnapshot(
@@ -323,7 +324,7 @@ extension ReplicaHost {
         _ state: inout LoopState
     ) {
         guard let id = message.snapshot?.id else { return reply(false) }
-        heardAt.withLock { $0 = monotonic }
+        leaderContactAt.withLock { $0 = monotonic }
         let isWanted = state.driver.receiveSnapshot(message)
         if !isWanted { ports.snapshots.discard(id) }
         // Report a successful transfer even if the snapshot was discarded. The leader learns which

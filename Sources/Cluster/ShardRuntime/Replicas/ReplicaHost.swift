@@ -179,7 +179,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// waiting.
     let uncoveredSince: Mutex<Int64?>
     /// The monotonic time of the last message from the leader, in milliseconds.
-    package let heardAt = Mutex(Int64.min)
+    package let leaderContactAt = Mutex(Int64.min)
     /// Tracks how stale a local read of this store may be.
     package let age: Mutex<Staleness>
     /// The membership to use if the store has never recorded a membership change.
@@ -358,9 +358,9 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// no such message has ever arrived.
     package var silentMilliseconds: Int64? {
         if leadership.isReady { return 0 }
-        let heard = heardAt.withLock { $0 }
-        guard heard != .min else { return nil }
-        return max(0, monotonic - heard)
+        let contactAt = leaderContactAt.withLock { $0 }
+        guard contactAt != .min else { return nil }
+        return max(0, monotonic - contactAt)
     }
 
     /// The maximum staleness of a local read, in milliseconds. More recent commits may be missing

@@ -55,7 +55,11 @@ package struct Staleness {
 
     /// Records the leader's commit index. Set `isSure` if no other node can have become leader in
     /// the meantime.
-    package mutating func heard(_ committed: LogIndex, at now: Int64, isSure: Bool = false) {
+    package mutating func leaderCommitted(
+        _ committed: LogIndex,
+        at now: Int64,
+        isSure: Bool = false
+    ) {
         guard isSure || (now >= doubtedUntil && !stoodStill(at: now)) else { return }
         if committed <= applied {
             // The store has applied this commit index. It is up to date, unless `marks` holds a

@@ -130,7 +130,7 @@ extension GroupRoute {
     ) {
         let rest = deadline - eventLoop.now
         guard rest > .zero else { return reply(.failure(.notLeader(leader: self.leader))) }
-        guard let node = leader ?? stranger() else {
+        guard let node = leader ?? otherVoter() else {
             return askLater(question, by: deadline, reply: reply)
         }
         // Limit each attempt, so that a stalled node leaves time to try another node.
@@ -138,7 +138,7 @@ extension GroupRoute {
         peers.read(question, group: group, at: node, within: time) { [self] result in
             switch result {
             case .failure(.notLeader(let hint)):
-                heard(hint == node ? nil : hint)
+                noteLeader(hint == node ? nil : hint)
                 askLater(question, by: deadline, reply: reply)
             case .failure, .success: reply(result)
             }

@@ -55,7 +55,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     private let guesses = Mutex(LeaderGuess())
     package let reads = Mutex(Reads())
     private let parked = Atomic(0)
-    private let sent = Mutex(SentTrips<Outcome>())
+    private let sent = Mutex(ForwardedProposals<Outcome>())
 
     /// Creates a route. `replica` is the local replica, or nil if this node has none at present.
     package init(
@@ -114,14 +114,14 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
 
     /// Picks another voter to contact when the leader is not known locally. Returns nil if there is
     /// no other voter.
-    func stranger() -> NodeID? {
+    func otherVoter() -> NodeID? {
         let others = voters().filter { $0 != node }
         return guesses.withLock { $0.next(of: others) }
     }
 
     /// Records the leader that another node reported. Nil means that the node named no leader or
     /// did not respond.
-    package func heard(_ leader: NodeID?) { guesses.withLock { $0.heard(leader) } }
+    package func noteLeader(_ leader: NodeID?) { guesses.withLock { $0.noteLeader(leader) } }
 
     /// Whether the local replica serves reads. It does so only if it is known to be a voter,
     /// because a learner may not have received the group's data yet.
@@ -144,7 +144,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         reply: @escaping @Sendable (Outcome) -> Void
     ) {
         begin(
-            Trip(
+            PendingProposal(
                 command: command,
                 deadline: eventLoop.now + (time ?? .milliseconds(Self.proposeMilliseconds)),
                 reply: reply
@@ -153,45 +153,46 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     }
 
     /// A command that is being routed and has definitely not been proposed yet.
-    private struct Trip: Sendable {
+    private struct PendingProposal: Sendable {
         let command: Machine.Command
         let deadline: NIODeadline
         let reply: @Sendable (Outcome) -> Void
     }
 
-    private func begin(_ trip: Trip) {
+    private func begin(_ proposal: PendingProposal) {
         guard asksItself, let local else {
-            guard let other = stranger() else { return park(trip) }
-            return send(trip, to: other, mayTurn: true)
+            guard let other = otherVoter() else { return park(proposal) }
+            return send(proposal, to: other, mayRedirect: true)
         }
-        local.propose(trip.command, by: trip.deadline) { [self] outcome in
+        local.propose(proposal.command, by: proposal.deadline) { [self] outcome in
             guard case .failure(.notLeader(let leader?)) = outcome, leader != node else {
-                return trip.reply(outcome)
+                return proposal.reply(outcome)
             }
-            send(trip, to: leader, mayTurn: true)
+            send(proposal, to: leader, mayRedirect: true)
         }
     }
 
-    private func send(_ trip: Trip, to leader: NodeID, mayTurn: Bool) {
-        let rest = trip.deadline - eventLoop.now
-        guard rest > .zero else { return trip.reply(.failure(.notLeader(leader: nil))) }
-        let bytes = Machine.encode(unstamped: trip.command)
-        let number = sent.withLock { $0.add(to: leader, trip.reply) }
+    private func send(_ proposal: PendingProposal, to leader: NodeID, mayRedirect: Bool) {
+        let rest = proposal.deadline - eventLoop.now
+        guard rest > .zero else { return proposal.reply(.failure(.notLeader(leader: nil))) }
+        let bytes = Machine.encode(unstamped: proposal.command)
+        let number = sent.withLock { $0.add(to: leader, proposal.reply) }
         peers.propose(bytes, group: group, at: leader, within: rest) { [self] result in
             // Ignore the response if the caller already got a reply. That happens when
             // `giveUpOthers` abandons the command after a leader change.
             guard sent.withLock({ $0.take(number) }) != nil else { return }
             switch result {
             case .success(let answer):
-                heard(leader)
-                arrive(answer, trip.reply)
-            case .failure(.notLeader(let hint?)) where mayTurn && hint != leader && hint != node:
-                heard(hint)
-                send(trip, to: hint, mayTurn: false)
+                noteLeader(leader)
+                arrive(answer, proposal.reply)
+            case .failure(.notLeader(let hint?))
+            where mayRedirect && hint != leader && hint != node:
+                noteLeader(hint)
+                send(proposal, to: hint, mayRedirect: false)
             case .failure(.notLeader):
-                heard(nil)
-                park(trip)
-            case .failure(let failure): trip.reply(.failure(failure))
+                noteLeader(nil)
+                park(proposal)
+            case .failure(let failure): proposal.reply(.failure(failure))
             }
         }
     }
@@ -213,17 +214,17 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     /// Retries a command after a short delay, if its deadline allows. Called when no leader is
     /// reachable and the command was definitely not proposed. The caller then sees a leader
     /// election as a delay instead of an error.
-    private func park(_ trip: Trip) {
-        guard trip.deadline - eventLoop.now > .milliseconds(Self.parkMilliseconds) else {
-            return trip.reply(.failure(.notLeader(leader: nil)))
+    private func park(_ proposal: PendingProposal) {
+        guard proposal.deadline - eventLoop.now > .milliseconds(Self.parkMilliseconds) else {
+            return proposal.reply(.failure(.notLeader(leader: nil)))
         }
         guard parked.add(1, ordering: .relaxed).oldValue < Self.parkedMax else {
             parked.subtract(1, ordering: .relaxed)
-            return trip.reply(.failure(.notLeader(leader: nil)))
+            return proposal.reply(.failure(.notLeader(leader: nil)))
         }
         eventLoop.scheduleTask(in: .milliseconds(Self.parkMilliseconds)) { [self] in
             parked.subtract(1, ordering: .relaxed)
-            begin(trip)
+            begin(proposal)
         }
     }
 
@@ -244,26 +245,26 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
 
 /// Tracks forwarded commands that have no response yet. Its size is bounded by the number of
 /// commands that callers have in flight.
-private struct SentTrips<Outcome: Sendable>: Sendable {
+private struct ForwardedProposals<Outcome: Sendable>: Sendable {
     typealias Reply = @Sendable (Outcome) -> Void
 
-    private var trips: [UInt64: (leader: NodeID, reply: Reply)] = [:]
+    private var proposals: [UInt64: (leader: NodeID, reply: Reply)] = [:]
     private var last: UInt64 = 0
 
     mutating func add(to leader: NodeID, _ reply: @escaping Reply) -> UInt64 {
         last += 1
-        trips[last] = (leader, reply)
+        proposals[last] = (leader, reply)
         return last
     }
 
     /// Removes a command and returns its reply callback. The caller is then responsible for
     /// replying. Returns nil if the command was already removed.
-    mutating func take(_ number: UInt64) -> Reply? { trips.removeValue(forKey: number)?.reply }
+    mutating func take(_ number: UInt64) -> Reply? { proposals.removeValue(forKey: number)?.reply }
 
     /// Returns the IDs that `add` gave to the commands sent to nodes other than `leader`, oldest
     /// first.
     func numbers(besides leader: NodeID) -> [UInt64] {
-        trips.filter { $0.value.leader != leader }.keys.sorted()
+        proposals.filter { $0.value.leader != leader }.keys.sorted()
     }
 }
 
@@ -281,7 +282,7 @@ private struct LeaderGuess {
         return others[turn % others.count]
     }
 
-    mutating func heard(_ leader: NodeID?) { self.leader = leader }
+    mutating func noteLeader(_ leader: NodeID?) { self.leader = leader }
 }
 
 extension GroupRoute where Machine: SystemGroupMachine {

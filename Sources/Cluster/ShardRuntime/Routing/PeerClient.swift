@@ -39,14 +39,19 @@ package protocol PeerClient: Sendable {
     )
 
     /// Probes another node's status. Replies with nil if the node does not respond.
-    func look(
+    func probe(
         at node: NodeID,
         within time: TimeAmount,
-        reply: @escaping @Sendable (PeerLook?) -> Void
+        reply: @escaping @Sendable (PeerProbe?) -> Void
     )
 
     /// Notifies another node of changes in a shard, without waiting for a response.
-    func announce(_ news: ShardChange, of group: GroupID, to node: NodeID, within time: TimeAmount)
+    func announce(
+        _ change: ShardChange,
+        of group: GroupID,
+        to node: NodeID,
+        within time: TimeAmount
+    )
 }
 
 /// The result of a command that this node forwarded to the leader.
@@ -59,7 +64,7 @@ package struct RemoteAnswer: Sendable, Equatable {
 }
 
 /// A peer's response to a status probe.
-package struct PeerLook: Sendable {
+package struct PeerProbe: Sendable {
     /// The peer's wall-clock time.
     package let wall: Timestamp
     /// When the probe was sent and when the response arrived, in milliseconds on this node's
@@ -124,16 +129,16 @@ extension NoPeers: PeerClient {
         reply(.failure(.notLeader(leader: nil)))
     }
 
-    package func look(
+    package func probe(
         at node: NodeID,
         within time: TimeAmount,
-        reply: @escaping @Sendable (PeerLook?) -> Void
+        reply: @escaping @Sendable (PeerProbe?) -> Void
     ) {
         reply(nil)
     }
 
     package func announce(
-        _ news: ShardChange,
+        _ change: ShardChange,
         of group: GroupID,
         to node: NodeID,
         within time: TimeAmount

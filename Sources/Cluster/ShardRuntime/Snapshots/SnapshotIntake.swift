@@ -21,12 +21,12 @@ package final class SnapshotIntake: Sendable {
 
     /// Handles a `Snapshot` call.
     package func take(_ call: StreamCall, check: @escaping Check) {
-        let hasRoom = running.withLock { running in
+        let hasCapacity = running.withLock { running in
             guard running < PeerLimits.snapshotsMax else { return false }
             running += 1
             return true
         }
-        guard hasRoom else {
+        guard hasCapacity else {
             return call.writer.finish(RPCStatus(.resourceExhausted, "others are coming in"))
         }
         let task = Task { [self] in

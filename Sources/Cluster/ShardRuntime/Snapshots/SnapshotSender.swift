@@ -47,12 +47,12 @@ package final class SnapshotSender: Sendable {
         progressed: @escaping @Sendable () -> Void,
         reply: @escaping @Sendable (RPCStatus?) -> Void
     ) {
-        let hasRoom = state.withLock { state in
+        let hasCapacity = state.withLock { state in
             guard !state.isStopped, state.running < PeerLimits.snapshotsMax else { return false }
             state.running += 1
             return true
         }
-        guard hasRoom else {
+        guard hasCapacity else {
             return reply(RPCStatus(.resourceExhausted, "others are being sent"))
         }
         let id = state.withLock { state in

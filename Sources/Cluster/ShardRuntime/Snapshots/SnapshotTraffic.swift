@@ -45,8 +45,8 @@ package final class SnapshotTraffic: Sendable {
                 return state.copies
             }
             do {
-                let place = try file.installer.outgoing(number)
-                reply(try copy(file, to: place))
+                let destination = try file.installer.outgoing(number)
+                reply(try copy(file, to: destination))
             } catch {
                 onFailure(error)
                 reply(nil)
@@ -57,20 +57,20 @@ package final class SnapshotTraffic: Sendable {
 
     private func copy(
         _ file: any MachineFile,
-        to place: StoreLocation
+        to destination: StoreLocation
     ) throws -> SnapshotInfo? {
         do {
-            let info = try file.copy(to: place)
+            let info = try file.copy(to: destination)
             let id = SnapshotID(index: info.index, term: info.term)
             let isFirst = state.withLock { state in
                 guard state.outgoing[id] == nil else { return false }
-                state.outgoing[id] = place
+                state.outgoing[id] = destination
                 return true
             }
-            if !isFirst { try file.installer.removeOutgoing(place) }
+            if !isFirst { try file.installer.removeOutgoing(destination) }
             return info
         } catch StoreError.diskFull, StoreError.busy, StoreError.readerTooOld {
-            try file.installer.removeOutgoing(place)
+            try file.installer.removeOutgoing(destination)
             return nil
         }
     }
@@ -80,10 +80,11 @@ package final class SnapshotTraffic: Sendable {
 
     /// Deletes an outgoing snapshot.
     package func drop(_ id: SnapshotID) {
-        guard let file, let place = state.withLock({ $0.outgoing.removeValue(forKey: id) }) else {
+        guard let file, let destination = state.withLock({ $0.outgoing.removeValue(forKey: id) })
+        else {
             return
         }
-        perform { try file.installer.removeOutgoing(place) }
+        perform { try file.installer.removeOutgoing(destination) }
     }
 
     // MARK: From others

@@ -211,8 +211,8 @@ extension HTTP2Stream {
         if queued > limits.smallMessageBytes, let memory = limits.memory {
             // An unauthenticated connection must leave half of the memory budget free for
             // authenticated ones.
-            let reserve = connection.isStranger ? memory.bytesMax / 2 : 0
-            guard memory.hasRoom(for: bytes.count + reserve) else {
+            let reserve = connection.isAnonymous ? memory.bytesMax / 2 : 0
+            guard memory.hasCapacity(for: bytes.count + reserve) else {
                 throw .outboundQueueFull(limitBytes: memory.bytesMax)
             }
         }
@@ -293,7 +293,7 @@ extension HTTP2Stream {
         guard let limits = connection?.limits, heldBytes > limits.smallMessageBytes else {
             return false
         }
-        return limits.memory?.hasRoom(for: 0) == false
+        return limits.memory?.hasCapacity(for: 0) == false
     }
 
     /// Returns flow-control credit to the peer for bytes received on this stream.

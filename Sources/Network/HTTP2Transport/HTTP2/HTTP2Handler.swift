@@ -76,7 +76,7 @@ package final class HTTP2Handler: ChannelInboundHandler {
     var hasReceivedGoAway = false
     /// True while the connection is unauthenticated. Such connections may use only half of the
     /// shared memory budget.
-    package var isStranger = false
+    package var isAnonymous = false
 
     private var context: ChannelHandlerContext?
     private var peer: PeerIdentity?

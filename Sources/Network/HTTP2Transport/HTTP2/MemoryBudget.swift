@@ -13,7 +13,7 @@ package final class MemoryBudget: Sendable {
     package init(bytesMax: Int) { self.bytesMax = bytesMax }
 
     /// Whether `count` more bytes are within the budget.
-    package func hasRoom(for count: Int) -> Bool {
+    package func hasCapacity(for count: Int) -> Bool {
         heldBytes.load(ordering: .relaxed) + count <= bytesMax
     }
 

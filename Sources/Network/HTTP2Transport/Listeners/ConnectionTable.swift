@@ -13,7 +13,7 @@ package final class ConnectionTable: Sendable {
     /// The class of caller on a connection, as far as it is known.
     package enum Caller: Int, CaseIterable, Sendable {
         /// The caller has not sent a request with a valid token yet.
-        case stranger
+        case anonymous
         case customer
         /// Agents, supervisors and programs of the support centre. On node-to-node connections, a
         /// cluster member.
@@ -36,7 +36,7 @@ package final class ConnectionTable: Sendable {
     /// closing.
     package let descriptorsMax: Int
     /// The maximum number of connections, excluding connections that are closing.
-    package let placesMax: Int
+    package let connectionsMax: Int
     private let idleTimeouts: IdleTimeouts
     private let onCut: @Sendable (_ reason: String, _ address: String) -> Void
     private let state = Mutex(State())
@@ -52,9 +52,9 @@ package final class ConnectionTable: Sendable {
         idleTimeouts: IdleTimeouts = IdleTimeouts(anonymous: .seconds(60), known: nil),
         onCut: @escaping @Sendable (_ reason: String, _ address: String) -> Void = { _, _ in }
     ) {
-        precondition(descriptorsMax >= 4, "a listener needs some places")
+        precondition(descriptorsMax >= 4, "a listener needs some descriptors")
         self.descriptorsMax = descriptorsMax
-        placesMax = descriptorsMax - max(1, descriptorsMax / 8)
+        connectionsMax = descriptorsMax - max(1, descriptorsMax / 8)
         self.idleTimeouts = idleTimeouts
         self.onCut = onCut
     }
@@ -68,7 +68,7 @@ package final class ConnectionTable: Sendable {
     func admit(_ channel: any Channel) {
         let now = NIODeadline.now()
         let victim = state.withLock { state in
-            let victim = state.count >= placesMax ? state.takeVictim(of: placesMax) : nil
+            let victim = state.count >= connectionsMax ? state.takeVictim(of: connectionsMax) : nil
             state.add(channel, now)
             return victim
         }
@@ -99,7 +99,7 @@ package final class ConnectionTable: Sendable {
     /// Evicts one connection to free a descriptor. Called when the process or the system has run
     /// out of descriptors.
     func giveWay() {
-        let victim = state.withLock { $0.takeVictim(of: placesMax) }
+        let victim = state.withLock { $0.takeVictim(of: connectionsMax) }
         if let victim { cut(victim, "out of file descriptors") }
     }
 
@@ -107,7 +107,7 @@ package final class ConnectionTable: Sendable {
     func sweep(now: NIODeadline) {
         let due = state.withLock { state in
             Caller.allCases.flatMap { caller in
-                let time = caller == .stranger ? idleTimeouts.anonymous : idleTimeouts.known
+                let time = caller == .anonymous ? idleTimeouts.anonymous : idleTimeouts.known
                 return time.map { state.takeSilent(caller, since: now - $0) } ?? []
             }
         }
@@ -120,10 +120,10 @@ package final class ConnectionTable: Sendable {
         onCut(reason, address)
     }
 
-    // MARK: For those who serve a connection. Any thread; a connection that has been given up is ignored.
+    // MARK: For handlers, on any thread. An evicted connection is ignored.
 
     /// Resets the connection's idle time because a request has begun.
-    package func heard(_ channel: any Channel) { change(channel) { _ in } }
+    package func touch(_ channel: any Channel) { change(channel) { _ in } }
 
     /// Records that a request on this connection authenticated as `caller`. If several callers
     /// share the connection, the most privileged class is kept.
@@ -137,14 +137,14 @@ package final class ConnectionTable: Sendable {
     /// Marks whether the server is processing a fully received request on this connection. A marked
     /// connection has no idle timeout, and unmarked ones are evicted first. Never set the mark
     /// while waiting for the client, or a slow client could keep the connection open forever.
-    package func keepsPlace(_ channel: any Channel, _ keepsPlace: Bool) {
-        change(channel) { $0.keepsPlace = keepsPlace }
+    package func setBusy(_ channel: any Channel, _ isBusy: Bool) {
+        change(channel) { $0.isBusy = isBusy }
     }
 
-    /// Returns the kind of caller on the connection, such as customer or staff. Returns `.stranger`
+    /// Returns the kind of caller on the connection, such as customer or staff. Returns `.anonymous`
     /// if the caller is not known.
     package func caller(_ channel: any Channel) -> Caller {
-        state.withLock { $0.entries[ObjectIdentifier(channel)]?.caller } ?? .stranger
+        state.withLock { $0.entries[ObjectIdentifier(channel)]?.caller } ?? .anonymous
     }
 
     package func closeAll() {
@@ -167,13 +167,13 @@ package final class ConnectionTable: Sendable {
 extension ConnectionTable {
     private struct Entry {
         let channel: any Channel
-        var caller = Caller.stranger
-        var keepsPlace = false
+        var caller = Caller.anonymous
+        var isBusy = false
         /// The sequence number of this connection's newest record (`Mark`) in the LRU queues. Its
         /// older records are ignored.
         var stamp: UInt64 = 0
 
-        var line: Int { caller.rawValue * 2 + (keepsPlace ? 1 : 0) }
+        var line: Int { caller.rawValue * 2 + (isBusy ? 1 : 0) }
     }
 
     private struct Mark {
@@ -190,7 +190,7 @@ extension ConnectionTable {
         var first = 0
     }
 
-    /// Invariants: `lines` has one LRU queue for each combination of `Caller` and `keepsPlace`.
+    /// Invariants: `lines` has one LRU queue for each combination of `Caller` and `isBusy`.
     /// Each connection has exactly one valid activity record (`Mark`), in the queue that matches
     /// it. `counts` holds the number of connections per `Caller`.
     private struct State {
@@ -254,21 +254,21 @@ extension ConnectionTable {
             return channel
         }
 
-        /// Removes and returns a connection to evict. `places` is the connection limit.
+        /// Removes and returns a connection to evict. `limit` is the connection limit.
         ///
         /// Picks an unauthenticated connection if those use at least a quarter of the limit.
         /// Otherwise picks a customer's connection if customers use more than a quarter, or else a
         /// staff connection.
-        mutating func takeVictim(of places: Int) -> (any Channel)? {
-            let share = places / 4
+        mutating func takeVictim(of limit: Int) -> (any Channel)? {
+            let share = limit / 4
             let (anonymous, customers) = (counts[0], counts[1])
             let order: [Caller] =
                 if anonymous > 0, anonymous >= share {
-                    [.stranger, .customer, .staff]
+                    [.anonymous, .customer, .staff]
                 } else if customers > share {
-                    [.customer, .staff, .stranger]
+                    [.customer, .staff, .anonymous]
                 } else {
-                    [.staff, .customer, .stranger]
+                    [.staff, .customer, .anonymous]
                 }
             for caller in order {
                 for line in [caller.rawValue * 2, caller.rawValue * 2 + 1] {

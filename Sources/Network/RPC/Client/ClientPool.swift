@@ -10,13 +10,13 @@ final class ClientPool: Sendable {
 
     private typealias State = PoolState<ClientCall, ClientLink>
 
-    private struct Place: Sendable {
+    private struct Endpoint: Sendable {
         let target: RPCTarget
         let eventLoop: any EventLoop
     }
 
     private let configuration: RPCClient.Configuration
-    private let places: [Place]
+    private let endpoints: [Endpoint]
     private let state: Mutex<State>
     /// All open connections, including those that no longer accept calls.
     private let open = Mutex(OpenConnections())
@@ -29,14 +29,14 @@ final class ClientPool: Sendable {
     init(configuration: RPCClient.Configuration, group: any EventLoopGroup) {
         precondition(!configuration.targets.isEmpty, "a client needs a target")
         self.configuration = configuration
-        places = configuration.targets.flatMap { target in
+        endpoints = configuration.targets.flatMap { target in
             (0..<max(1, configuration.connectionsPerTarget)).map { _ in
-                Place(target: target, eventLoop: group.next())
+                Endpoint(target: target, eventLoop: group.next())
             }
         }
         state = Mutex(
             State(
-                slotCount: places.count,
+                slotCount: endpoints.count,
                 pendingCallsMax: configuration.rpc.pendingCallsMax,
                 backoffMin: configuration.backoffMin,
                 backoffMax: configuration.backoffMax
@@ -82,7 +82,7 @@ final class ClientPool: Sendable {
         for (call, status) in effects.failures { call.fail(status) }
         for call in effects.expirations { call.expire() }
         if effects.armsTimer {
-            places[0].eventLoop.scheduleTask(in: Self.sweepInterval) { self.sweep() }
+            endpoints[0].eventLoop.scheduleTask(in: Self.sweepInterval) { self.sweep() }
         }
     }
 
@@ -91,22 +91,22 @@ final class ClientPool: Sendable {
     }
 
     private func connect(_ slot: Int) {
-        let place = places[slot]
+        let endpoint = endpoints[slot]
         let isEncrypted = configuration.tls != nil
         let limits = configuration.rpc
         let future = HTTP2Bootstrap.connect(
-            host: place.target.host,
-            port: place.target.port,
+            host: endpoint.target.host,
+            port: endpoint.target.port,
             tls: configuration.tls,
-            serverName: place.target.serverName,
+            serverName: endpoint.target.serverName,
             limits: configuration.http2,
             connectTime: configuration.connectTime,
-            eventLoop: place.eventLoop
+            eventLoop: endpoint.eventLoop
         ) { eventLoop in
             ClientConnection(
                 pool: self,
                 slot: slot,
-                authority: place.target.description,
+                authority: endpoint.target.description,
                 isEncrypted: isEncrypted,
                 limits: limits,
                 eventLoop: eventLoop

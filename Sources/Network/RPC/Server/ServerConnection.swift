@@ -14,8 +14,8 @@ final class ServerConnection: HTTP2ConnectionDelegate {
     private let isEncrypted: Bool
     private let handle: HandlerBox
     private var id: Int?
-    private var caller = ConnectionTable.Caller.stranger
-    private var lastHeard: NIODeadline
+    private var caller = ConnectionTable.Caller.anonymous
+    private var lastActivity: NIODeadline
 
     init(
         router: RPCRouter,
@@ -33,7 +33,7 @@ final class ServerConnection: HTTP2ConnectionDelegate {
         self.registry = registry
         self.connections = connections
         self.eventLoop = eventLoop
-        lastHeard = eventLoop.now
+        lastActivity = eventLoop.now
         let handle = HandlerBox()
         self.handle = handle
         batcher = LoopBatcher(eventLoop: eventLoop) { jobs in handle.run(jobs) }
@@ -48,7 +48,7 @@ final class ServerConnection: HTTP2ConnectionDelegate {
             return
         }
         caller = known
-        handle.handler?.isStranger = false
+        handle.handler?.isAnonymous = false
         connections.isKnown(channel, as: known)
     }
 
@@ -61,7 +61,7 @@ final class ServerConnection: HTTP2ConnectionDelegate {
         handle.handler = connection
         if handle.isDraining { connection.drain() }
         guard router.hasGate else { return callerIsKnown(as: .staff) }
-        connection.isStranger = true
+        connection.isAnonymous = true
     }
 
     func connectionStarted(_ connection: HTTP2Handler, peer identity: PeerIdentity?) {
@@ -78,9 +78,9 @@ final class ServerConnection: HTTP2ConnectionDelegate {
     ) -> any HTTP2StreamDelegate {
         // Report activity at most once per second. That is precise enough to find the longest-idle
         // connection.
-        if let channel = connection.channel, eventLoop.now - lastHeard > .seconds(1) {
-            lastHeard = eventLoop.now
-            connections.heard(channel)
+        if let channel = connection.channel, eventLoop.now - lastActivity > .seconds(1) {
+            lastActivity = eventLoop.now
+            connections.touch(channel)
         }
         return ServerStream(server: self)
     }

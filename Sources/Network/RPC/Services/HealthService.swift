@@ -15,7 +15,7 @@ package final class HealthService: Sendable {
     private struct Watcher {
         let service: String
         let call: ServerStreamCall
-        var told: Status?
+        var sent: Status?
         var isBehind = false
     }
 
@@ -33,7 +33,7 @@ package final class HealthService: Sendable {
     /// Sets whether a service accepts calls. The empty name means the whole server.
     package func set(_ service: String, serving: Bool) {
         state.withLock { $0.statuses[service] = serving }
-        tellWatchers()
+        notifyWatchers()
     }
 
     /// Marks all services as not serving and ends all watches. Call this before draining the
@@ -98,7 +98,7 @@ package final class HealthService: Sendable {
             return call.writer.finish(RPCStatus(.resourceExhausted, "too many watchers"))
         }
         call.context.onCancel { [weak self] in self?.remove(id) }
-        tellWatchers()
+        notifyWatchers()
     }
 
     private func remove(_ id: Int) {
@@ -108,7 +108,7 @@ package final class HealthService: Sendable {
 
     /// Sends status changes to the watchers. A lagging watcher gets the current status when it
     /// catches up.
-    private func tellWatchers() {
+    private func notifyWatchers() {
         let due = state.withLock { state -> [(id: Int, call: ServerStreamCall, status: Status)] in
             var due: [(id: Int, call: ServerStreamCall, status: Status)] = []
             for id in state.watchers.keys.sorted() {
@@ -119,8 +119,8 @@ package final class HealthService: Sendable {
                     case .some(false): .notServing
                     case .none: .serviceUnknown
                     }
-                guard watcher.told != status else { continue }
-                watcher.told = status
+                guard watcher.sent != status else { continue }
+                watcher.sent = status
                 watcher.isBehind = true
                 state.watchers[id] = watcher
                 due.append((id, watcher.call, status))
@@ -138,6 +138,6 @@ package final class HealthService: Sendable {
             state.watchers[id]?.isBehind = false
             return state.watchers[id] != nil
         }
-        if isThere { tellWatchers() }
+        if isThere { notifyWatchers() }
     }
 }

@@ -68,7 +68,7 @@ extension MetricSources {
         page.gauge(
             "casecluster_log_full",
             "1 while the disk has no room for the log or a store and writes are refused; else 0.",
-            log.lacksRoom ? 1 : 0
+            log.lacksSpace ? 1 : 0
         )
         let groups = Series(all, by: "group") { [$0.label] }
         page.gauge("casecluster_store_bytes", "Bytes of a group's SQLite file.", groups) {

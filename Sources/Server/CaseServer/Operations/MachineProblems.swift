@@ -12,7 +12,7 @@ extension NodeAssembly {
     }
 
     private var diskProblem: String? {
-        if log.lacksRoom { return "it is full or hangs, so this node saves nothing" }
+        if log.lacksSpace { return "it is full or hangs, so this node saves nothing" }
         var disk = statvfs()
         guard statvfs(directory.path, &disk) == 0 else {
             return "its free space can't be read: \(String(cString: strerror(errno)))"

@@ -188,7 +188,7 @@ final class PeerNetwork: Sendable {
             var answers = 0
             for peer in links.peers {
                 let knows = await withCheckedContinuation { continuation in
-                    calls.look(at: peer, within: time) { look in
+                    calls.probe(at: peer, within: time) { look in
                         continuation.resume(returning: look?.knowsCaller)
                     }
                 }

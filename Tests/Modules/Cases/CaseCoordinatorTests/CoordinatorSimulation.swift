@@ -13,10 +13,10 @@ import Testing
 /// coordinator keeps running for a while, as it would after a stall.
 struct CoordinatorSimulation {
     static let tickMilliseconds: Int64 = 100
-    private static let tellTicksMax = PlannerLimits.tellMillisecondsMax / tickMilliseconds
+    private static let tellTicksMax = PlannerLimits.sendMillisecondsMax / tickMilliseconds
 
     private enum Delivery {
-        case tell(ShardID, ShardCommand, AttemptID)
+        case send(ShardID, ShardCommand, AttemptID)
         case propose(SystemCommand, AttemptID)
         case event(CoordinatorEvent)
         case read(ShardID, DispatchPlace, AttemptID)
@@ -206,7 +206,7 @@ struct CoordinatorSimulation {
             step(.tick(now: now, state: cluster.state, zone: zone), at: term)
         }
         let sweeps = deliveries.count {
-            if case .tell(_, .sweep, _) = $0.delivery { true } else { false }
+            if case .send(_, .sweep, _) = $0.delivery { true } else { false }
         }
         outMax = max(outMax, sweeps)
     }
@@ -226,7 +226,7 @@ struct CoordinatorSimulation {
             // Delay this message. Shard commands expire, so delay them by only `tellTicksMax`.
             // Other messages can be delayed much longer.
             switch delivery {
-            case .tell: ticks = Self.tellTicksMax
+            case .send: ticks = Self.tellTicksMax
             // Deliver the agent's request to take the case long after its reservation has expired.
             case .take: ticks = 70
             default: ticks = 40
@@ -239,11 +239,11 @@ struct CoordinatorSimulation {
         guard let position = coordinators.firstIndex(where: { $0.term == term }) else { return }
         for effect in coordinators[position].value.step(event) {
             switch effect {
-            case .tell(let shard, let command, let attemptID):
+            case .send(let shard, let command, let attemptID):
                 if case .offer(_, let id, let agent, _, _) = command {
                     offers.append((id, agent.id))
                 }
-                if !(isFaulty && chance(10)) { deliver(.tell(shard, command, attemptID), to: term) }
+                if !(isFaulty && chance(10)) { deliver(.send(shard, command, attemptID), to: term) }
             case .propose(let command, let attemptID):
                 if !(isFaulty && chance(10)) { deliver(.propose(command, attemptID), to: term) }
             case .read(let shard, let place, let attemptID):
@@ -259,7 +259,7 @@ struct CoordinatorSimulation {
         switch delivery {
         case .event(let event):
             step(event, at: term)
-        case .tell(let shard, let command, let attemptID):
+        case .send(let shard, let command, let attemptID):
             var answer = ShardAnswer.failed
             if !(isFaulty && chance(5)) { answer = ShardAnswer(apply(command, in: shard)) }
             if !(isFaulty && chance(10)) {

@@ -97,7 +97,7 @@ import Testing
             let now = Timestamp(rawValue: 1_000 + tick * 100)
             var effects = sweeps.tick(now: now, &attempts)
             while let effect = effects.popLast() {
-                guard case .tell(_, .sweep(_, let asOf, _), let attemptID) = effect else {
+                guard case .send(_, .sweep(_, let asOf, _), let attemptID) = effect else {
                     continue
                 }
                 asked += 1
@@ -208,7 +208,7 @@ import Testing
         let effects = coordinator.step(tick)
         // The coordinator sends two commands to each shard: `sweep` and `endReservations`.
         #expect(effects.count == 8)
-        guard case .tell(_, _, let attemptID)? = effects.first else {
+        guard case .send(_, _, let attemptID)? = effects.first else {
             Issue.record("\(effects)")
             return
         }
@@ -221,12 +221,12 @@ import Testing
         let cluster = TestCluster.founded(shards: 1)
         var coordinator = Coordinator(epoch: cluster.epoch, shardCount: 1)
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
-        guard case .tell(_, _, let first)? = coordinator.step(tick).first else {
+        guard case .send(_, _, let first)? = coordinator.step(tick).first else {
             Issue.record("no sweep")
             return
         }
         for _ in 0..<PlannerLimits.timeoutTicks { #expect(coordinator.step(tick) == []) }
-        guard case .tell(_, _, let second)? = coordinator.step(tick).first else {
+        guard case .send(_, _, let second)? = coordinator.step(tick).first else {
             Issue.record("no second try")
             return
         }
@@ -248,8 +248,8 @@ import Testing
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
         var first = Coordinator(epoch: Epoch(incarnation: 1, term: Term(1)), shardCount: 1)
         var second = Coordinator(epoch: Epoch(incarnation: 1, term: Term(3)), shardCount: 1)
-        guard case .tell(_, _, let asked)? = first.step(tick).first,
-            case .tell(_, _, let asks)? = second.step(tick).first
+        guard case .send(_, _, let asked)? = first.step(tick).first,
+            case .send(_, _, let asks)? = second.step(tick).first
         else {
             Issue.record("no sweep")
             return
@@ -274,7 +274,7 @@ import Testing
         _ effects: [CoordinatorEffect]
     ) -> [(command: ShardCommand, attemptID: AttemptID)] {
         effects.compactMap { effect in
-            guard case .tell(_, let command, let attemptID) = effect else { return nil }
+            guard case .send(_, let command, let attemptID) = effect else { return nil }
             if case .sweep = command { return nil }
             if case .endReservations = command { return nil }
             return (command, attemptID)

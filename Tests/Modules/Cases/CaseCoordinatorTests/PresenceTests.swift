@@ -32,11 +32,11 @@ import Testing
             let end = now + .seconds(seconds)
             while now < end {
                 now = min(end, now + times.report)
-                for node in logs.indices where !isDown.contains(node) { tell(node) }
+                for node in logs.indices where !isDown.contains(node) { send(node) }
             }
         }
 
-        mutating func tell(_ node: Int) { hear(logs[node].report(at: now), node, isWhole: true) }
+        mutating func send(_ node: Int) { hear(logs[node].report(at: now), node, isWhole: true) }
 
         private mutating func hear(_ people: [PresenceSign], _ node: Int, isWhole: Bool) {
             let report = PresenceReport(
@@ -45,7 +45,7 @@ import Testing
                 age: now - beganAt[node],
                 people: people
             )
-            book.hear(report, at: now)
+            book.receive(report, at: now)
         }
 
         /// Restarts a node, which loses its presence log.
@@ -204,7 +204,7 @@ import Testing
             case 0..<4 where !centre.isDown.contains(node):
                 let person = people[Int.random(in: 0..<2, using: &random)]
                 centre.act(person, at: node)
-                centre.tell(node)
+                centre.send(node)
                 lastAct[person] = centre.now
             case 4: centre.isDown.insert(node)
             case 5..<8 where centre.isDown.contains(node):

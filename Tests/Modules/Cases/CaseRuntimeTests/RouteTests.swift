@@ -66,10 +66,10 @@ private struct SilentPeers: PeerClient {
     let peers: [NodeID] = []
     let alive: [NodeID] = []
 
-    func look(
+    func probe(
         at node: NodeID,
         within time: TimeAmount,
-        reply: @escaping @Sendable (PeerLook?) -> Void
+        reply: @escaping @Sendable (PeerProbe?) -> Void
     ) {}
 
     func announce(

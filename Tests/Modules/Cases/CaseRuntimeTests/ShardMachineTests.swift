@@ -19,7 +19,7 @@ import Testing
     private final class Listener: ShardListener {
         let due = Mutex<[Timestamp]>([])
 
-        func coordinatorNews(_ shard: ShardID, _ news: ShardChange) {
+        func notifyCoordinator(_ shard: ShardID, _ news: ShardChange) {
             if let due = news.due { self.due.withLock { $0.append(due) } }
         }
     }

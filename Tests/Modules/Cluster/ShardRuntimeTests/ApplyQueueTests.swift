@@ -24,11 +24,11 @@ import Testing
     }
 
     @Test func followerBatchesEntriesBeforeApplying() {
-        var queue = ApplyQueue<Int>(isPatient: true)
+        var queue = ApplyQueue<Int>(mayDefer: true)
         queue.add(entries(1...3))
         let send1 = queue.mustSchedule()
         #expect(!send1)
-        for _ in 1..<ApplyQueue<Int>.patientTicksMax {
+        for _ in 1..<ApplyQueue<Int>.deferredTicksMax {
             queue.tick()
             let send2 = queue.mustSchedule()
             #expect(!send2)
@@ -54,7 +54,7 @@ import Testing
     /// `staleTicksMax` ticks, so that later reads see them.
     @Test func readTriggersApplyOfOldDeferredEntries() {
         let old = ApplyQueue<Int>.staleTicksMax
-        var gathering = ApplyQueue<Int>(isPatient: true)
+        var gathering = ApplyQueue<Int>(mayDefer: true)
         gathering.applyPromptly(olderThan: old)
         gathering.add(entries(1...3))
         for tick in 0...old {
@@ -63,7 +63,7 @@ import Testing
             #expect(isSent == (tick == old))
             gathering.tick()
         }
-        var leading = ApplyQueue<Int>(isPatient: true)
+        var leading = ApplyQueue<Int>(mayDefer: true)
         leading.leads = true
         leading.add(entries(1...3))
         leading.applied(leading.takeAll())
@@ -73,7 +73,7 @@ import Testing
         leading.applyPromptly(olderThan: old)
         #expect(leading.mustCommit(isCommitWanted: false))
         // `applyPromptly` does not affect entries that are added after the call.
-        var later = ApplyQueue<Int>(isPatient: true)
+        var later = ApplyQueue<Int>(mayDefer: true)
         later.add(entries(1...2))
         later.applyPromptly(olderThan: 0)
         _ = later.takeAll()
@@ -85,7 +85,7 @@ import Testing
     /// `ticks` measures how long entries have been waiting. It keeps growing until the store has
     /// committed them and readers can see them.
     @Test func entriesAgeUntilReadersSeeThem() {
-        var queue = ApplyQueue<Int>(isPatient: true)
+        var queue = ApplyQueue<Int>(mayDefer: true)
         queue.add(entries(1...2))
         for _ in 0..<7 { queue.tick() }
         let batch = queue.takeAll()
@@ -112,7 +112,7 @@ import Testing
     @Test func membershipChangeIsAppliedImmediately() {
         var change = entries(1...1)[0]
         change.entry.configuration = Configuration(voters: [NodeID(1)]).encodedBytes
-        var queue = ApplyQueue<Int>(isPatient: true)
+        var queue = ApplyQueue<Int>(mayDefer: true)
         queue.add([change] + entries(2...3))
         let isSent = queue.mustSchedule()
         #expect(isSent)
@@ -128,12 +128,12 @@ import Testing
     func largeBacklogIsAppliedInChunks(isAwaited: Bool) {
         let part = ApplyQueue<Int>.takenMax
         let last = UInt64(2 * part + 5)
-        var queue = ApplyQueue<Int>(isPatient: true)
+        var queue = ApplyQueue<Int>(mayDefer: true)
         queue.add(entries(1...last))
         if isAwaited {
             queue.applyPromptly(olderThan: 0)
         } else {
-            for _ in 0..<ApplyQueue<Int>.patientTicksMax { queue.tick() }
+            for _ in 0..<ApplyQueue<Int>.deferredTicksMax { queue.tick() }
         }
         var sizes: [Int] = []
         var commits: [Bool] = []
@@ -160,7 +160,7 @@ import Testing
     /// to be deleted.
     @Test func noTaskIsScheduledForARetiredReplica() {
         let part = ApplyQueue<Int>.takenMax
-        var queue = ApplyQueue<Int>(isPatient: true)
+        var queue = ApplyQueue<Int>(mayDefer: true)
         queue.add(entries(1...UInt64(2 * part)))
         queue.applyPromptly(olderThan: 0)
         let isSent = queue.mustSchedule()
@@ -173,7 +173,7 @@ import Testing
     /// While the disk is full, no task is scheduled until the next retry. The retry commits
     /// immediately to find out whether there is space.
     @Test func fullDiskSchedulesNoTaskUntilTheNextRetry() {
-        var queue = ApplyQueue<Int>(isPatient: true)
+        var queue = ApplyQueue<Int>(mayDefer: true)
         queue.leads = true
         queue.add(entries(1...3))
         let isSent = queue.mustSchedule()
@@ -190,16 +190,16 @@ import Testing
     }
 
     @Test func entryOrByteLimitTriggersApply() {
-        var many = ApplyQueue<Int>(isPatient: true)
-        let most = UInt64(ApplyQueue<Int>.patientEntriesMax)
+        var many = ApplyQueue<Int>(mayDefer: true)
+        let most = UInt64(ApplyQueue<Int>.deferredEntriesMax)
         many.add(entries(1...most - 1))
         let send6 = many.mustSchedule()
         #expect(!send6)
         many.add(entries(most...most))
         let send7 = many.mustSchedule()
         #expect(send7)
-        var large = ApplyQueue<Int>(isPatient: true)
-        large.add(entries(1...1, bytes: ApplyQueue<Int>.patientBytesMax))
+        var large = ApplyQueue<Int>(mayDefer: true)
+        large.add(entries(1...1, bytes: ApplyQueue<Int>.deferredBytesMax))
         let send8 = large.mustSchedule()
         #expect(send8)
     }
@@ -207,7 +207,7 @@ import Testing
     @Test func leaderCommitsItsTransactionOnlyWhenNeeded() {
         typealias Queue = ApplyQueue<Int>
         func opened(_ count: UInt64 = 3, bytes: Int = 10, ticket: Int? = 7) -> Queue {
-            var queue = Queue(isPatient: true)
+            var queue = Queue(mayDefer: true)
             queue.leads = true
             queue.applied(entries(1...count, bytes: bytes, ticket: ticket))
             return queue
@@ -219,20 +219,20 @@ import Testing
         #expect(!queue.mustCommit(isCommitWanted: false))
         queue.applyPromptly(through: LogIndex(1))
         #expect(queue.mustCommit(isCommitWanted: false), "somebody reads")
-        var watched = Queue(isPatient: true)
+        var watched = Queue(mayDefer: true)
         watched.add(entries(1...1))
         let first = watched.mustSchedule()
         let second = watched.mustSchedule(isCommitWanted: true)
         #expect(!first && second, "somebody watches a follower")
         var old = opened()
-        for _ in 0..<Queue.patientTicksMax { old.tick() }
-        #expect(old.ticks == Queue.patientTicksMax && old.mustCommit(isCommitWanted: false))
+        for _ in 0..<Queue.deferredTicksMax { old.tick() }
+        #expect(old.ticks == Queue.deferredTicksMax && old.mustCommit(isCommitWanted: false))
         let send = old.mustSchedule()
         #expect(send)
-        #expect(opened(UInt64(Queue.patientEntriesMax)).mustCommit(isCommitWanted: false))
-        #expect(opened(1, bytes: Queue.patientBytesMax).mustCommit(isCommitWanted: false))
+        #expect(opened(UInt64(Queue.deferredEntriesMax)).mustCommit(isCommitWanted: false))
+        #expect(opened(1, bytes: Queue.deferredBytesMax).mustCommit(isCommitWanted: false))
         #expect(opened(1, bytes: 0).mustCommit(isCommitWanted: false), "a leader's first entry")
-        var narrow = Queue(isPatient: true, inFlightMax: 8)
+        var narrow = Queue(mayDefer: true, inFlightMax: 8)
         narrow.leads = true
         narrow.applied(entries(1...1, ticket: 7))
         #expect(!narrow.mustCommit(isCommitWanted: false))
@@ -247,7 +247,7 @@ import Testing
     }
 
     @Test func rolledBackEntriesAreReappliedAndCountedOnce() {
-        var queue = ApplyQueue<Int>(isPatient: true)
+        var queue = ApplyQueue<Int>(mayDefer: true)
         queue.leads = true
         queue.applied(entries(1...2, ticket: 7))
         queue.putBack(entries(3...3, ticket: 8))
@@ -261,7 +261,7 @@ import Testing
     @Test func awaitedEntriesAreAppliedImmediately() {
         // Entries are applied at once if a read waits for them. The read for index 2 starts before
         // that entry is queued, and the read for index 3 afterwards.
-        var asked = ApplyQueue<Int>(isPatient: true)
+        var asked = ApplyQueue<Int>(mayDefer: true)
         asked.applyPromptly(through: LogIndex(2))
         asked.add(entries(1...1))
         let send9 = asked.mustSchedule()
@@ -278,7 +278,7 @@ import Testing
         let send12 = asked.mustSchedule()
         #expect(send12)
 
-        var leader = ApplyQueue<Int>(isPatient: true)
+        var leader = ApplyQueue<Int>(mayDefer: true)
         leader.add(entries(1...1))
         let send13 = leader.mustSchedule()
         #expect(!send13)
@@ -286,20 +286,20 @@ import Testing
         let send14 = leader.mustSchedule()
         #expect(send14)
 
-        var ticket = ApplyQueue<Int>(isPatient: true)
+        var ticket = ApplyQueue<Int>(mayDefer: true)
         ticket.add(entries(1...1, ticket: 7))
         let send15 = ticket.mustSchedule()
         #expect(send15)
 
-        var system = ApplyQueue<Int>(isPatient: false)
+        var system = ApplyQueue<Int>(mayDefer: false)
         system.add(entries(1...1))
         let send16 = system.mustSchedule()
         #expect(send16)
     }
 
     @Test func requeuedEntriesPrecedeNewOnes() {
-        var queue = ApplyQueue<Int>(isPatient: true)
-        queue.add(entries(1...2, bytes: ApplyQueue<Int>.patientBytesMax))
+        var queue = ApplyQueue<Int>(mayDefer: true)
+        queue.add(entries(1...2, bytes: ApplyQueue<Int>.deferredBytesMax))
         let send17 = queue.mustSchedule()
         #expect(send17)
         let batch = queue.takeAll()

@@ -12,7 +12,7 @@ import Testing
         init(shows index: UInt64) { age = Staleness(applied: LogIndex(index)) }
 
         mutating func hears(_ committed: UInt64, at now: Int64) {
-            age.heard(LogIndex(committed), at: now)
+            age.leaderCommitted(LogIndex(committed), at: now)
         }
 
         mutating func shows(_ index: UInt64) { age.applied(through: LogIndex(index)) }
@@ -131,7 +131,7 @@ import Testing
         var store = Store(shows: 5)
         store.age.ticked(at: 0)
         store.age.ticked(at: 10_000)
-        store.age.heard(LogIndex(5), at: 10_000, isSure: true)
+        store.age.leaderCommitted(LogIndex(5), at: 10_000, isSure: true)
         #expect(store.age.milliseconds(at: 10_000) == 0)
     }
 

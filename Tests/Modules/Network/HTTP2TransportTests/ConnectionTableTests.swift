@@ -12,7 +12,7 @@ import Testing
         let channel = EmbeddedChannel()
         private(set) var isClosed = false
 
-        init(_ table: ConnectionTable, _ caller: ConnectionTable.Caller = .stranger) {
+        init(_ table: ConnectionTable, _ caller: ConnectionTable.Caller = .anonymous) {
             channel.closeFuture.assumeIsolated().whenComplete { _ in self.isClosed = true }
             table.admit(channel)
             table.isKnown(channel, as: caller)
@@ -35,7 +35,7 @@ import Testing
     @Test func longestIdleUnauthenticatedConnectionIsEvicted() {
         let anonymous = (0..<7).map { _ in Connection(table) }
         #expect(closed(anonymous).isEmpty)
-        table.heard(anonymous[0].channel)
+        table.touch(anonymous[0].channel)
         let next = (0..<2).map { _ in Connection(table) }
         #expect(closed(anonymous) == [1, 2])
         #expect(closed(next).isEmpty)
@@ -60,7 +60,7 @@ import Testing
     /// no request in flight.
     @Test func idleConnectionsAreEvictedBeforeBusyOnes() {
         let staff = (0..<7).map { _ in Connection(table, .staff) }
-        for busy in staff where busy !== staff[4] { table.keepsPlace(busy.channel, true) }
+        for busy in staff where busy !== staff[4] { table.setBusy(busy.channel, true) }
         let next = Connection(table)
         #expect(closed(staff) == [4])
         #expect(!next.look())
@@ -73,7 +73,7 @@ import Testing
         )
         let table = ConnectionTable(descriptorsMax: 8, idleTimeouts: idleTimeouts)
         let all = [Connection(table), Connection(table, .staff), Connection(table, .staff)]
-        table.keepsPlace(all[2].channel, true)
+        table.setBusy(all[2].channel, true)
         table.sweep(now: .now() + .seconds(9))
         #expect(closed(all).isEmpty)
         table.sweep(now: .now() + .seconds(11))
@@ -86,7 +86,7 @@ import Testing
     /// other connections.
     @Test func evictionOrderHoldsAfterManyRequests() {
         let anonymous = (0..<7).map { _ in Connection(table) }
-        for round in 0..<10_000 { table.heard(anonymous[round % 6].channel) }
+        for round in 0..<10_000 { table.touch(anonymous[round % 6].channel) }
         let next = Connection(table)
         #expect(closed(anonymous) == [6])
         #expect(!next.look())

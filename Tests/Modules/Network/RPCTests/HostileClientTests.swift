@@ -343,7 +343,7 @@ struct HostileClientTests {
             }
             // The server closes the oldest idle connections until it is within its connection
             // limit.
-            for peer in silent.prefix(13 - table.placesMax) { await peer.closed() }
+            for peer in silent.prefix(13 - table.connectionsMax) { await peer.closed() }
             known.send(
                 RawPeer.request(3, Echo.gated, adding: [("who", "anna")])
                     + RawPeer.message(3, [3])

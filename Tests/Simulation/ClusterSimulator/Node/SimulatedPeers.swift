@@ -143,10 +143,10 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
         )
     }
 
-    func look(
+    func probe(
         at node: NodeID,
         within time: TimeAmount,
-        reply: @escaping @Sendable (PeerLook?) -> Void
+        reply: @escaping @Sendable (PeerProbe?) -> Void
     ) {
         let sentAt = process.monotonicMilliseconds
         ask(
@@ -155,20 +155,20 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
             late: nil,
             { server, answer in
                 answer(
-                    PeerLook(
+                    PeerProbe(
                         wall: server.node.clock.wall(at: server.world.now),
                         sentAt: 0,
                         receivedAt: 0,
                         knowsCaller: true,
-                        takesLeadership: !server.log.lacksRoom,
+                        takesLeadership: !server.log.lacksSpace,
                         hears: server.peers.alive
                     )
                 )
             },
-            { [weak process] (look: PeerLook?) in
+            { [weak process] (look: PeerProbe?) in
                 guard let look, let process else { return reply(nil) }
                 reply(
-                    PeerLook(
+                    PeerProbe(
                         wall: look.wall,
                         sentAt: sentAt,
                         receivedAt: process.monotonicMilliseconds,

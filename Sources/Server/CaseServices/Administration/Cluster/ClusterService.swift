@@ -5,7 +5,6 @@ import CaseRuntime
 import Logging
 import Primitives
 import RPC
-import RaftCore
 import ShardRuntime
 import Synchronization
 
@@ -77,10 +76,9 @@ package struct ClusterService: Sendable {
         }
         let now = context.clock.now()
         let system = context.system
-        system.replica.status { status in
-            var group = GroupStatus(status)
+        GroupStatus.read(system.replica) { status in
+            var group = status
             group.time = system.machine.time.rawValue
-            group.checkpointIndex = system.replica.checkpointIndex.rawValue
             gather.take(group)
         }
         for shard in context.shards {
@@ -88,11 +86,10 @@ package struct ClusterService: Sendable {
                 gather.take(GroupStatus(elsewhere: shard, in: system.machine.state))
                 continue
             }
-            replica.status { status in
-                var group = GroupStatus(status)
+            GroupStatus.read(replica) { status in
+                var group = status
                 let state = replica.machine.store.state
                 group.time = max(state.shardTime, now).rawValue
-                group.checkpointIndex = replica.checkpointIndex.rawValue
                 group.casesByStatus = CaseStatus.allCases.map { state.count($0) }
                 gather.take(group)
             }
@@ -259,16 +256,24 @@ extension Night {
 }
 
 extension GroupStatus {
-    fileprivate init(_ status: RaftStatus) {
-        self.init()
-        group = status.group.rawValue
-        leader = status.lead.rawValue
-        term = status.term.rawValue
-        commitIndex = status.commit.rawValue
-        appliedIndex = status.applied.rawValue
-        voters = status.configuration.voters.voters.map(\.rawValue)
-        learners = status.configuration.learners.map(\.rawValue)
-        held = true
+    /// Replies with a local replica's status, on its event loop.
+    fileprivate static func read<Machine>(
+        _ replica: ReplicaHost<Machine>,
+        _ reply: @escaping @Sendable (Self) -> Void
+    ) {
+        replica.status { status in
+            var result = Self()
+            result.group = status.group.rawValue
+            result.leader = status.lead.rawValue
+            result.term = status.term.rawValue
+            result.commitIndex = status.commit.rawValue
+            result.appliedIndex = status.applied.rawValue
+            result.voters = status.configuration.voters.voters.map(\.rawValue)
+            result.learners = status.configuration.learners.map(\.rawValue)
+            result.held = true
+            result.checkpointIndex = replica.checkpointIndex.rawValue
+            reply(result)
+        }
     }
 
     /// Builds the status from the shard map, for a shard that has no replica on this node.

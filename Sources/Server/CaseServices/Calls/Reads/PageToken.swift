@@ -104,7 +104,7 @@ struct FeedPosition: Equatable, BinaryCodable {
 
     init(from reader: inout ByteReader) throws(ProtoDecodingError) {
         guard try reader.byte() == Self.formatVersion else {
-            throw reader.fault("an unknown token format")
+            throw reader.malformed("an unknown token format")
         }
         incarnation = try reader.fixed64()
         positions = []

@@ -78,7 +78,7 @@ struct CaseAccess: BinaryCodable {
 
     init(from reader: inout ByteReader) throws(ProtoDecodingError) {
         guard try reader.byte() == Self.formatVersion else {
-            throw reader.fault("an unknown format of a link")
+            throw reader.malformed("an unknown format of a link")
         }
         caseID = try reader.value()
         requester = PrincipalID(try reader.string())

@@ -132,7 +132,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
             requestHash: .zero
         )
         // Ignore the result. If the release fails, the next check finds the case again.
-        let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
+        let time = TimeAmount.milliseconds(PlannerLimits.sendMillisecondsMax)
         shard.propose(.onCase(command, scope), within: time) { _ in }
     }
 }
