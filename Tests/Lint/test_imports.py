@@ -48,8 +48,8 @@ def test_the_client_needs_only_the_api_and_the_network(targets):
     assert {name for name in reached(targets, "CaseClient") if targets[name]["layer"] not in ("Base", "Network")} == {"CaseAPI"}
 
 
-def test_features_cannot_reach_the_log(targets):
-    assert not targets["CaseServices"]["uses"] & {"ReplicaDriver", "ReplicationLog"}
+def test_features_cannot_reach_consensus_or_the_log(targets):
+    assert not targets["CaseServices"]["uses"] & {"RaftCore", "ReplicaDriver", "ReplicationLog"}
 
 
 def test_pure_modules_import_no_io(targets):
