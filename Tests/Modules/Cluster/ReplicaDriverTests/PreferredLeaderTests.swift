@@ -22,10 +22,10 @@ import Testing
         #expect(first == 3)
     }
 
-    @Test(arguments: [PreferredLeader.Standing.unfit, .leads, nil])
-    func interruptionRestartsTheHealthyPeriod(standing: PreferredLeader.Standing?) {
+    @Test(arguments: [PreferredLeader.PeerStatus.unfit, .leads, nil])
+    func interruptionRestartsTheHealthyPeriod(status: PreferredLeader.PeerStatus?) {
         var returns = returns()
-        let early = [returns.tick(.fit), returns.tick(.fit), returns.tick(standing)]
+        let early = [returns.tick(.fit), returns.tick(.fit), returns.tick(status)]
         #expect(!early.contains(true))
         let next = ticks(&returns)
         #expect(next == 3)
