@@ -89,9 +89,10 @@ package struct ApplyQueue<Ticket: Sendable> {
 
     package mutating func add(_ delivered: [DeliveredEntry<Ticket>]) {
         entries.append(contentsOf: delivered)
-        for item in delivered {
-            bytes += item.entry.payload.count
-            if item.entry.configuration != nil { hasChange = true }
+        for index in delivered.indices {
+            let entry = delivered[index].entry
+            bytes += entry.payload.count
+            if entry.configuration != nil { hasChange = true }
         }
     }
 
@@ -197,7 +198,8 @@ package struct ApplyQueue<Ticket: Sendable> {
     package mutating func applied(_ batch: [DeliveredEntry<Ticket>]) {
         if !batch.isEmpty { ticksTaken = ticksTaken ?? 0 }
         open.entries.reserveCapacity(open.entries.count + batch.count)
-        for var item in batch {
+        for index in batch.indices {
+            var item = batch[index]
             if item.ticket != nil { open.tickets += 1 }
             item.ticket = nil
             open.bytes += item.entry.payload.count

@@ -114,8 +114,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     package func apply(_ entries: [DeliveredEntry<Ticket>]) {
         observer?.delivered(entries.map { $0.entry }, of: group)
         let now = SystemClock.monotonicNanoseconds()
-        for entry in entries {
-            guard case .command(_, at: let began) = entry.ticket else { continue }
+        for index in entries.indices {
+            guard case .command(_, at: let began) = entries[index].ticket else { continue }
             meters.commit.observe(nanoseconds: now - min(began, now))
         }
         let mustSchedule = queue.withLock { queue in
@@ -190,9 +190,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     private func applyBatch(_ batch: [DeliveredEntry<Ticket>]) throws {
         guard !batch.isEmpty else { return }
         let began = SystemClock.monotonicNanoseconds()
-        let answers = try machine.apply(
-            batch.map { $0.entry }
-        )
+        let answers = try machine.apply(batch.indices.map { batch[$0].entry })
         precondition(answers.count == batch.count, "one answer for each entry")
         meters.apply.observe(nanoseconds: SystemClock.monotonicNanoseconds() - began)
         meters.applied.add(UInt64(batch.count))
@@ -200,7 +198,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         // the reply. That read triggers a commit only if `queue` knows that the open transaction
         // contains the batch.
         queue.withLock { $0.applied(batch) }
-        for (item, answer) in zip(batch, answers) { Self.answer(item, answer) }
+        for index in batch.indices { Self.answer(batch[index], answers[index]) }
     }
 
     private func commitIfDue() throws {

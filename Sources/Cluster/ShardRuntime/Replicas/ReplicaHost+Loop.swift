@@ -23,7 +23,8 @@ extension ReplicaHost {
     }
 
     private func drain(_ inputs: [Input], _ state: inout LoopState) {
-        for input in inputs {
+        for index in inputs.indices {
+            let input = inputs[index]
             if state.isRetired { pass(input, state) } else { take(input, &state) }
         }
         guard !state.isRetired else { return }
