@@ -13,4 +13,4 @@ def test_the_debian_package_and_the_tar_file_install_as_the_guide_says():
 
 
 def test_containers_lose_no_acknowledged_write():
-    run_script("Tests/EndToEnd/Packages/try-containers")
+    run_script("Tests/EndToEnd/Packages/try-containers", "--install")
