@@ -315,7 +315,7 @@ let endToEnd = [
         "Tests/EndToEnd/Client",
         name: "outside",
         uses: ["CaseClient"],
-        exclude: ["check"],
+        exclude: ["test_client.py"],
         packageAccess: false
     ),
     suite(

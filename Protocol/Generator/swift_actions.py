@@ -26,7 +26,7 @@ class Argument:
     """A field of an action's message: a text, a name, a flag, a number, a time (int64) or an enumeration."""
 
     def __init__(self, field, action):
-        self.field, self.name, name, row = field, field.name, field.described.name, action.row
+        self.field, self.name, name, row = field, field.client_name, field.described.name, action.row
         self.path = literal(f"{action.member.described.name}.{name}")
         self.option = dict(pair.split("=") for pair in row.rename).get(name, name).replace("_", "-")
         self.is_required, self.is_name, self.is_hidden = name in row.required, name in row.names, name in row.hidden
@@ -35,6 +35,13 @@ class Argument:
         self.type, self.zero = (field.target.swift, "nil") if field.target else (field.element, field.scalar[1])
         self.is_text = self.type == "String" and not self.is_name
         self.default = "" if self.is_asked else f" = {self.zero}"
+
+    @property
+    def parameter(self):
+        """The name, type and default in the client's function."""
+        if type := self.field.client_type:
+            return f"{self.name}: {type}" + " = nil" * type.endswith("?")
+        return f"{self.name}: {self.type}{'?' * (self.is_enumeration and not self.is_asked)}{self.default}"
 
     def declaration(self):
         text = paragraphs(self.field.doc)[0].replace(" Required.", "")
@@ -53,17 +60,18 @@ class Argument:
 
     def from_option(self):
         if self.type == "Int64":
-            return f"try Times.future({self.name})"
+            return f".init(milliseconds: try Times.future({self.name}))"
         return f"try Texts.read({self.name})" if self.is_text else self.name
 
     def from_form(self):
         value = f'value("{self.field.described.name}")'
         parsed = f"{self.type}(label: {value})" if self.is_enumeration else f"{self.type}({value}) ?? {self.zero}"
-        return {"String": value, "Bool": f"!{value}.isEmpty"}.get(self.type, parsed)
+        special = {"String": value, "Bool": f"!{value}.isEmpty", "CaseID": f"CaseID({value})", "Date?": f".init(milliseconds: {parsed})"}
+        return special.get(self.field.client_type or self.type, parsed)
 
     def checked(self, wanted):
         """The expression that turns the field into `wanted`, a value of the nodes' `CaseAction`."""
-        value = f"body.{self.name}"
+        value = f"body.{self.field.name}"
         if self.field.shape == "optional" and wanted.shape == "plain":
             value = f"Check.present({value}, {self.path})"
         if self.type == "String":
@@ -95,7 +103,7 @@ class Action:
     def client(self):
         if not self.arguments:
             return [*self.member.doc, f"public static let {self.function} = CaseOperation(.{self.name}(.init()))"]
-        parameters = [f"{label} " * (label != a.name) + f"{a.name}: {a.type}{'?' * (a.is_enumeration and not a.is_asked)}{a.default}" for label, a in zip(self.labels, self.arguments)]
+        parameters = [f"{label} " * (label != a.name) + a.parameter for label, a in zip(self.labels, self.arguments)]
         if self.member.target.is_stored:
             body = [f"CaseOperation(.{self.name}(.init({', '.join(a.field.label + a.name for a in self.arguments)})))"]
         else:
@@ -103,7 +111,7 @@ class Action:
         return self.member.doc + block(f"public static func {self.function}({', '.join(parameters)}) -> CaseOperation {{", body)
 
     def from_form(self):
-        needed = [a for a in self.arguments if a.is_enumeration and a.is_asked]
+        needed = [a for a in self.arguments if a.is_enumeration and a.is_asked or a.field.client_type == "CaseID"]
         guards = [f"guard let {a.name} = {a.from_form()} else {{ return nil }}" for a in needed]
         return block(f'case "{self.label}":', guards + ["self = " + self.call(lambda a: a.name if a in needed else a.from_form())])[:-1]
 
@@ -164,7 +172,7 @@ def sources():
 
     plain = [a for a in actions if "function" not in a.row.custom]
     named = switch("name", [line for a in plain for line in a.from_form()] + ["default: return nil"])
-    yield file("CaseClient", ["CaseAPI"], block("extension CaseOperation {", [
+    yield file("CaseClient", ["CaseAPI", "FoundationEssentials", "Primitives"], block("extension CaseOperation {", [
         *(line for a in plain for line in [*a.client(), ""]),
         "/// The action of this name, with its fields read from a form; nil for an unknown name.",
         *block("package init?(named name: String, _ value: (_ field: String) -> String) {", named)]))

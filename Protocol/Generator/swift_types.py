@@ -89,6 +89,10 @@ class Field:
         self.shape = "repeated" if described.label == PB.LABEL_REPEATED else "optional" if described.proto3_optional else "plain"
         self.wrapper, self.since = option(described, "swift"), option(described, "since")
         self.is_member = described.HasField("oneof_index") and not described.proto3_optional
+        # Users of the client see such a field as a computed property. The stored one has the wire's type, and a name that says so.
+        self.client_name, self.client_type = self.name, option(described, "client")
+        if self.client_type:
+            self.name += {PB.TYPE_STRING: "Text", PB.TYPE_INT64: "Ms", PB.TYPE_ENUM: "IfKnown"}[described.type]
         self.label = "" if option(described, "unlabeled") else f"{self.name}: "
 
     @property
@@ -130,6 +134,10 @@ class Field:
     @property
     def read(self):
         return f"try reader.{self.shape}({self.number})"
+
+    def access(self, level):
+        """Only the package sees the text of an id, and the milliseconds of a time."""
+        return "package" if level == "public" and self.client_type and not self.target else level
 
     def write(self, value):
         return f"writer.{self.shape}({self.number}, {value})"
@@ -240,12 +248,12 @@ class Message(Type):
             parts.append([f"{self.access} static var fieldNames: KeyValuePairs<UInt64, String> {{ [{names}] }}"])
         protocols = ("ProtoMessage" if self.is_stored else "CallMessage") + ", CustomReflectable" * self.is_boxed
         head = f"{self.access} {self.keyword} {self.name}: Hashable, Sendable, {protocols} {{"
-        return self.doc + block(head, spaced(self.types() + parts + self.customer_fields()))
+        return self.doc + block(head, spaced(self.types() + parts + self.client_fields() + self.customer_fields()))
 
     def boxed(self):
         """Members that forward to a struct in a `Box`, which is copied on write."""
         access, parameters = self.access, self.parameters()
-        accessors = [line for name, type, doc in self.properties() for line in [*doc, *block(f"{access} var {name}: {type} {{", [
+        accessors = [line for level, name, type, doc in self.properties() for line in [*doc, *block(f"{level} var {name}: {type} {{", [
             f"get {{ box.value.{name} }}", f"_modify {{ Box.makeUnique(&box); yield &box.value.{name} }}"])]]
         values = ", ".join(f.label + f.name for f in parameters)
         return [
@@ -274,7 +282,7 @@ class Message(Type):
         return [nested.declaration() for nested in self.nested]
 
     def properties(self):
-        return [(f.name, f.type, f.doc) for f in self.fields]
+        return [(self.access, f.name, f.type, f.doc) for f in self.fields]
 
     def parameters(self):
         return self.fields
@@ -286,6 +294,17 @@ class Message(Type):
     def members(self, access):
         stored = [line for f in self.fields for line in [*f.doc * (not self.is_boxed), f"{access} var {f.name}: {f.type}"]]
         return [stored, self.initializer(access, [f"self.{f.name} = {f.name}" for f in self.fields])]
+
+    def client_fields(self):
+        """The properties of the option `client`. swift_client.py writes those that need Foundation."""
+        def accessors(f):
+            if f.target:
+                return [f"get {{ {f.name} ?? ({option(f.described, 'preset')}) }}", f"set {{ {f.name} = newValue }}"]
+            if f.client_type == "CaseID?":
+                return [f"get {{ CaseID({f.name}) }}", f'set {{ {f.name} = newValue?.description ?? "" }}']
+            return [f"get {{ CaseID({f.name}) ?? .zero }}", f"set {{ {f.name} = newValue.description }}"]
+        return [[*f.doc, *block(f"public var {f.client_name}: {f.client_type} {{", accessors(f))]
+                for f in self.fields if f.client_type and not f.client_type.startswith("Date")]
 
     def customer_fields(self):
         shown = [f.label + f.name for f in self.fields if option(f.described, "customer")]
@@ -309,15 +328,15 @@ class Message(Type):
     def view(self):
         """An initializer of the clients' message that copies the fields of the same name."""
         view = TYPES[f".casecluster.v1.{option(self.described, 'shown_as')}"]
-        shown = {f.name: f for f in view.fields}
+        shown = {f.client_name: f for f in view.fields}
         body = ["self.init()"]
         for f in (f for f in self.fields if f.name in shown):
             if f.element == shown[f.name].element and (f.shape != "optional" or shown[f.name].shape == "optional"):
-                body.append(f"self.{f.name} = value.{f.name}")
+                body.append(f"self.{shown[f.name].name} = value.{f.name}")
             else:
                 item = "{}" if f.element == shown[f.name].element else ".init({})" if f.target else \
                     "{}.description" if f.wrapper == "CaseID" else "{}.rawValue"
-                body.append(f.each(f"value.{f.name}", f"self.{f.name}" + (f".append({item})" if f.shape == "repeated" else f" = {item}")))
+                body.append(f.each(f"value.{f.name}", f"self.{shown[f.name].name}" + (f".append({item})" if f.shape == "repeated" else f" = {item}")))
         # A record with fields for staff is not for other modules to show as it is.
         access = "" if any(option(f.described, "customer") for f in self.fields) else "package "
         return block(f"extension {view.swift} {{", block(f"{access}init(_ value: {self.swift}) {{", body))
@@ -343,8 +362,8 @@ class CallMessage(Message):
         return self.choice_name[0].upper() + self.choice_name[1:]
 
     def properties(self):
-        choice = [(self.choice_name, f"{self.choice_type}?", [])] if self.choice else []
-        return choice + [(f.name, f.type, f.doc) for f in self.fields if not f.is_member]
+        choice = [(self.access, self.choice_name, f"{self.choice_type}?", [])] if self.choice else []
+        return choice + [(f.access(self.access), f.name, f.type, f.doc) for f in self.fields if not f.is_member]
 
     def parameters(self):
         return []
@@ -353,7 +372,7 @@ class CallMessage(Message):
         stored = [f"{access} var {self.choice_name}: {self.choice_type}?"] if self.choice else []
         for f in (f for f in self.fields if not f.is_member):
             zero = {"optional": "", "repeated": " = []"}.get(f.shape, " = " + (".init()" if f.target else "" if f.described.type_name else f.scalar[1]))
-            stored += [*f.doc * (not self.is_boxed), f"{access} var {f.name}: {f.type}{zero}"]
+            stored += [*f.doc * (not self.is_boxed), f"{f.access(access)} var {f.name}: {f.type}{zero}"]
         return [stored, [f"{access} init() {{}}"]]
 
     def writing(self):
@@ -468,11 +487,14 @@ def message(described, file, *place):
     return (CallMessage if not is_stored else Choice if members else Message)(described, file, *place)
 
 
-def load(file):
-    comments = {tuple(place.path): place.leading_comments for place in file.source_code_info.location}
+def comments(file):
+    """Returns a function from a declaration's path in the file to its lines of documentation."""
+    texts = {tuple(place.path): place.leading_comments for place in file.source_code_info.location}
+    return lambda path: ["///" + line for line in texts.get(path, "").splitlines()]
 
-    def docs(path):
-        return ["///" + line for line in comments.get(path, "").splitlines()]
+
+def load(file):
+    docs = comments(file)
     for i, described in enumerate(file.enum_type):
         Enumeration(described, file, None, (5, i), docs)
     for i, described in enumerate(file.message_type):

@@ -1,4 +1,4 @@
-"""Runs the demo, the check of a client's size, and attacks that were written without knowledge of the code."""
+"""Runs the demo, and attacks that were written without knowledge of the code."""
 import os
 import pathlib
 import sys
@@ -13,11 +13,6 @@ SHARED = os.environ.get("CASECLUSTER_SHARED")
 @pytest.mark.long
 def test_the_demo_passes_its_own_checks(cluster):
     run_script("Deploy/demo", CASECLUSTER_DEMO_PORT=str(cluster.port))
-
-
-@pytest.mark.short
-def test_a_client_links_no_part_of_the_server():
-    run_script("Tests/EndToEnd/Client/check", f"{BIN}/outside")
 
 
 @pytest.mark.long

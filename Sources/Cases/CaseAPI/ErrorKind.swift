@@ -1,6 +1,8 @@
-/// Stable, machine-readable error identifiers. The compiler enforces that each has a message for
-/// the web UI in `Phrases.words`.
-package enum ErrorKind: String, CaseIterable, Sendable {
+// The cases are documented in one table, in Protocol/Specs/wire.md.
+// swift-format-ignore-file: AllPublicDeclarationsHaveDocumentation
+
+/// The stable identifier of an error. Later versions add kinds, so a `switch` needs a default.
+public enum ErrorKind: String, CaseIterable, Sendable {
     // Errors for commands that violate a business rule.
     case alreadyDone = "already-done"
     case draftsOnly = "drafts-only"
@@ -61,6 +63,10 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case tooManyCalls = "too-many-calls"
     case unauthenticated
     case watchReplaced = "watch-replaced"
+
+    // Errors that the client finds by itself.
+    case damaged
+    case misconfigured
 }
 
 extension ErrorDetail {

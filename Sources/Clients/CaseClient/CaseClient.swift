@@ -14,13 +14,8 @@ import Synchronization
 /// Every command has an idempotency key that its retries reuse, so it takes effect only once. One
 /// client is enough for a whole program. It is thread-safe and opens connections on demand.
 ///
-/// ```swift
-/// let endpoint = try CaseEndpoint("127.0.0.1:7400")
-/// let client = try CaseClient(CaseClientConfiguration(endpoints: [endpoint]))
-/// let receipt = try await client.create(.with { $0.message = "The door is stuck" })
-/// try await client.execute(.assignToMe, on: receipt.caseID)
-/// await client.shutdown()
-/// ```
+/// The calls are grouped by service: ``cases``, ``directory``, ``cluster``, ``intake``,
+/// ``mailboxes`` and ``backups``.
 public final class CaseClient: Sendable {
     /// The configuration passed to the initializer.
     public let configuration: CaseClientConfiguration
@@ -36,6 +31,18 @@ public final class CaseClient: Sendable {
     /// - Throws: an error of kind `misconfigured` that describes the problem.
     public convenience init(_ configuration: CaseClientConfiguration) throws(CaseClientError) {
         try self.init(configuration, tls: try Nodes.tls(configuration.security))
+    }
+
+    /// Creates a client with the default configuration for the nodes at `addresses`, each written
+    /// `host` or `host:port`. Does not connect yet.
+    /// - Throws: an error of kind `misconfigured` that describes the problem.
+    public convenience init(
+        _ addresses: String...,
+        token: String,
+        security: CaseClientSecurity = .tls()
+    ) throws(CaseClientError) {
+        let endpoints = try addresses.map(CaseEndpoint.init)
+        try self.init(.init(endpoints: endpoints, security: security, token: token))
     }
 
     /// Creates a client that has its own connections but shares the TLS context of `other`, so both
@@ -58,16 +65,12 @@ public final class CaseClient: Sendable {
         random = Mutex(configuration.random)
     }
 
-    /// An executor for tasks that mostly call this client and never block. They run on the event
-    /// loop that receives responses, which saves two thread switches per call. Child tasks inherit
-    /// the preference.
+    /// An executor for `withTaskExecutorPreference`, for tasks that mostly call this client and never
+    /// block. They run on the event loop that receives responses, which saves two thread switches per
+    /// call.
     ///
     /// While such a task computes, it delays all sends, responses and timeouts of this client, and
     /// of any other user of the same shared event loop.
-    ///
-    /// ```swift
-    /// await withTaskExecutorPreference(client.taskExecutor) { ... }
-    /// ```
     public var taskExecutor: any TaskExecutor { executor }
 
     /// Closes all connections. Calls in flight fail.

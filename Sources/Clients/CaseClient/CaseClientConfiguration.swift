@@ -1,22 +1,12 @@
 import RPC
 
 /// The configuration of a client. Only `endpoints` is required.
-///
-/// ```swift
-/// let client = try CaseClient(
-///     CaseClientConfiguration(
-///         endpoints: [try CaseEndpoint("case1.example.com:7400")],
-///         security: .tls(roots: "tls/ca.pem"),
-///         token: token
-///     )
-/// )
-/// ```
 public struct CaseClientConfiguration: Sendable {
     /// The addresses of 1 to `endpointsMax` cluster nodes. The client starts with the first node
     /// and tries the next when a node does not respond.
     public var endpoints: [CaseEndpoint]
 
-    /// How connections are protected. Default: `.plaintext`, which allows only loopback addresses.
+    /// How connections are protected. Default: TLS with the system's trust roots.
     public var security: CaseClientSecurity
 
     /// The secret sent as `authorization: Bearer …`; nil sends none, which every server refuses.
@@ -59,7 +49,7 @@ public struct CaseClientConfiguration: Sendable {
     /// Creates a configuration.
     public init(
         endpoints: [CaseEndpoint],
-        security: CaseClientSecurity = .plaintext,
+        security: CaseClientSecurity = .tls(),
         token: String? = nil,
         deadline: Duration = .seconds(10),
         attemptDeadline: Duration = .seconds(1),
@@ -87,10 +77,10 @@ public enum CaseClientSecurity: Sendable {
     case plaintext
     /// No encryption, to any address. Use this only on a network that is secured by other means.
     case plaintextToAnyAddress
-    /// TLS 1.3. `roots` is a PEM file with the trusted root certificates. `certificate` and `key`
-    /// (PEM files, both or neither) are used if the server requests a client certificate.
-    case tls(roots: String, certificate: String? = nil, key: String? = nil)
-
+    /// TLS 1.3. `roots` is a PEM file with the trusted root certificates; nil trusts the system's.
+    /// `certificate` and `key` (PEM files, both or neither) are used if the server requests a client
+    /// certificate.
+    case tls(roots: String? = nil, certificate: String? = nil, key: String? = nil)
 }
 
 /// A node's address.

@@ -12,14 +12,16 @@ import RPC
 public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertible {
     /// The gRPC status code. Include a default branch when switching over the named codes.
     public var code: Code
-    /// A stable error identifier, such as `wrong-status`, `stale-version`, `not-leader` or
-    /// `misconfigured`.
-    public var kind: String
+    /// The reason, such as `wrongStatus` or `staleVersion`. Nil if no node responded, or if the kind
+    /// is newer than this library.
+    public var kind: ErrorKind? { ErrorKind(rawValue: kindName) }
+    /// The kind as the protocol spells it, such as `wrong-status`. Empty if there is none.
+    public var kindName: String
     /// The protocol name of the field or action that the error refers to, or empty.
     public var field: String
     /// A human-readable message. It never contains case content.
     public var message: String
-    /// The case's current version, for a `stale-version` error.
+    /// The case's current version, for a `staleVersion` error.
     public var currentVersion: UInt64?
     /// True if the command may have taken effect, or still may.
     public var outcomeUnknown: Bool
@@ -50,7 +52,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
         leader: String? = nil
     ) {
         self.code = code
-        self.kind = kind
+        kindName = kind
         self.field = field
         self.message = message
         self.currentVersion = currentVersion
@@ -65,7 +67,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
     /// The message, and what is known about the outcome.
     public var description: String {
         var text = message.isEmpty ? "\(code)" : message
-        if !kind.isEmpty { text += " (\(kind))" }
+        if !kindName.isEmpty { text += " (\(kindName))" }
         if outcomeUnknown {
             text += "; it may have been carried out: repeat it with the same idempotency key"
             if let idempotencyKey { text += " \(idempotencyKey)" }
@@ -132,7 +134,7 @@ extension CaseClientError {
     static func misconfigured(_ message: String, field: String = "") -> CaseClientError {
         CaseClientError(
             code: .invalidArgument,
-            kind: "misconfigured",
+            kind: ErrorKind.misconfigured.rawValue,
             field: field,
             message: message
         )

@@ -11,11 +11,10 @@ public struct CaseOperation: Sendable, Hashable {
     init(_ wire: ExecuteRequest.Action) { self.wire = .with { $0.action = wire } }
 
     private init(_ wire: ExecuteRequest) { self.wire = wire }
-
 }
 
 extension CaseOperation {
-    /// The same action with files attached to its text. The tokens come from `CaseClient.upload`.
+    /// The same action with files attached to its text. The tokens come from `CaseClient.Cases.upload`.
     public func attaching(_ tokens: [String]) -> CaseOperation {
         var wire = wire
         wire.files = tokens

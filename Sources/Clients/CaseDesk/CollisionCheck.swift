@@ -61,7 +61,7 @@ extension Desk {
     func execute(
         _ action: CaseOperation,
         named name: String,
-        on caseID: String,
+        on caseID: CaseID,
         _ form: FormValues
     ) async throws {
         let collision = CollisionCheck(form, for: name, by: session.me.name)
@@ -71,7 +71,7 @@ extension Desk {
         var changes = 0
         while true {
             do throws(CaseClientError) {
-                try await client.execute(
+                try await client.cases.execute(
                     action,
                     on: caseID,
                     expecting: version,
@@ -79,10 +79,10 @@ extension Desk {
                 )
                 return
             } catch {
-                guard error.kind == "stale-version", let now = error.currentVersion,
+                guard error.kind == .staleVersion, let now = error.currentVersion,
                     changes < Self.changesMax
                 else { throw error }
-                let record = try await client.get(caseID, options: options)
+                let record = try await client.cases.get(caseID, options: options)
                 let entries = try await entries(of: record)
                 guard !entries.contains(where: { $0.version <= now && collision.contains($0) })
                 else {

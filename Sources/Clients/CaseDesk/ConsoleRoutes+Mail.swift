@@ -16,10 +16,12 @@ extension ConsoleRoutes {
                     of: request,
                     upTo: Attachment.bytesMax
                 ) { body in
-                    try await client.upload(
+                    try await client.cases.upload(
                         body.readableBytesView,
                         named: query.get("name") ?? "",
-                        for: query.get("case"),
+                        for: query.get("case").flatMap {
+                            $0.isEmpty ? nil : try CaseID(checking: $0)
+                        },
                         options: options
                     )
                 }
@@ -57,8 +59,8 @@ extension ConsoleRoutes {
 
     private func message(_ session: Session, _ path: Parameters) async throws -> MessageBody {
         let (id, number) = try (path.require("case"), path.require("entry", as: UInt32.self))
-        let page = try await client.history(
-            id,
+        let page = try await client.cases.history(
+            CaseID(checking: id),
             after: UInt64(max(number, 1) - 1),
             pageSize: 1,
             wholeTexts: true,
@@ -67,7 +69,7 @@ extension ConsoleRoutes {
         guard let entry = page.entries.first, entry.number == number else {
             throw HTTPError(.notFound)
         }
-        return MessageBody(phrases: session.phrases, caseID: id, entry: entry)
+        return MessageBody(phrases: session.phrases, caseID: try CaseID(checking: id), entry: entry)
     }
 
     /// Streams a file. The browser displays it only if its content shows that it is an image. Any
@@ -79,7 +81,12 @@ extension ConsoleRoutes {
             path.require("index", as: UInt32.self)
         )
         let options = CaseCallOptions(token: session.token)
-        let first = try await client.file(id, entry: entry, index: index, options: options)
+        let first = try await client.cases.file(
+            CaseID(checking: id),
+            entry: entry,
+            index: index,
+            options: options
+        )
         guard let file = first.file else { throw HTTPError(.notFound) }
         let type = first.viewableType
         let isPicture = type.hasPrefix("image/")
@@ -101,8 +108,8 @@ extension ConsoleRoutes {
                 for next in UInt32(1)... {
                     try await writer.write(ByteBuffer(bytes: chunk.content))
                     guard chunk.more else { break }
-                    chunk = try await client.file(
-                        id,
+                    chunk = try await client.cases.file(
+                        CaseID(checking: id),
                         entry: entry,
                         index: index,
                         chunk: next,
@@ -125,7 +132,7 @@ extension ConsoleRoutes {
                     )
                     return html(try await page.html(problem: query.has("error") ? problem : ""))
                 }
-                try await client.authorize(
+                try await client.mailboxes.authorize(
                     code: code,
                     state: query.get("state") ?? "",
                     options: options
@@ -137,7 +144,7 @@ extension ConsoleRoutes {
             try await mailboxes(session, request, form) { page, options in
                 switch try context.parameters.require("what") {
                 case "test":
-                    let test = try await client.testMailbox(
+                    let test = try await client.mailboxes.test(
                         form["address"],
                         replyTo: form["me"],
                         key: form["key"],
@@ -145,12 +152,12 @@ extension ConsoleRoutes {
                     )
                     return html(try await page.html(form, test: test))
                 case "import":
-                    try await client.importMail(
+                    try await client.mailboxes.importMail(
                         form["imports"],
                         from: form["address"],
                         options: options
                     )
-                case "remove": try await client.removeMailbox(form["address"], options: options)
+                case "remove": try await client.mailboxes.remove(form["address"], options: options)
                 default:
                     // Redirect with a meta refresh, because the Content Security Policy forbids an
                     // HTTP redirect from a form to another site.
@@ -175,7 +182,8 @@ extension ConsoleRoutes {
     ) async throws -> Response {
         let options = CaseCallOptions(token: session.token)
         let desk =
-            try await client.settings(options: options).first { $0.name == "desk-address" }?.value
+            try await client.cluster.settings(options: options).first { $0.name == "desk-address" }?
+            .value
             ?? ""
         // Build the OAuth redirect URL. It must use the host for which the admin has a session
         // cookie, and must match the URL registered with the provider.

@@ -77,20 +77,20 @@ struct ConsoleRoutes: Sendable {
         form(router, "presence") { session, _, _, form in
             let options = CaseCallOptions(token: session.token)
             switch form["presence"] {
-            case "here": try await client.stay(options: options)
-            case "available": try await client.setPresence(.available, options: options)
-            default: try await client.setPresence(.away, options: options)
+            case "here": try await client.directory.stay(options: options)
+            case "available": try await client.directory.setPresence(.available, options: options)
+            default: try await client.directory.setPresence(.away, options: options)
             }
             return .redirect(to: "/desk/\((DeskView(form["view"]) ?? .mine).address)")
         }
         form(router, "here") { session, _, _, form in
             let options = CaseCallOptions(token: session.token)
-            try await client.stay(typingOn: form["case"], options: options)
+            try await client.directory.stay(typingOn: CaseID(form["case"]), options: options)
             return Response(status: .noContent)
         }
         form(router, "relieve/:agent") { session, _, context, form in
             let agent = try context.parameters.require("agent").removingPercentEncoding ?? ""
-            try await client.relieve(
+            try await client.cases.relieve(
                 agent,
                 to: form["agent"].isEmpty ? nil : form["agent"],
                 reason: form["reason"],
@@ -121,7 +121,11 @@ struct ConsoleRoutes: Sendable {
         }
         page(router, "my/:case") { session, _, context in
             let caseID = try context.parameters.require("case")
-            return html(try await CustomerDesk(client: client, session: session).page(of: caseID))
+            return html(
+                try await CustomerDesk(client: client, session: session).page(
+                    of: CaseID(checking: caseID)
+                )
+            )
         }
         page(router, "people") { session, _, _ in
             html(try await PeopleDesk(client: client, session: session).page())
@@ -143,7 +147,7 @@ struct ConsoleRoutes: Sendable {
             html(
                 BackupPage(
                     session: session,
-                    status: try await client.backupStatus(options: .init(token: session.token))
+                    status: try await client.backups.status(options: .init(token: session.token))
                 ).html
             )
         }
@@ -151,7 +155,7 @@ struct ConsoleRoutes: Sendable {
             let options = CaseCallOptions(token: session.token)
             let status =
                 try await form["step"] == "start"
-                ? client.verifyBackup(options: options) : client.backupStatus(options: options)
+                ? client.backups.verify(options: options) : client.backups.status(options: options)
             return html(BackupPage(session: session, status: status).html)
         }
         page(router, "changes") { session, request, _ in
@@ -257,7 +261,7 @@ struct ConsoleRoutes: Sendable {
         try await HTTP1Connection.identify { (me: Principal) in
             .init(me.role == .requester ? .customer : .staff, name: ContactURI.quotaName(me.name))
         } _: {
-            try await client.me(options: CaseCallOptions(token: token))
+            try await client.directory.me(options: CaseCallOptions(token: token))
         }
     }
 
@@ -267,18 +271,18 @@ struct ConsoleRoutes: Sendable {
         let form = try await values(request, upTo: Self.signInBytesMax)
         let token = form["token"].trimmingCharacters(in: .whitespacesAndNewlines)
         do {
-            let session = try await client.signIn(
+            let session = try await client.directory.signIn(
                 options: CaseCallOptions(idempotencyKey: form["key"], token: token)
             )
             let me = try await identify(session.secret)
             if let answer = SolutionAnswer(rawValue: form["answer"]), !me.onlyCase.isEmpty {
-                try await say(answer, form, on: me.onlyCase, session.secret)
+                try await say(answer, form, on: CaseID(checking: me.onlyCase), session.secret)
             }
             var response = Response.redirect(to: Self.home(of: me))
             response.setCookie(
                 try Session.cookie(
                     session.secret,
-                    expiresAt: session.expiresAt,
+                    expiresAt: session.expiresAtMs,
                     now: now(),
                     isSecure: isSecure
                 )
@@ -286,7 +290,7 @@ struct ConsoleRoutes: Sendable {
             return response
         } catch let error as CaseClientError {
             let isWrong = error.code == .unauthenticated || error.code == .invalidArgument
-            guard error.kind != ErrorKind.wrongStatus.rawValue else {
+            guard error.kind != .wrongStatus else {
                 return html(SignInPage.closed(phrases(request)), status: .conflict)
             }
             guard isWrong else {
@@ -304,12 +308,12 @@ struct ConsoleRoutes: Sendable {
     private func say(
         _ answer: SolutionAnswer,
         _ form: FormValues,
-        on caseID: String,
+        on caseID: CaseID,
         _ token: String
     ) async throws {
         let words = form["text"]
         do throws(CaseClientError) {
-            try await client.execute(
+            try await client.cases.execute(
                 answer == .works ? .acceptSolution(saying: words) : .rejectSolution(reason: words),
                 on: caseID,
                 options: CaseCallOptions(idempotencyKey: form["key"], token: token)
@@ -318,7 +322,7 @@ struct ConsoleRoutes: Sendable {
             guard error.refused else { throw error }
             guard !words.allSatisfy(\.isWhitespace) else { return }
             let options = CaseCallOptions(idempotencyKey: "\(form["key"]) comment", token: token)
-            try await client.execute(.comment(words), on: caseID, options: options)
+            try await client.cases.execute(.comment(words), on: caseID, options: options)
         }
     }
 
@@ -327,7 +331,9 @@ struct ConsoleRoutes: Sendable {
     private func signOut(_ request: Request) async throws -> Response {
         let token = request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
         do throws(CaseClientError) {
-            if !token.isEmpty { try await client.signOut(options: CaseCallOptions(token: token)) }
+            if !token.isEmpty {
+                try await client.directory.signOut(options: CaseCallOptions(token: token))
+            }
         } catch {
             // These two codes mean that the session has already ended or never existed, so signing
             // out can continue.
@@ -379,14 +385,15 @@ struct ConsoleRoutes: Sendable {
         }
         let desk = Desk(client: client, session: session)
         do {
-            try await desk.execute(action, named: name, on: caseID, form)
+            try await desk.execute(action, named: name, on: CaseID(checking: caseID), form)
             // The customer can no longer see a withdrawn case, so return to their list.
             guard !isCustomer else {
                 return .redirect(to: name == "withdraw" ? "/my" : "/my/\(caseID)")
             }
             let isGone =
                 name == "transfer-to-queue"
-                ? try await desk.actions(on: caseID)?.contains("take-back") != true
+                ? try await desk.actions(on: CaseID(checking: caseID))?.contains("take-back")
+                    != true
                 : ActionButton.named(name)?.leavesDesk == true
             return .redirect(to: "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")")
         } catch let error as CaseClientError {

@@ -197,7 +197,8 @@ struct Desk: Sendable {
     func find(_ words: String) async throws -> String {
         let words = words.trimmingCharacters(in: .whitespacesAndNewlines)
         do {
-            return "mine/\(try await client.get(words, options: options).id)"
+            return
+                "mine/\(try await client.cases.get(CaseID(checking: words), options: options).id)"
         } catch {
             guard error.code == .invalidArgument || error.code == .notFound else { throw error }
             return DeskView.find(words).address
@@ -206,9 +207,9 @@ struct Desk: Sendable {
 
     /// Returns the actions that the user may perform on a case, or nil if the user can no longer
     /// see it.
-    func actions(on caseID: String) async throws -> [String]? {
+    func actions(on caseID: CaseID) async throws -> [String]? {
         do throws(CaseClientError) {
-            return try await client.get(caseID, options: options).actions
+            return try await client.cases.get(caseID, options: options).actions
         } catch {
             guard error.code == .notFound || error.code == .permissionDenied else { throw error }
             return nil
@@ -232,11 +233,11 @@ struct Desk: Sendable {
             // Load the principals only when needed. In a large contact centre, that list is bigger
             // than all other data on the page.
             $0.principals = caseID != nil || view.isColleagues
-            $0.caseID = caseID ?? ""
+            $0.caseIDText = caseID ?? ""
             $0.entries = whole ? Self.entriesMax : Self.entriesShown
             $0.customersCases = Self.othersShown + 1
         }
-        let page = try await client.desk(query, options: options)
+        let page = try await client.cases.desk(query, options: options)
         let list = page.lists.first ?? ListResponse()
         var counts = Dictionary(uniqueKeysWithValues: zip(counted, page.counts))
         for line in page.waiting { counts[.queue(line.queue)] = line.count }
@@ -286,7 +287,7 @@ struct Desk: Sendable {
     func entries(of record: Case, whole: Bool = false) async throws -> [CaseEntry] {
         let shown = min(record.entryCount, whole ? Self.entriesMax : Self.entriesShown)
         var entries: [CaseEntry] = []
-        for try await entry in client.entries(
+        for try await entry in client.cases.entries(
             of: record.id,
             after: record.entryCount - shown,
             options: options

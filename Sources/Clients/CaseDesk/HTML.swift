@@ -25,6 +25,7 @@ struct HTML: ExpressibleByStringInterpolation, Sendable {
         mutating func appendInterpolation(_ markup: [HTML]) {
             for part in markup { text += part.text }
         }
+        mutating func appendInterpolation(_ id: CaseID) { text += id.description }
         mutating func appendInterpolation(_ number: some BinaryInteger) { text += "\(number)" }
 
         mutating func appendInterpolation(_ value: String) {

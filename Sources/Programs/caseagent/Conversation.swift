@@ -23,7 +23,7 @@ struct Conversation {
 
     init(of record: Case, _ client: CaseClient) async throws {
         title = record.title
-        for try await entry in client.entries(of: record.id) {
+        for try await entry in client.cases.entries(of: record.id) {
             if entry.kind == .assignment, entry.field == "owner" { owners.insert(entry.to) }
             guard entry.kind == .created || entry.kind == .comment, !entry.staffOnly,
                 entry.role != .intake || entry.kind == .created

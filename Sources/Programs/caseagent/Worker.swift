@@ -33,57 +33,62 @@ struct Worker {
 
     /// Processes the waiting cases, then each new change, until the task is cancelled.
     func run() async throws {
-        let me = try await client.me()
+        let me = try await client.directory.me()
         guard me.role == .aiAgent else {
             throw AgentError("\(me.name) is not an AI agent: use an AI agent's token")
         }
-        var changes = try client.watch(patience: Self.reconnectTimeout, includesHeartbeats: true)
-            .makeAsyncIterator()
+        var changes = try client.cases.watch(
+            timeout: Self.reconnectTimeout,
+            includesHeartbeats: true
+        )
+        .makeAsyncIterator()
         // Wait for the first event, which proves that the change stream is open, before listing
         // cases. Otherwise a change made between the listing and the start of the stream would be
         // missed.
         _ = try await changes.next()
-        try await client.setPresence(.available)
+        try await client.directory.setPresence(.available)
         Self.log("\(me.name) serves \(me.queues.joined(separator: ", ")) with \(texts.count) texts")
         let unanswered = ListRequest.with {
             $0.statuses = [.new, .assigned, .open]
             $0.order = .created
         }
-        for try await record in client.cases(unanswered) { try await work(on: record.id, me) }
+        for try await record in client.cases.all(unanswered) { try await work(on: record.id, me) }
         var nextPoll = ContinuousClock.now
         while let event = try await changes.next() {
             if event.heartbeat {
                 guard nextPoll <= .now else { continue }
                 try await handOverUnanswered(me)
                 nextPoll = .now + min(Self.noReplyPollInterval, .milliseconds(silence.milliseconds))
-            } else if !event.gone, Self.relevantActions.contains(event.action) {
-                try await work(on: event.caseID, me)
+            } else if let id = event.caseID, !event.gone,
+                Self.relevantActions.contains(event.action)
+            {
+                try await work(on: id, me)
             }
         }
     }
 
     /// Stops accepting cases and hands the agent's own cases over to people.
     func end() async throws {
-        let me = try await client.me()
-        try await client.setPresence(.offline)
+        let me = try await client.directory.me()
+        try await client.directory.setPresence(.offline)
         let mine = ListRequest.with {
             $0.owner = me.name
             $0.statuses = [.assigned, .open, .parked, .pending]
             $0.order = .created
         }
-        for try await record in client.cases(mine) {
+        for try await record in client.cases.all(mine) {
             try await unlessRefused(record.id) {
                 try await handOver(record, because: "The AI agent was stopped.")
             }
         }
     }
 
-    private func work(on id: String, _ me: Principal) async throws {
+    private func work(on id: CaseID, _ me: Principal) async throws {
         try await unlessRefused(id) {
-            let record = try await client.get(id)
+            let record = try await client.cases.get(id)
             guard let last = record.lastMessage, last.customers else { return }
             if record.owner == me.name { return try await goOn(record) }
-            guard record.actions.contains("draft"), record.draft?.at ?? 0 < last.at else {
+            guard record.actions.contains("draft"), record.draft?.atMs ?? 0 < last.atMs else {
                 return
             }
             let talk = try await Conversation(of: record, client)
@@ -106,7 +111,7 @@ struct Worker {
 
     /// Runs `work`. If the cluster refuses the command, logs the refusal instead of throwing. A
     /// refusal means that another user acted first, or that this agent may not handle the case.
-    private func unlessRefused(_ id: String, _ work: () async throws -> Void) async throws {
+    private func unlessRefused(_ id: CaseID, _ work: () async throws -> Void) async throws {
         do { try await work() } catch let error as CaseClientError
             where error.refused || error.code == .notFound
         { Self.log("\(id): left alone: \(error.message)") }
@@ -116,7 +121,7 @@ struct Worker {
     /// or if the process stopped between taking the case and replying.
     private func goOn(_ record: Case) async throws {
         guard record.status == .open else { return }
-        guard record.firstResponseAt == 0 else {
+        guard record.firstResponseAtMs == 0 else {
             return try await handOver(record, because: "The customer wrote again.")
         }
         guard record.actions.contains("request-info") else {
@@ -130,7 +135,7 @@ struct Worker {
 
     private func take(_ record: Case, _ answer: String) async throws {
         try await whole {
-            try await client.execute(.assignToMe, on: record.id, expecting: record.version)
+            try await client.cases.execute(.assignToMe, on: record.id, expecting: record.version)
             try await send(answer, on: record)
         }
     }
@@ -138,10 +143,10 @@ struct Worker {
     private func send(_ answer: String, on record: Case) async throws {
         try await whole {
             do {
-                try await client.execute(.requestInfo(answer), on: record.id)
+                try await client.cases.execute(.requestInfo(answer), on: record.id)
                 Self.log("\(record.id): answered")
             } catch let error as CaseClientError where error.code == .invalidArgument {
-                let taken = try await client.get(record.id)
+                let taken = try await client.cases.get(record.id)
                 try await handOver(taken, because: "The answer was refused: \(error.message)")
             }
         }
@@ -152,12 +157,16 @@ struct Worker {
         var record = read
         for _ in 0..<Self.triesMax {
             do {
-                try await client.execute(.draft(answer), on: record.id, expecting: record.version)
+                try await client.cases.execute(
+                    .draft(answer),
+                    on: record.id,
+                    expecting: record.version
+                )
                 return Self.log("\(record.id): draft written")
             } catch {
-                guard error.kind == "stale-version" else { throw error }
+                guard error.kind == .staleVersion else { throw error }
             }
-            record = try await client.get(record.id)
+            record = try await client.cases.get(record.id)
             guard record.lastMessage == read.lastMessage, record.actions.contains("draft") else {
                 return
             }
@@ -178,7 +187,7 @@ struct Worker {
     private func handOver(_ record: Case, because reason: String) async throws {
         let summary = try await Conversation(of: record, client).summary
         try await whole {
-            try await client.execute(
+            try await client.cases.execute(
                 .escalate(to: .queue(.init(record.queue)), reason: reason, summary: summary),
                 on: record.id,
                 expecting: record.version
@@ -201,8 +210,8 @@ struct Worker {
             $0.order = .created
             $0.pageSize = 500
         }
-        for try await record in client.cases(pending)
-        where record.updatedAt + silence.milliseconds < now {
+        for try await record in client.cases.all(pending)
+        where record.updatedAtMs + silence.milliseconds < now {
             try await unlessRefused(record.id) {
                 try await handOver(record, because: "The customer has not answered.")
             }

@@ -21,8 +21,8 @@ struct BrowserWorkload: Workload {
         self.teams = teams
         let names = (0..<teams).map { "\(stage.queue)-\($0)" }
         for name in names {
-            try await stage.clients[0].put(Team.with { $0.name = name })
-            try await stage.clients[0].put(
+            try await stage.clients[0].directory.put(Team.with { $0.name = name })
+            try await stage.clients[0].directory.put(
                 Queue.with {
                     $0.name = name
                     $0.team = name
@@ -30,7 +30,7 @@ struct BrowserWorkload: Workload {
             )
         }
         _ = try await inParallel(stage.agents.count, inFlight: 16) { index in
-            try await stage.clients[0].put(
+            try await stage.clients[0].directory.put(
                 Principal.with {
                     $0.name = stage.agents[index].name
                     $0.role = .agent
@@ -42,7 +42,7 @@ struct BrowserWorkload: Workload {
         cases = try await inParallel(callers, inFlight: 16) { index in
             let owner = stage.agents[index % stage.agents.count]
             let title = "bench \(stage.run) case \(index)"
-            let receipt = try await stage.client(index).create(
+            let receipt = try await stage.client(index).cases.create(
                 CreateRequest.with {
                     $0.title = title
                     $0.message = "A case to watch."
@@ -100,7 +100,7 @@ struct BrowserWorkload: Workload {
             let change = screens.expect(index, count, on: team)
             do throws(CaseClientError) {
                 let missing = try await meter.time { () async throws(CaseClientError) in
-                    try await client.execute(
+                    try await client.cases.execute(
                         .comment("\(Screens.mark(index, count)) We are at it."),
                         on: known.id,
                         options: known.owner.call

@@ -180,7 +180,7 @@ extension BenchOptions {
     ) async throws {
         let clients = try clients()
         do {
-            let status = try await clients[0].clusterStatus()
+            let status = try await clients[0].cluster.status()
             let started = Date()
             let run = String(UInt64(started.timeIntervalSince1970 * 1_000), radix: 36)
             Self.say("run \(run): setting up")

@@ -46,7 +46,7 @@ struct CommentWorkload: Workload {
             let client = load.stage.client(index)
             do throws(CaseClientError) {
                 let receipt = try await meter.time { () async throws(CaseClientError) in
-                    try await client.execute(
+                    try await client.cases.execute(
                         .comment(text),
                         on: target.id,
                         options: target.owner.call
@@ -63,7 +63,7 @@ struct CommentWorkload: Workload {
 
 /// A case, and the agent who owns it.
 struct OwnedCase: Sendable {
-    let id: String
+    let id: CaseID
     let title: String
     let owner: Stage.Actor
 
@@ -75,7 +75,7 @@ struct OwnedCase: Sendable {
         try await inParallel(count, inFlight: inFlight) { index in
             let owner = stage.agents[index % stage.agents.count]
             let title = "bench \(stage.run) case \(index)"
-            let receipt = try await stage.client(index).create(
+            let receipt = try await stage.client(index).cases.create(
                 CreateRequest.with {
                     $0.title = title
                     $0.message = "A case to load."

@@ -35,7 +35,7 @@ struct DeskWorkload: Workload {
         self.seed = seed
         let queues = (0..<Self.queueCount).map { "\(stage.queue)-\($0)" }
         for queue in queues {
-            try await stage.clients[0].put(
+            try await stage.clients[0].directory.put(
                 Queue.with {
                     $0.name = queue
                     $0.team = stage.queue
@@ -57,7 +57,7 @@ struct DeskWorkload: Workload {
         watches = (0..<watchers).map { index in
             let token = stage.agents[index % stage.agents.count].token
             let client = stage.client(index)
-            return Task { for try await _ in try client.watch(token: token) {} }
+            return Task { for try await _ in try client.cases.watch(token: token) {} }
         }
     }
 
@@ -73,7 +73,7 @@ struct DeskWorkload: Workload {
         let owner = stage.agents[(index / 100) % stage.agents.count]
         let client = stage.client(index)
         let title = "bench \(stage.run) case \(index)"
-        let id = try await client.create(
+        let id = try await client.cases.create(
             CreateRequest.with {
                 $0.title = title
                 $0.message = "A case to find."
@@ -91,7 +91,7 @@ struct DeskWorkload: Workload {
         let end: CaseOperation =
             index % 10 == 2
             ? .proposeSolution(note: "Done.", message: "This should do.") : .close(notes: "Done.")
-        try await client.execute(end, on: id, options: owner.call)
+        try await client.cases.execute(end, on: id, options: owner.call)
         return nil
     }
 
@@ -118,7 +118,7 @@ struct DeskWorkload: Workload {
             let client = workload.stage.client(index)
             do throws(CaseClientError) {
                 if index == 0, let known = workload.open.randomElement(using: &random) {
-                    try await client.execute(
+                    try await client.cases.execute(
                         .comment("We are at it."),
                         on: known.id,
                         options: known.owner.call
@@ -162,15 +162,15 @@ struct DeskWorkload: Workload {
                 $0.order = .changedDescending
             }
             let counts = try await meter.time { () async throws(CaseClientError) in
-                try await client.count([mine] + waiting, options: call)
+                try await client.cases.count([mine] + waiting, options: call)
             }
             let isRight = counts[1...].reduce(0, +) == workload.waiting
             if !isRight { note("\(counts) cases, and \(workload.waiting) wait") }
             let view = [mine, all, solved, waiting[0]].randomElement(using: &random) ?? mine
             let page = try await meter.time { () async throws(CaseClientError) in
-                try await client.list(view, options: call)
+                try await client.cases.list(view, options: call)
             }
-            let isListed = page.cases.allSatisfy { $0.status.map(view.statuses.contains) == true }
+            let isListed = page.cases.allSatisfy { view.statuses.contains($0.status) }
             if !isListed { note("a list has a case with another status") }
         }
 

@@ -1,8 +1,10 @@
+import Primitives
+
 /// Records the outcome of each comment that a benchmark worker sent.
 struct Journal: Sendable {
     /// One sent comment and its outcome.
     struct Line: Sendable, Hashable {
-        let caseID: String
+        let caseID: CaseID
         let marker: Marker
         let outcome: Outcome
     }
@@ -19,7 +21,7 @@ struct Journal: Sendable {
 
     private(set) var lines: [Line] = []
 
-    mutating func add(_ caseID: String, _ marker: Marker, _ outcome: Outcome) {
+    mutating func add(_ caseID: CaseID, _ marker: Marker, _ outcome: Outcome) {
         lines.append(Line(caseID: caseID, marker: marker, outcome: outcome))
     }
 }
@@ -59,7 +61,7 @@ struct Audit: Sendable, Equatable {
     /// Compares one case's stored comments with the sent ones. `lines` records every comment sent
     /// to the case, with each worker's comments in the order sent.
     mutating func check(
-        _ caseID: String,
+        _ caseID: CaseID,
         stored: [Stored],
         lines: [Journal.Line],
         run: String,
@@ -91,7 +93,7 @@ struct Audit: Sendable, Equatable {
     }
 
     private mutating func compare(
-        _ caseID: String,
+        _ caseID: CaseID,
         _ item: Stored,
         _ marker: Marker,
         _ outcome: Journal.Outcome?,

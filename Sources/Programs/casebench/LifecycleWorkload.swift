@@ -14,8 +14,8 @@ struct LifecycleWorkload: Workload {
 
     func audit(_ workers: [Worker]) async throws -> Audit {
         // A requester can see only their own cases, so each case is read back as its requester.
-        var readers: [String: Stage.Actor] = [:]
-        var finished: Set<String> = []
+        var readers: [CaseID: Stage.Actor] = [:]
+        var finished: Set<CaseID> = []
         for worker in workers {
             for line in worker.journal.lines { readers[line.caseID] = worker.requester }
             finished.formUnion(worker.finished)
@@ -42,7 +42,7 @@ struct LifecycleWorkload: Workload {
         let index: Int
         var sequence = 0
         var journal = Journal()
-        var finished: [String] = []
+        var finished: [CaseID] = []
 
         var agent: Stage.Actor { stage.agents[index % stage.agents.count] }
         var requester: Stage.Actor { stage.requesters[index % stage.requesters.count] }
@@ -61,23 +61,23 @@ struct LifecycleWorkload: Workload {
                 }
                 let created = try await meter.time { () async throws(CaseClientError) in
                     // Only staff may choose a queue, so the agent creates the case for the customer.
-                    try await client.create(new, options: agent.call)
+                    try await client.cases.create(new, options: agent.call)
                 }
                 let id = created.caseID
                 journal.add(id, opening, .acknowledged(version: created.version))
                 _ = try await meter.time { () async throws(CaseClientError) in
-                    try await client.execute(.assignToMe, on: id, options: agent.call)
+                    try await client.cases.execute(.assignToMe, on: id, options: agent.call)
                 }
                 try await comment(id, &meter)
                 _ = try await meter.time { () async throws(CaseClientError) in
-                    try await client.execute(
+                    try await client.cases.execute(
                         .proposeSolution(note: "Done.", message: "This should do."),
                         on: id,
                         options: agent.call
                     )
                 }
                 _ = try await meter.time { () async throws(CaseClientError) in
-                    try await client.execute(.acceptSolution, on: id, options: requester.call)
+                    try await client.cases.execute(.acceptSolution, on: id, options: requester.call)
                 }
                 finished.append(id)
                 meter.rounds += 1
@@ -89,7 +89,7 @@ struct LifecycleWorkload: Workload {
         }
 
         private mutating func comment(
-            _ id: String,
+            _ id: CaseID,
             _ meter: inout Meter
         ) async throws(CaseClientError) {
             let client = stage.client(index)
@@ -98,7 +98,7 @@ struct LifecycleWorkload: Workload {
             let text = marker.text(bytes: payloadBytes)
             do {
                 let receipt = try await meter.time { () async throws(CaseClientError) in
-                    try await client.execute(.comment(text), on: id, options: agent.call)
+                    try await client.cases.execute(.comment(text), on: id, options: agent.call)
                 }
                 journal.add(id, marker, .acknowledged(version: receipt.version))
             } catch {

@@ -21,7 +21,7 @@ struct Meter: Sendable {
             operations += 1
             return result
         } catch {
-            errors[error.kind.isEmpty ? "\(error.code)" : error.kind, default: 0] += 1
+            errors[error.kindName.isEmpty ? "\(error.code)" : error.kindName, default: 0] += 1
             throw error
         }
     }

@@ -28,7 +28,10 @@ struct ReadWorkload: Workload {
         }
         let audits = try await inParallel(cases.count, inFlight: OwnedCase.inFlight) { index in
             let known = cases[index]
-            let record = try await stage.client(index).get(known.id, options: known.owner.call)
+            let record = try await stage.client(index).cases.get(
+                known.id,
+                options: known.owner.call
+            )
             var audit = Audit()
             audit.check(known.id, stored: [], lines: [], run: stage.run, payloadBytes: 0)
             if record.title != known.title {
@@ -52,7 +55,7 @@ struct ReadWorkload: Workload {
             let client = load.stage.client(index)
             do throws(CaseClientError) {
                 let record = try await meter.time { () async throws(CaseClientError) in
-                    try await client.get(known.id, options: known.owner.call)
+                    try await client.cases.get(known.id, options: known.owner.call)
                 }
                 meter.rounds += 1
                 let isRight = record.id == known.id && record.title == known.title

@@ -33,11 +33,11 @@ struct Stage: Sendable {
         let client = clients[0]
         // Raise the rate limits, because a few principals generate the load of many users.
         for rate in ["staff-rate", "requester-rate"] {
-            try await client.setSetting(rate, to: "1000000")
+            try await client.cluster.setSetting(rate, to: "1000000")
         }
         let team = "bench-\(run)"
-        try await client.put(Team.with { $0.name = team })
-        try await client.put(
+        try await client.directory.put(Team.with { $0.name = team })
+        try await client.directory.put(
             Queue.with {
                 $0.name = team
                 $0.team = team
@@ -75,8 +75,8 @@ struct Stage: Sendable {
     func client(_ worker: Int) -> CaseClient { clients[worker % clients.count] }
 
     private static func enter(_ principal: Principal, _ client: CaseClient) async throws -> Actor {
-        try await client.put(principal)
-        let token = try await client.issueToken(for: principal.name, lifetime: "1d")
+        try await client.directory.put(principal)
+        let token = try await client.directory.issueToken(for: principal.name, lifetime: "1d")
         return Actor(name: principal.name, token: token.secret)
     }
 
@@ -88,7 +88,7 @@ struct Stage: Sendable {
             for client in clients {
                 while true {
                     do {
-                        _ = try await client.list(
+                        _ = try await client.cases.list(
                             ListRequest.with { $0.pageSize = 1 },
                             options: actor.call
                         )

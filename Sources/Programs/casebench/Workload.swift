@@ -41,10 +41,10 @@ struct Auditor: Sendable {
     /// on the case.
     func run(
         _ journals: [Journal],
-        reader: @escaping @Sendable (String) -> Stage.Actor,
+        reader: @escaping @Sendable (CaseID) -> Stage.Actor,
         also: @escaping @Sendable (Case, inout Audit) -> Void = { _, _ in }
     ) async throws -> Audit {
-        var byCase: [String: [Journal.Line]] = [:]
+        var byCase: [CaseID: [Journal.Line]] = [:]
         for journal in journals {
             for line in journal.lines { byCase[line.caseID, default: []].append(line) }
         }
@@ -54,7 +54,7 @@ struct Auditor: Sendable {
             let client = stage.client(index)
             let call = reader(caseID).call
             var stored: [Audit.Stored] = []
-            for try await entry in client.entries(of: caseID, options: call) {
+            for try await entry in client.cases.entries(of: caseID, options: call) {
                 guard entry.kind == .created || entry.kind == .comment else { continue }
                 stored.append(
                     Audit.Stored(number: entry.number, version: entry.version, text: entry.text)
@@ -68,7 +68,7 @@ struct Auditor: Sendable {
                 run: stage.run,
                 payloadBytes: payloadBytes
             )
-            also(try await client.get(caseID, options: call), &audit)
+            also(try await client.cases.get(caseID, options: call), &audit)
             return audit
         }
         return audits.reduce(into: Audit()) { $0.merge($1) }

@@ -1,24 +1,20 @@
-import CaseClient
+import Glibc
 
-/// Uses each part of the library once, so that each is linked.
+/// A program that sees only what applications see of `CaseClient`. It runs the example that the
+/// variable `EXAMPLE` names.
 @main
 struct Outside {
-    static func main() async throws {
-        let endpoint = try CaseEndpoint(CommandLine.arguments.dropFirst().first ?? "127.0.0.1:7400")
-        var configuration = CaseClientConfiguration(endpoints: [endpoint], token: "none")
-        configuration.retry = .none
-        configuration.deadline = .seconds(1)
-        let client = try CaseClient(configuration)
+    static func main() async {
         do {
-            let receipt = try await client.create(.with { $0.message = "The door is stuck" })
-            try await client.execute(.comment("We are on our way"), on: receipt.caseID)
-            for try await entry in client.entries(of: receipt.caseID) { print(entry.text) }
-            for try await event in try client.watch(patience: .seconds(1)) { print(event.caseID) }
+            switch getenv("EXAMPLE").map({ String(cString: $0) }) {
+            case "readme": try await readme()
+            case "customer": try await customer()
+            case "admin": try await admin()
+            default: exit(2)
+            }
         } catch {
-            // No server runs during this check. It verifies that the library reports the failure
-            // with its own error type.
-            print("\(error.code) \(error.kind): \(error.message)")
+            print(error)
+            exit(1)
         }
-        await client.shutdown()
     }
 }

@@ -17,8 +17,8 @@ extension CaseClient {
         default: break
         }
         adjust(&principal)
-        try await put(principal)
-        return try await issueToken(for: name).secret
+        try await directory.put(principal)
+        return try await directory.issueToken(for: name).secret
     }
 
     /// Stops the coordinator from automatically offering the default queue's cases to agents.
@@ -28,7 +28,7 @@ extension CaseClient {
         queue.team = "default"
         // Require a skill that no agent has, so that no case is offered automatically.
         queue.skills = ["by-hand"]
-        try await put(queue)
+        try await directory.put(queue)
     }
 }
 

@@ -7,7 +7,7 @@ import Primitives
 package final class CommentLoad: Sendable {
     package struct Worker: Sendable {
         let number: Int
-        package let caseID: String
+        package let caseID: CaseID
         let shard: Int
         /// The case's version after each acknowledged comment.
         package var versions: [UInt64] = []
@@ -57,8 +57,9 @@ package final class CommentLoad: Sendable {
         self.observer = observer
         padding = String(repeating: "x", count: textBytes)
         while workers.count < count {
-            let caseID = try await client.create(.entered("a worker's case", asOwner: true)).caseID
-            let shard = Int(try CaseID(parsing: caseID).shard.rawValue)
+            let caseID = try await client.cases.create(.entered("a worker's case", asOwner: true))
+                .caseID
+            let shard = Int(caseID.shard.rawValue)
             // The cluster chooses each new case's shard. To spread the load evenly, skip this case
             // if its shard already has enough workers.
             guard workers.count(where: { $0.shard == shard }) * shards < count else { continue }
@@ -116,7 +117,7 @@ package final class CommentLoad: Sendable {
             defer { state.withLock { $0.counts.inFlight -= 1 } }
             let began = ContinuousClock.now
             do throws(CaseClientError) {
-                let receipt = try await client.execute(
+                let receipt = try await client.cases.execute(
                     .comment(text(worker, number)),
                     on: worker.caseID,
                     options: CaseCallOptions(idempotencyKey: "w\(worker.number)-\(number)")
@@ -152,9 +153,9 @@ package final class CommentLoad: Sendable {
     /// - Returns: the problem of each case that does not hold exactly the acknowledged comments, in
     ///   order, at their versions and with an intact audit chain. The comment that was in flight may
     ///   follow them.
-    package func audit() async throws -> [(caseID: String, problem: String)] {
+    package func audit() async throws -> [(caseID: CaseID, problem: String)] {
         await stop()
-        var problems: [(caseID: String, problem: String)] = []
+        var problems: [(caseID: CaseID, problem: String)] = []
         for worker in workers {
             do throws(CaseClientError) {
                 if let found = try await problem(of: worker) {
@@ -173,7 +174,8 @@ package final class CommentLoad: Sendable {
     private func problem(of worker: Worker) async throws(CaseClientError) -> String? {
         let versions = worker.versions
         var count = 0
-        for try await entry in client.entries(of: worker.caseID) where entry.kind == .comment {
+        for try await entry in client.cases.entries(of: worker.caseID) where entry.kind == .comment
+        {
             guard count <= versions.count else { return "comment \(count) was never sent" }
             guard entry.text == text(worker, count) else {
                 return "comment \(count) reads '\(entry.text.prefix(16))'"
@@ -186,7 +188,8 @@ package final class CommentLoad: Sendable {
         guard count >= versions.count else {
             return "\(versions.count) comments were acknowledged, but \(count) are stored"
         }
-        return try await client.verify(worker.caseID).valid ? nil : "the audit chain is broken"
+        return try await client.cases.verify(worker.caseID).valid
+            ? nil : "the audit chain is broken"
     }
 }
 

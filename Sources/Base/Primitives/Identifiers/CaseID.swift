@@ -16,6 +16,9 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
     /// tick.
     public static let sequenceCount: UInt64 = 1 << 10
 
+    /// The id in a message that was created without one. It precedes the id of every case.
+    public static let zero = CaseID(tick: 0, shard: ShardID(0), sequence: 0)
+
     /// Returns nil if the number needs more than 60 bits.
     public init?(rawValue: UInt64) {
         guard rawValue < 1 << 60 else { return nil }
@@ -69,6 +72,11 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
             characters[12] = Crockford.alphabet[Int(Damm32.check(after: fold))]
             return 13
         }
+    }
+
+    /// Parses the text form like `init(parsing:)`. Returns nil if the text is not an id.
+    public init?(_ text: String) {
+        do { try self.init(parsing: text) } catch { return nil }
     }
 
     /// Parses the text form. Because ids are dictated by phone, it accepts lower case, reads I and

@@ -208,34 +208,34 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var target: BackupTarget?
         internal var encrypted: Bool = false
         internal var keep: Int64 = 0
-        internal var requestedAt: Int64 = 0
+        internal var requestedAtMs: Int64 = 0
         internal var groups: UInt32 = 0
         internal var groupsCopied: UInt32 = 0
-        internal var restorableFrom: Int64 = 0
-        internal var restorableUntil: Int64 = 0
+        internal var restorableFromMs: Int64 = 0
+        internal var restorableUntilMs: Int64 = 0
         internal var problems: [BackupProblem] = []
-        internal var drillRequestedAt: Int64 = 0
+        internal var drillRequestedAtMs: Int64 = 0
         internal var drill: BackupDrill = .init()
-        internal var verifiedAt: Int64 = 0
-        internal var gapFrom: Int64 = 0
-        internal var gapUntil: Int64 = 0
-        internal var damagedBefore: Int64 = 0
+        internal var verifiedAtMs: Int64 = 0
+        internal var gapFromMs: Int64 = 0
+        internal var gapUntilMs: Int64 = 0
+        internal var damagedBeforeMs: Int64 = 0
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(15, self.damagedBefore)
-            writer.plain(14, self.gapUntil)
-            writer.plain(13, self.gapFrom)
-            writer.plain(12, self.verifiedAt)
+            writer.plain(15, self.damagedBeforeMs)
+            writer.plain(14, self.gapUntilMs)
+            writer.plain(13, self.gapFromMs)
+            writer.plain(12, self.verifiedAtMs)
             writer.unlessEmpty(11, self.drill)
-            writer.plain(10, self.drillRequestedAt)
+            writer.plain(10, self.drillRequestedAtMs)
             writer.repeated(9, self.problems)
-            writer.plain(8, self.restorableUntil)
-            writer.plain(7, self.restorableFrom)
+            writer.plain(8, self.restorableUntilMs)
+            writer.plain(7, self.restorableFromMs)
             writer.plain(6, self.groupsCopied)
             writer.plain(5, self.groups)
-            writer.plain(4, self.requestedAt)
+            writer.plain(4, self.requestedAtMs)
             writer.plain(3, self.keep)
             writer.plain(2, self.encrypted)
             writer.optional(1, self.target)
@@ -245,18 +245,18 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             self.target = try reader.optional(1)
             self.encrypted = try reader.plain(2)
             self.keep = try reader.plain(3)
-            self.requestedAt = try reader.plain(4)
+            self.requestedAtMs = try reader.plain(4)
             self.groups = try reader.plain(5)
             self.groupsCopied = try reader.plain(6)
-            self.restorableFrom = try reader.plain(7)
-            self.restorableUntil = try reader.plain(8)
+            self.restorableFromMs = try reader.plain(7)
+            self.restorableUntilMs = try reader.plain(8)
             self.problems = try reader.repeated(9)
-            self.drillRequestedAt = try reader.plain(10)
+            self.drillRequestedAtMs = try reader.plain(10)
             if let value: BackupDrill = try reader.optional(11) { self.drill = value }
-            self.verifiedAt = try reader.plain(12)
-            self.gapFrom = try reader.plain(13)
-            self.gapUntil = try reader.plain(14)
-            self.damagedBefore = try reader.plain(15)
+            self.verifiedAtMs = try reader.plain(12)
+            self.gapFromMs = try reader.plain(13)
+            self.gapUntilMs = try reader.plain(14)
+            self.damagedBeforeMs = try reader.plain(15)
         }
     }
 
@@ -277,9 +277,9 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.keep }
     }
     /// The time of the last `Create` call.
-    public var requestedAt: Int64 {
-        get { box.value.requestedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.requestedAt }
+    package var requestedAtMs: Int64 {
+        get { box.value.requestedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.requestedAtMs }
     }
     /// The number of replication groups: the shards and the system group.
     public var groups: UInt32 {
@@ -293,13 +293,13 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.groupsCopied }
     }
     /// The earliest and the latest time that can be restored.
-    public var restorableFrom: Int64 {
-        get { box.value.restorableFrom }
-        _modify { Box.makeUnique(&box); yield &box.value.restorableFrom }
+    package var restorableFromMs: Int64 {
+        get { box.value.restorableFromMs }
+        _modify { Box.makeUnique(&box); yield &box.value.restorableFromMs }
     }
-    public var restorableUntil: Int64 {
-        get { box.value.restorableUntil }
-        _modify { Box.makeUnique(&box); yield &box.value.restorableUntil }
+    package var restorableUntilMs: Int64 {
+        get { box.value.restorableUntilMs }
+        _modify { Box.makeUnique(&box); yield &box.value.restorableUntilMs }
     }
     public var problems: [BackupProblem] {
         get { box.value.problems }
@@ -307,9 +307,9 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The time at which a test restore was last requested with `Verify`. A test restore that started
     /// before this time does not satisfy the request.
-    public var drillRequestedAt: Int64 {
-        get { box.value.drillRequestedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.drillRequestedAt }
+    package var drillRequestedAtMs: Int64 {
+        get { box.value.drillRequestedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.drillRequestedAtMs }
     }
     /// The test restore that is running, or the most recent one.
     public var drill: BackupDrill {
@@ -317,23 +317,23 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.drill }
     }
     /// The time of the last successful test restore.
-    public var verifiedAt: Int64 {
-        get { box.value.verifiedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.verifiedAt }
+    package var verifiedAtMs: Int64 {
+        get { box.value.verifiedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.verifiedAtMs }
     }
     /// Some times between these two can't be restored, because the target was away for too long.
-    public var gapFrom: Int64 {
-        get { box.value.gapFrom }
-        _modify { Box.makeUnique(&box); yield &box.value.gapFrom }
+    package var gapFromMs: Int64 {
+        get { box.value.gapFromMs }
+        _modify { Box.makeUnique(&box); yield &box.value.gapFromMs }
     }
-    public var gapUntil: Int64 {
-        get { box.value.gapUntil }
-        _modify { Box.makeUnique(&box); yield &box.value.gapUntil }
+    package var gapUntilMs: Int64 {
+        get { box.value.gapUntilMs }
+        _modify { Box.makeUnique(&box); yield &box.value.gapUntilMs }
     }
     /// A drill found damage before this time. Later drills check only newer objects.
-    public var damagedBefore: Int64 {
-        get { box.value.damagedBefore }
-        _modify { Box.makeUnique(&box); yield &box.value.damagedBefore }
+    package var damagedBeforeMs: Int64 {
+        get { box.value.damagedBeforeMs }
+        _modify { Box.makeUnique(&box); yield &box.value.damagedBeforeMs }
     }
 
     public init(
@@ -377,7 +377,7 @@ public struct OpenResponse: Hashable, Sendable, CallMessage {
     public var stage: RestoreStage?
     /// The point in time that was restored. Changes from this time on may be missing. 0 if the cluster
     /// was never restored.
-    public var restoredTo: Int64 = 0
+    package var restoredToMs: Int64 = 0
     /// The number of mails that were still unsent in the restored data.
     public var waitingMails: UInt64 = 0
     /// The number of mails that were written since the restore.
@@ -395,13 +395,13 @@ public struct OpenResponse: Hashable, Sendable, CallMessage {
         writer.plain(5, self.heldTimers)
         writer.plain(4, self.newMails)
         writer.plain(3, self.waitingMails)
-        writer.plain(2, self.restoredTo)
+        writer.plain(2, self.restoredToMs)
         writer.optional(1, self.stage)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.stage = try reader.known(1)
-        self.restoredTo = try reader.plain(2)
+        self.restoredToMs = try reader.plain(2)
         self.waitingMails = try reader.plain(3)
         self.newMails = try reader.plain(4)
         self.heldTimers = try reader.plain(5)

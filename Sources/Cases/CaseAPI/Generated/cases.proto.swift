@@ -327,7 +327,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
     /// server generates one and retries are not safe.
     public var idempotencyKey: String = ""
     /// The 13-character case ID. Required.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// The case version that a staff caller last read. A stale version is refused with ABORTED. If
     /// absent, the version is not checked.
     public var expectedVersion: UInt64?
@@ -392,13 +392,13 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
         writer.repeated(5, self.without)
         writer.repeated(4, self.copyTo)
         writer.optional(3, self.expectedVersion)
-        writer.plain(2, self.caseID)
+        writer.plain(2, self.caseIDText)
         writer.plain(1, self.idempotencyKey)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        self.caseID = try reader.plain(2)
+        self.caseIDText = try reader.plain(2)
         self.expectedVersion = try reader.optional(3)
         self.copyTo = try reader.repeated(4)
         self.without = try reader.repeated(5)
@@ -450,6 +450,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// An action without arguments.
@@ -634,18 +640,18 @@ public struct ParkAction: Hashable, Sendable, CallMessage {
     /// The reason. Required.
     public var reason: String = ""
     /// The time at which the case resumes by itself.
-    public var until: Int64 = 0
+    package var untilMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.until)
+        writer.plain(2, self.untilMs)
         writer.plain(1, self.reason)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.reason = try reader.plain(1)
-        self.until = try reader.plain(2)
+        self.untilMs = try reader.plain(2)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "until"] }
@@ -715,19 +721,25 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
 /// Identifies a case.
 public struct GetRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// The filter and sort order of a case list.
@@ -744,7 +756,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var pageToken: String = ""
         internal var priorities: [Priority] = []
         internal var unread: Bool = false
-        internal var changedSince: Int64 = 0
+        internal var changedSinceMs: Int64 = 0
         internal var needsHelpFrom: String = ""
         internal var words: String = ""
         internal var mayBeOver: Bool = false
@@ -755,7 +767,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(15, self.needsHelpFrom)
             writer.plain(14, self.unread)
             writer.plain(13, self.mayBeOver)
-            writer.plain(12, self.changedSince)
+            writer.plain(12, self.changedSinceMs)
             writer.repeated(11, self.priorities)
             writer.plain(10, self.words)
             writer.plain(9, self.pageToken)
@@ -781,7 +793,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             self.pageToken = try reader.plain(9)
             self.words = try reader.plain(10)
             self.priorities = try reader.repeated(11)
-            self.changedSince = try reader.plain(12)
+            self.changedSinceMs = try reader.plain(12)
             self.mayBeOver = try reader.plain(13)
             self.unread = try reader.plain(14)
             self.needsHelpFrom = try reader.plain(15)
@@ -857,9 +869,9 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.unread }
     }
     /// Matches only cases changed at or after this time.
-    public var changedSince: Int64 {
-        get { box.value.changedSince }
-        _modify { Box.makeUnique(&box); yield &box.value.changedSince }
+    package var changedSinceMs: Int64 {
+        get { box.value.changedSinceMs }
+        _modify { Box.makeUnique(&box); yield &box.value.changedSinceMs }
     }
     /// Matches only cases for which this supervisor was alerted to help. "me" means the caller. Staff
     /// only.
@@ -977,19 +989,25 @@ public struct MailsResponse: Hashable, Sendable, CallMessage {
 /// Selects the mails to retry immediately.
 public struct RetryMailsRequest: Hashable, Sendable, CallMessage {
     /// Retries only the mails of this case. Empty selects all cases.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+
+    /// Retries only the mails of this case. Empty selects all cases.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// The result of a request to retry mails.
@@ -1325,18 +1343,18 @@ public struct ListReach: Hashable, Sendable, CallMessage {
     public var ended: Bool = false
     /// The search has scanned all cases created at or after this time. If `ended` is true, it has
     /// scanned all cases that ended at or after this time.
-    public var since: Int64 = 0
+    package var sinceMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.since)
+        writer.plain(2, self.sinceMs)
         writer.plain(1, self.ended)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.ended = try reader.plain(1)
-        self.since = try reader.plain(2)
+        self.sinceMs = try reader.plain(2)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "ended", 2: "since"] }
@@ -1345,7 +1363,7 @@ public struct ListReach: Hashable, Sendable, CallMessage {
 /// A request for a page of a case's history.
 public struct HistoryRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// Returns only entries with a higher number.
     public var afterNumber: UInt64 = 0
     /// The page size, from 1 to 500. 0 selects the default of 100.
@@ -1360,17 +1378,23 @@ public struct HistoryRequest: Hashable, Sendable, CallMessage {
         writer.plain(4, self.wholeTexts)
         writer.plain(3, self.pageSize)
         writer.plain(2, self.afterNumber)
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
         self.afterNumber = try reader.plain(2)
         self.pageSize = try reader.plain(3)
         self.wholeTexts = try reader.plain(4)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_number", 3: "page_size", 4: "whole_texts"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// A page of a history.
@@ -1398,19 +1422,25 @@ public struct HistoryResponse: Hashable, Sendable, CallMessage {
 /// Identifies the case to verify.
 public struct VerifyRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// The result of verifying an audit chain.
@@ -1451,7 +1481,7 @@ public struct VerifyResponse: Hashable, Sendable, CallMessage {
 /// Identifies a raw message.
 public struct GetRawRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// An entry's number. Required.
     public var number: UInt64 = 0
 
@@ -1459,15 +1489,21 @@ public struct GetRawRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.number)
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
         self.number = try reader.plain(2)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// A raw message.
@@ -1495,7 +1531,7 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
     /// Starts at the oldest retained change. Requires an empty resume token.
     public var fromStart: Bool = false
     /// Watches only this case. If empty, watches all cases that the caller may see.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// Watches only the cases that match this filter. A case that stops matching is reported as
     /// `gone`. The filter must not set a sort order, paging, a tag, search words or a time.
     public var list: ListRequest?
@@ -1513,7 +1549,7 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
         writer.plain(6, self.desk)
         writer.plain(5, self.gatherMs)
         writer.optional(4, self.list)
-        writer.plain(3, self.caseID)
+        writer.plain(3, self.caseIDText)
         writer.plain(2, self.fromStart)
         writer.plain(1, self.resumeToken)
     }
@@ -1521,22 +1557,28 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.resumeToken = try reader.plain(1)
         self.fromStart = try reader.plain(2)
-        self.caseID = try reader.plain(3)
+        self.caseIDText = try reader.plain(3)
         self.list = try reader.optional(4)
         self.gatherMs = try reader.plain(5)
         self.desk = try reader.plain(6)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "from_start", 3: "case_id", 4: "list", 5: "gather_ms", 6: "desk"] }
+
+    /// Watches only this case. If empty, watches all cases that the caller may see.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// A change to a case that the caller may see, or could see before the change.
 public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var resumeToken: String = ""
-        internal var caseID: String = ""
+        internal var caseIDText: String = ""
         internal var version: UInt64 = 0
-        internal var at: Int64 = 0
+        internal var atMs: Int64 = 0
         internal var action: String = ""
         internal var status: CaseStatus?
         internal var owner: String = ""
@@ -1563,17 +1605,17 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(7, self.owner)
             writer.optional(6, self.status)
             writer.plain(5, self.action)
-            writer.plain(4, self.at)
+            writer.plain(4, self.atMs)
             writer.plain(3, self.version)
-            writer.plain(2, self.caseID)
+            writer.plain(2, self.caseIDText)
             writer.plain(1, self.resumeToken)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.resumeToken = try reader.plain(1)
-            self.caseID = try reader.plain(2)
+            self.caseIDText = try reader.plain(2)
             self.version = try reader.plain(3)
-            self.at = try reader.plain(4)
+            self.atMs = try reader.plain(4)
             self.action = try reader.plain(5)
             self.status = try reader.known(6)
             self.owner = try reader.plain(7)
@@ -1596,9 +1638,9 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.resumeToken }
     }
     /// The case.
-    public var caseID: String {
-        get { box.value.caseID }
-        _modify { Box.makeUnique(&box); yield &box.value.caseID }
+    package var caseIDText: String {
+        get { box.value.caseIDText }
+        _modify { Box.makeUnique(&box); yield &box.value.caseIDText }
     }
     /// The case's version after the change.
     public var version: UInt64 {
@@ -1606,9 +1648,9 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
     /// The time of the change, by the shard's clock.
-    public var at: Int64 {
-        get { box.value.at }
-        _modify { Box.makeUnique(&box); yield &box.value.at }
+    package var atMs: Int64 {
+        get { box.value.atMs }
+        _modify { Box.makeUnique(&box); yield &box.value.atMs }
     }
     /// The action's name, as used by casectl.
     public var action: String {
@@ -1682,6 +1724,12 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems"] }
+
+    /// The case.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// A case's status and assignment before a change.
@@ -1729,7 +1777,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     public var principals: Bool = false
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
     /// caller is viewing the case.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// How many of the latest history entries to read for the displayed case.
     public var entries: UInt64 = 0
     /// The maximum number of cases to list for the customer of the displayed case.
@@ -1740,7 +1788,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(6, self.customersCases)
         writer.plain(5, self.entries)
-        writer.plain(4, self.caseID)
+        writer.plain(4, self.caseIDText)
         writer.plain(3, self.principals)
         writer.repeated(2, self.counts)
         writer.repeated(1, self.lists)
@@ -1750,12 +1798,19 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
         self.lists = try reader.repeated(1)
         self.counts = try reader.repeated(2)
         self.principals = try reader.plain(3)
-        self.caseID = try reader.plain(4)
+        self.caseIDText = try reader.plain(4)
         self.entries = try reader.plain(5)
         self.customersCases = try reader.plain(6)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases"] }
+
+    /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
+    /// caller is viewing the case.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// The data for one page of the agents' web UI. If the response would exceed the message size limit,
@@ -1921,7 +1976,7 @@ public struct ForwardAction: Hashable, Sendable, CallMessage {
 /// A file to attach.
 public struct UploadRequest: Hashable, Sendable, CallMessage {
     /// The case that gets the file; empty for a case that is yet to be created.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// If the case does not exist yet, the idempotency key that `Create` will use. The key determines
     /// which shard stores the file.
     public var createKey: String = ""
@@ -1936,17 +1991,23 @@ public struct UploadRequest: Hashable, Sendable, CallMessage {
         writer.plain(4, self.content)
         writer.plain(3, self.fileName)
         writer.plain(2, self.createKey)
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
         self.createKey = try reader.plain(2)
         self.fileName = try reader.plain(3)
         self.content = try reader.plain(4)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "create_key", 3: "file_name", 4: "content"] }
+
+    /// The case that gets the file; empty for a case that is yet to be created.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// A stored file.
@@ -1971,7 +2032,7 @@ public struct UploadResponse: Hashable, Sendable, CallMessage {
 /// A request for one chunk of a file.
 public struct GetFileRequest: Hashable, Sendable, CallMessage {
     /// The 13-character case ID. Required.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// The entry's number. Required.
     public var number: UInt64 = 0
     /// The index into the entry's attachments, from 0.
@@ -1985,17 +2046,23 @@ public struct GetFileRequest: Hashable, Sendable, CallMessage {
         writer.plain(4, self.chunk)
         writer.plain(3, self.index)
         writer.plain(2, self.number)
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
         self.number = try reader.plain(2)
         self.index = try reader.plain(3)
         self.chunk = try reader.plain(4)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "index", 4: "chunk"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// A chunk of a file.

@@ -86,9 +86,9 @@ public struct GroupStatus: Hashable, Sendable, CallMessage {
     /// The last index that a completed checkpoint has made durable in SQLite.
     public var checkpointIndex: UInt64 = 0
     /// The group's current time: the latest timestamp that it has applied or issued.
-    public var time: Int64 = 0
+    package var timeMs: Int64 = 0
     /// The time at which the group's next timer is due, or 0 if there is none.
-    public var nextDueAt: Int64 = 0
+    package var nextDueAtMs: Int64 = 0
     /// The case counts, in the numeric order of the statuses, starting with new. Set only for shards.
     public var casesByStatus: [UInt64] = []
     /// The node IDs of the voters.
@@ -106,8 +106,8 @@ public struct GroupStatus: Hashable, Sendable, CallMessage {
         writer.repeated(11, self.learners)
         writer.repeated(10, self.voters)
         writer.repeated(9, self.casesByStatus)
-        writer.plain(8, self.nextDueAt)
-        writer.plain(7, self.time)
+        writer.plain(8, self.nextDueAtMs)
+        writer.plain(7, self.timeMs)
         writer.plain(6, self.checkpointIndex)
         writer.plain(5, self.appliedIndex)
         writer.plain(4, self.commitIndex)
@@ -123,8 +123,8 @@ public struct GroupStatus: Hashable, Sendable, CallMessage {
         self.commitIndex = try reader.plain(4)
         self.appliedIndex = try reader.plain(5)
         self.checkpointIndex = try reader.plain(6)
-        self.time = try reader.plain(7)
-        self.nextDueAt = try reader.plain(8)
+        self.timeMs = try reader.plain(7)
+        self.nextDueAtMs = try reader.plain(8)
         self.casesByStatus = try reader.repeated(9)
         self.voters = try reader.repeated(10)
         self.learners = try reader.repeated(11)
@@ -213,7 +213,7 @@ public struct StatusResponse: Hashable, Sendable, CallMessage {
 /// confirms it (JudgeClock) or the clock is corrected.
 public struct ClockJump: Hashable, Sendable, CallMessage {
     /// The current cluster time.
-    public var time: Int64 = 0
+    package var timeMs: Int64 = 0
     /// How far the machine's clock is ahead of cluster time, in milliseconds.
     public var aheadMs: Int64 = 0
     /// An admin has said that the clock is wrong.
@@ -224,11 +224,11 @@ public struct ClockJump: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.refused)
         writer.plain(2, self.aheadMs)
-        writer.plain(1, self.time)
+        writer.plain(1, self.timeMs)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.time = try reader.plain(1)
+        self.timeMs = try reader.plain(1)
         self.aheadMs = try reader.plain(2)
         self.refused = try reader.plain(3)
     }
@@ -262,16 +262,16 @@ public struct JudgeClockRequest: Hashable, Sendable, CallMessage {
 /// The result of a decision about a clock jump.
 public struct JudgeClockResponse: Hashable, Sendable, CallMessage {
     /// The cluster time after the decision.
-    public var time: Int64 = 0
+    package var timeMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.time)
+        writer.plain(1, self.timeMs)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.time = try reader.plain(1)
+        self.timeMs = try reader.plain(1)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "time"] }
@@ -724,7 +724,7 @@ public struct Night: Hashable, Sendable, CallMessage {
     /// The run's number, starting at 1.
     public var number: UInt64 = 0
     /// Cases closed before this time are archived.
-    public var boundary: Int64 = 0
+    package var boundaryMs: Int64 = 0
     /// The number of shards that have finished.
     public var shardsDone: UInt32 = 0
     /// True if all shards have finished.
@@ -739,13 +739,13 @@ public struct Night: Hashable, Sendable, CallMessage {
         writer.plain(5, self.eraseAfterYears)
         writer.plain(4, self.finished)
         writer.plain(3, self.shardsDone)
-        writer.plain(2, self.boundary)
+        writer.plain(2, self.boundaryMs)
         writer.plain(1, self.number)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.number = try reader.plain(1)
-        self.boundary = try reader.plain(2)
+        self.boundaryMs = try reader.plain(2)
         self.shardsDone = try reader.plain(3)
         self.finished = try reader.plain(4)
         self.eraseAfterYears = try reader.plain(5)

@@ -96,7 +96,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var draftKey: [UInt8] = []
         internal var takesCases: Bool = false
         internal var switchedBy: String = ""
-        internal var switchedAt: Int64 = 0
+        internal var switchedAtMs: Int64 = 0
         internal var restoreStage: RestoreStage?
         internal var problems: [Problem] = []
 
@@ -105,7 +105,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(30, self.problems)
             writer.optional(24, self.restoreStage)
-            writer.plain(23, self.switchedAt)
+            writer.plain(23, self.switchedAtMs)
             writer.plain(22, self.switchedBy)
             writer.plain(21, self.takesCases)
             writer.plain(20, self.draftKey)
@@ -139,7 +139,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.draftKey = try reader.plain(20)
             self.takesCases = try reader.plain(21)
             self.switchedBy = try reader.plain(22)
-            self.switchedAt = try reader.plain(23)
+            self.switchedAtMs = try reader.plain(23)
             self.restoreStage = try reader.known(24)
             self.problems = try reader.allKnown(30)
         }
@@ -229,9 +229,9 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.switchedBy }
     }
     /// The time at which takes_cases last changed, or 0 if never. Output only.
-    public var switchedAt: Int64 {
-        get { box.value.switchedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.switchedAt }
+    package var switchedAtMs: Int64 {
+        get { box.value.switchedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.switchedAtMs }
     }
     /// Set while the cluster has been restored from a backup but not yet opened for normal use. Only
     /// the `Me` call sets this field.
@@ -307,19 +307,26 @@ public struct PutPrincipalRequest: Hashable, Sendable, CallMessage {
 public struct HereRequest: Hashable, Sendable, CallMessage {
     /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
     /// taken from the caller for being absent, even if they close the web UI.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+
+    /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
+    /// taken from the caller for being absent, even if they close the web UI.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// Acknowledges the report.
@@ -404,7 +411,7 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage {
     /// A consecutive number, starting at 1. The last 20,000 changes are kept.
     public var number: UInt64 = 0
     /// The time of the change.
-    public var at: Int64 = 0
+    package var atMs: Int64 = 0
     /// The author of the change.
     public var by: String = ""
     /// The author's role.
@@ -430,13 +437,13 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage {
         writer.plain(5, self.origin)
         writer.optional(4, self.role)
         writer.plain(3, self.by)
-        writer.plain(2, self.at)
+        writer.plain(2, self.atMs)
         writer.plain(1, self.number)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.number = try reader.plain(1)
-        self.at = try reader.plain(2)
+        self.atMs = try reader.plain(2)
         self.by = try reader.plain(3)
         self.role = try reader.known(4)
         self.origin = try reader.plain(5)
@@ -1089,7 +1096,7 @@ public struct BoardLine: Hashable, Sendable, CallMessage {
     /// The number of waiting cases.
     public var waiting: UInt32 = 0
     /// The time at which the first of these cases began waiting.
-    public var oldestAt: Int64 = 0
+    package var oldestAtMs: Int64 = 0
     /// The reason why the cases cannot be assigned.
     public var obstacle: Obstacle?
 
@@ -1097,7 +1104,7 @@ public struct BoardLine: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.optional(5, self.obstacle)
-        writer.plain(4, self.oldestAt)
+        writer.plain(4, self.oldestAtMs)
         writer.plain(3, self.waiting)
         writer.plain(2, self.team)
         writer.plain(1, self.queue)
@@ -1107,7 +1114,7 @@ public struct BoardLine: Hashable, Sendable, CallMessage {
         self.queue = try reader.plain(1)
         self.team = try reader.plain(2)
         self.waiting = try reader.plain(3)
-        self.oldestAt = try reader.plain(4)
+        self.oldestAtMs = try reader.plain(4)
         self.obstacle = try reader.known(5)
     }
 
@@ -1208,12 +1215,12 @@ public struct IssueTokenResponse: Hashable, Sendable, CallMessage {
     /// The secret that the client sends. It is returned only once, because only its hash is stored.
     public var secret: String = ""
     /// The expiry time, or 0 if the token never expires.
-    public var expiresAt: Int64 = 0
+    package var expiresAtMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.expiresAt)
+        writer.plain(3, self.expiresAtMs)
         writer.plain(2, self.secret)
         writer.plain(1, self.tokenID)
     }
@@ -1221,7 +1228,7 @@ public struct IssueTokenResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.tokenID = try reader.plain(1)
         self.secret = try reader.plain(2)
-        self.expiresAt = try reader.plain(3)
+        self.expiresAtMs = try reader.plain(3)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "secret", 3: "expires_at"] }
@@ -1253,18 +1260,18 @@ public struct SignInResponse: Hashable, Sendable, CallMessage {
     public var secret: String = ""
     /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
     /// A session started from a mail link ends after 12 hours.
-    public var expiresAt: Int64 = 0
+    package var expiresAtMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.expiresAt)
+        writer.plain(2, self.expiresAtMs)
         writer.plain(1, self.secret)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.secret = try reader.plain(1)
-        self.expiresAt = try reader.plain(2)
+        self.expiresAtMs = try reader.plain(2)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "secret", 2: "expires_at"] }
@@ -1295,9 +1302,9 @@ public struct Token: Hashable, Sendable, CallMessage {
     /// The token's owner.
     public var principal: String = ""
     /// The time at which the token was issued.
-    public var createdAt: Int64 = 0
+    package var createdAtMs: Int64 = 0
     /// The expiry time, or 0 if the token never expires.
-    public var expiresAt: Int64 = 0
+    package var expiresAtMs: Int64 = 0
     /// True if the token was revoked.
     public var revoked: Bool = false
     /// The token's purpose.
@@ -1308,8 +1315,8 @@ public struct Token: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.optional(6, self.kind)
         writer.plain(5, self.revoked)
-        writer.plain(4, self.expiresAt)
-        writer.plain(3, self.createdAt)
+        writer.plain(4, self.expiresAtMs)
+        writer.plain(3, self.createdAtMs)
         writer.plain(2, self.principal)
         writer.plain(1, self.tokenID)
     }
@@ -1317,8 +1324,8 @@ public struct Token: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.tokenID = try reader.plain(1)
         self.principal = try reader.plain(2)
-        self.createdAt = try reader.plain(3)
-        self.expiresAt = try reader.plain(4)
+        self.createdAtMs = try reader.plain(3)
+        self.expiresAtMs = try reader.plain(4)
         self.revoked = try reader.plain(5)
         self.kind = try reader.known(6)
     }

@@ -76,7 +76,7 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
 /// The result of submitting a mail, chat or call.
 public struct SubmitResponse: Hashable, Sendable, CallMessage {
     /// The case that the mail, chat or call belongs to. Empty if there is none.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// The outcome. A duplicate reports the original outcome, except that ATTACHED is reported as
     /// COMMENTED.
     public var outcome: SubmitOutcome?
@@ -94,11 +94,11 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
         writer.plain(4, self.externalKey)
         writer.plain(3, self.duplicate)
         writer.optional(2, self.outcome)
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
         self.outcome = try reader.known(2)
         self.duplicate = try reader.plain(3)
         self.externalKey = try reader.plain(4)
@@ -106,6 +106,12 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "outcome", 3: "duplicate", 4: "external_key", 5: "status"] }
+
+    /// The case that the mail, chat or call belongs to. Empty if there is none.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }
 
 /// Asks for refused mails.
@@ -129,7 +135,7 @@ public struct RefusedRequest: Hashable, Sendable, CallMessage {
 /// A refused mail, for which no case was created.
 public struct RefusedMail: Hashable, Sendable, CallMessage {
     /// The arrival time, in milliseconds since 1970.
-    public var at: Int64 = 0
+    package var atMs: Int64 = 0
     /// The address of the sending mail system. May be empty.
     public var from: String = ""
     /// The reason.
@@ -140,11 +146,11 @@ public struct RefusedMail: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.reason)
         writer.plain(2, self.from)
-        writer.plain(1, self.at)
+        writer.plain(1, self.atMs)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.at = try reader.plain(1)
+        self.atMs = try reader.plain(1)
         self.from = try reader.plain(2)
         self.reason = try reader.plain(3)
     }

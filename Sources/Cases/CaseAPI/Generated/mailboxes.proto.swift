@@ -11,7 +11,7 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var smtp: String = ""
         internal var user: String = ""
         internal var provider: String = ""
-        internal var connectedAt: Int64 = 0
+        internal var connectedAtMs: Int64 = 0
         internal var problem: String = ""
         internal var takesTags: Bool = false
         internal var smtpUser: String = ""
@@ -28,7 +28,7 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(10, self.smtpUser)
             writer.plain(9, self.takesTags)
             writer.plain(8, self.problem)
-            writer.plain(7, self.connectedAt)
+            writer.plain(7, self.connectedAtMs)
             writer.plain(6, self.provider)
             writer.plain(5, self.user)
             writer.plain(4, self.smtp)
@@ -44,7 +44,7 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
             self.smtp = try reader.plain(4)
             self.user = try reader.plain(5)
             self.provider = try reader.plain(6)
-            self.connectedAt = try reader.plain(7)
+            self.connectedAtMs = try reader.plain(7)
             self.problem = try reader.plain(8)
             self.takesTags = try reader.plain(9)
             self.smtpUser = try reader.plain(10)
@@ -90,9 +90,9 @@ public struct Mailbox: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.provider }
     }
     /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
-    public var connectedAt: Int64 {
-        get { box.value.connectedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.connectedAt }
+    package var connectedAtMs: Int64 {
+        get { box.value.connectedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.connectedAtMs }
     }
     /// The reasons why the mailbox cannot read, send or keep copies, in the server's own words. Empty
     /// if all of that works. Output only.

@@ -329,7 +329,7 @@ public struct CaseLink: Hashable, Sendable, CallMessage {
     /// The relation between the cases.
     public var kind: LinkKind?
     /// The other case's id, 13 characters.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// If the linked case was created from a message of this case, this is the number of that
     /// message's history entry. Otherwise 0. Output only.
     public var entry: UInt64 = 0
@@ -338,17 +338,23 @@ public struct CaseLink: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.entry)
-        writer.plain(2, self.caseID)
+        writer.plain(2, self.caseIDText)
         writer.optional(1, self.kind)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.kind = try reader.known(1)
-        self.caseID = try reader.plain(2)
+        self.caseIDText = try reader.plain(2)
         self.entry = try reader.plain(3)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "case_id", 3: "entry"] }
+
+    /// The other case's id, 13 characters.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
 }
 
 /// The author, reason and target of an escalation. Shown to staff only.
@@ -565,15 +571,15 @@ public struct Review: Hashable, Sendable, ProtoMessage {
 /// One case, without its history.
 public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var id: String = ""
+        internal var idText: String = ""
         internal var version: UInt64 = 0
-        internal var status: CaseStatus?
+        internal var statusIfKnown: CaseStatus?
         internal var title: String = ""
         internal var requester: Requester = .init()
         internal var channel: CaseChannel?
         internal var channelInfo: [NamedValue] = []
-        internal var createdAt: Int64 = 0
-        internal var updatedAt: Int64 = 0
+        internal var createdAtMs: Int64 = 0
+        internal var updatedAtMs: Int64 = 0
         internal var owner: String = ""
         internal var queue: String = ""
         internal var team: String = ""
@@ -584,14 +590,14 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var escalation: Escalation?
         internal var parkedReason: String = ""
         internal var externalWait: ExternalWait?
-        internal var resolvedAt: Int64 = 0
-        internal var dueAt: Int64 = 0
-        internal var closedAt: Int64 = 0
-        internal var archivedAt: Int64 = 0
+        internal var resolvedAtMs: Int64 = 0
+        internal var dueAtMs: Int64 = 0
+        internal var closedAtMs: Int64 = 0
+        internal var archivedAtMs: Int64 = 0
         internal var reopenCount: UInt32 = 0
         internal var survey: Survey?
         internal var entryCount: UInt64 = 0
-        internal var firstResponseAt: Int64 = 0
+        internal var firstResponseAtMs: Int64 = 0
         internal var deliveries: [PendingDelivery] = []
         internal var lastMessage: LastMessage?
         internal var actions: [String] = []
@@ -599,9 +605,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var noWay: Bool = false
         internal var unread: Bool = false
         internal var copies: [String] = []
-        internal var answerDue: Int64 = 0
-        internal var solutionDue: Int64 = 0
-        internal var queuedAt: Int64 = 0
+        internal var answerDueMs: Int64 = 0
+        internal var solutionDueMs: Int64 = 0
+        internal var queuedAtMs: Int64 = 0
         internal var turn: UInt32 = 0
         internal var helpCalls: [SupervisorAlert] = []
         internal var draft: Draft?
@@ -629,21 +635,21 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(43, self.isOutline)
             writer.plain(42, self.turn)
             writer.optional(41, self.draft)
-            writer.plain(40, self.queuedAt)
-            writer.plain(33, self.solutionDue)
-            writer.plain(32, self.answerDue)
+            writer.plain(40, self.queuedAtMs)
+            writer.plain(33, self.solutionDueMs)
+            writer.plain(32, self.answerDueMs)
             writer.plain(31, self.answersTo)
             writer.repeated(30, self.actions)
             writer.optional(29, self.lastMessage)
             writer.repeated(28, self.deliveries)
-            writer.plain(27, self.firstResponseAt)
+            writer.plain(27, self.firstResponseAtMs)
             writer.plain(26, self.entryCount)
             writer.optional(25, self.survey)
             writer.plain(24, self.reopenCount)
-            writer.plain(23, self.archivedAt)
-            writer.plain(22, self.closedAt)
-            writer.plain(21, self.dueAt)
-            writer.plain(20, self.resolvedAt)
+            writer.plain(23, self.archivedAtMs)
+            writer.plain(22, self.closedAtMs)
+            writer.plain(21, self.dueAtMs)
+            writer.plain(20, self.resolvedAtMs)
             writer.optional(19, self.externalWait)
             writer.plain(18, self.parkedReason)
             writer.optional(17, self.escalation)
@@ -654,27 +660,27 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(12, self.team)
             writer.plain(11, self.queue)
             writer.plain(10, self.owner)
-            writer.plain(9, self.updatedAt)
-            writer.plain(8, self.createdAt)
+            writer.plain(9, self.updatedAtMs)
+            writer.plain(8, self.createdAtMs)
             writer.repeated(7, self.channelInfo)
             writer.optional(6, self.channel)
             writer.unlessEmpty(5, self.requester)
             writer.plain(4, self.title)
-            writer.optional(3, self.status)
+            writer.optional(3, self.statusIfKnown)
             writer.plain(2, self.version)
-            writer.plain(1, self.id)
+            writer.plain(1, self.idText)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.id = try reader.plain(1)
+            self.idText = try reader.plain(1)
             self.version = try reader.plain(2)
-            self.status = try reader.known(3)
+            self.statusIfKnown = try reader.known(3)
             self.title = try reader.plain(4)
             if let value: Requester = try reader.optional(5) { self.requester = value }
             self.channel = try reader.known(6)
             self.channelInfo = try reader.repeated(7)
-            self.createdAt = try reader.plain(8)
-            self.updatedAt = try reader.plain(9)
+            self.createdAtMs = try reader.plain(8)
+            self.updatedAtMs = try reader.plain(9)
             self.owner = try reader.plain(10)
             self.queue = try reader.plain(11)
             self.team = try reader.plain(12)
@@ -685,21 +691,21 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.escalation = try reader.known(17)
             self.parkedReason = try reader.plain(18)
             self.externalWait = try reader.optional(19)
-            self.resolvedAt = try reader.plain(20)
-            self.dueAt = try reader.plain(21)
-            self.closedAt = try reader.plain(22)
-            self.archivedAt = try reader.plain(23)
+            self.resolvedAtMs = try reader.plain(20)
+            self.dueAtMs = try reader.plain(21)
+            self.closedAtMs = try reader.plain(22)
+            self.archivedAtMs = try reader.plain(23)
             self.reopenCount = try reader.plain(24)
             self.survey = try reader.optional(25)
             self.entryCount = try reader.plain(26)
-            self.firstResponseAt = try reader.plain(27)
+            self.firstResponseAtMs = try reader.plain(27)
             self.deliveries = try reader.repeated(28)
             self.lastMessage = try reader.optional(29)
             self.actions = try reader.repeated(30)
             self.answersTo = try reader.plain(31)
-            self.answerDue = try reader.plain(32)
-            self.solutionDue = try reader.plain(33)
-            self.queuedAt = try reader.plain(40)
+            self.answerDueMs = try reader.plain(32)
+            self.solutionDueMs = try reader.plain(33)
+            self.queuedAtMs = try reader.plain(40)
             self.draft = try reader.optional(41)
             self.turn = try reader.plain(42)
             self.isOutline = try reader.plain(43)
@@ -719,19 +725,20 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     var box: Box<Fields>
 
     /// 12 characters of Crockford base 32 and a check character.
-    public var id: String {
-        get { box.value.id }
-        _modify { Box.makeUnique(&box); yield &box.value.id }
+    package var idText: String {
+        get { box.value.idText }
+        _modify { Box.makeUnique(&box); yield &box.value.idText }
     }
     /// Increases by one with every accepted command.
     public var version: UInt64 {
         get { box.value.version }
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
-    /// The current status.
-    public var status: CaseStatus? {
-        get { box.value.status }
-        _modify { Box.makeUnique(&box); yield &box.value.status }
+    /// The current status. An outline has none. The Swift client reads that, and a status that is
+    /// newer than itself, as closed if the case has ended and as open otherwise.
+    public var statusIfKnown: CaseStatus? {
+        get { box.value.statusIfKnown }
+        _modify { Box.makeUnique(&box); yield &box.value.statusIfKnown }
     }
     /// The case's title. If it was taken from an internal note or a former customer's message, the
     /// customer reads "Case ID" instead.
@@ -755,14 +762,14 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.channelInfo }
     }
     /// The creation time.
-    public var createdAt: Int64 {
-        get { box.value.createdAt }
-        _modify { Box.makeUnique(&box); yield &box.value.createdAt }
+    package var createdAtMs: Int64 {
+        get { box.value.createdAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.createdAtMs }
     }
     /// The time of the last change.
-    public var updatedAt: Int64 {
-        get { box.value.updatedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.updatedAt }
+    package var updatedAtMs: Int64 {
+        get { box.value.updatedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedAtMs }
     }
     /// The responsible agent. Empty if there is none.
     public var owner: String {
@@ -815,26 +822,26 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.externalWait }
     }
     /// The time at which the current solution was proposed, or 0 if there is none.
-    public var resolvedAt: Int64 {
-        get { box.value.resolvedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.resolvedAt }
+    package var resolvedAtMs: Int64 {
+        get { box.value.resolvedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.resolvedAtMs }
     }
     /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
     /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
     /// reply.
-    public var dueAt: Int64 {
-        get { box.value.dueAt }
-        _modify { Box.makeUnique(&box); yield &box.value.dueAt }
+    package var dueAtMs: Int64 {
+        get { box.value.dueAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.dueAtMs }
     }
     /// The time at which the case was closed, or 0.
-    public var closedAt: Int64 {
-        get { box.value.closedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.closedAt }
+    package var closedAtMs: Int64 {
+        get { box.value.closedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.closedAtMs }
     }
     /// The time at which the case was archived, or 0.
-    public var archivedAt: Int64 {
-        get { box.value.archivedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.archivedAt }
+    package var archivedAtMs: Int64 {
+        get { box.value.archivedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.archivedAtMs }
     }
     /// The number of times that the case was reopened after being resolved.
     public var reopenCount: UInt32 {
@@ -852,9 +859,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.entryCount }
     }
     /// When staff first wrote to the requester; 0 if not yet.
-    public var firstResponseAt: Int64 {
-        get { box.value.firstResponseAt }
-        _modify { Box.makeUnique(&box); yield &box.value.firstResponseAt }
+    package var firstResponseAtMs: Int64 {
+        get { box.value.firstResponseAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.firstResponseAtMs }
     }
     /// The replies that await mail delivery. Returned only by Get. Staff only.
     public var deliveries: [PendingDelivery] {
@@ -897,20 +904,20 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
     /// level applies. Staff only.
-    public var answerDue: Int64 {
-        get { box.value.answerDue }
-        _modify { Box.makeUnique(&box); yield &box.value.answerDue }
+    package var answerDueMs: Int64 {
+        get { box.value.answerDueMs }
+        _modify { Box.makeUnique(&box); yield &box.value.answerDueMs }
     }
     /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
     /// pending. Staff only.
-    public var solutionDue: Int64 {
-        get { box.value.solutionDue }
-        _modify { Box.makeUnique(&box); yield &box.value.solutionDue }
+    package var solutionDueMs: Int64 {
+        get { box.value.solutionDueMs }
+        _modify { Box.makeUnique(&box); yield &box.value.solutionDueMs }
     }
     /// The time at which the case entered its queue, which determines its position. Staff only.
-    public var queuedAt: Int64 {
-        get { box.value.queuedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.queuedAt }
+    package var queuedAtMs: Int64 {
+        get { box.value.queuedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.queuedAtMs }
     }
     /// The rank among waiting cases of equal priority; higher ranks are served first. The rank is 4 if
     /// the case has an active supervisor alert, 3 if it returned from an absent owner, 2 if it is
@@ -985,6 +992,19 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review"] }
+
+    /// 12 characters of Crockford base 32 and a check character.
+    public var id: CaseID {
+        get { CaseID(idText) ?? .zero }
+        set { idText = newValue.description }
+    }
+
+    /// The current status. An outline has none. The Swift client reads that, and a status that is
+    /// newer than itself, as closed if the case has ended and as open otherwise.
+    public var status: CaseStatus {
+        get { statusIfKnown ?? (closedAtMs == 0 ? .open : .closed) }
+        set { statusIfKnown = newValue }
+    }
 }
 
 /// An automatic alert that asks supervisors to help with a case.
@@ -992,18 +1012,18 @@ public struct SupervisorAlert: Hashable, Sendable, CallMessage {
     /// The reason for the alert.
     public var reason: HelpReason?
     /// The time at which the alert was raised.
-    public var since: Int64 = 0
+    package var sinceMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.since)
+        writer.plain(2, self.sinceMs)
         writer.optional(1, self.reason)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.reason = try reader.known(1)
-        self.since = try reader.plain(2)
+        self.sinceMs = try reader.plain(2)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "since"] }
@@ -1016,12 +1036,12 @@ public struct Draft: Hashable, Sendable, CallMessage {
     /// The principal who wrote the draft.
     public var by: String = ""
     /// The time at which the draft was written.
-    public var at: Int64 = 0
+    package var atMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.at)
+        writer.plain(3, self.atMs)
         writer.plain(2, self.by)
         writer.plain(1, self.text)
     }
@@ -1029,7 +1049,7 @@ public struct Draft: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.text = try reader.plain(1)
         self.by = try reader.plain(2)
-        self.at = try reader.plain(3)
+        self.atMs = try reader.plain(3)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "by", 3: "at"] }
@@ -1045,7 +1065,7 @@ public struct LastMessage: Hashable, Sendable, CallMessage {
     /// True if the message counts as coming from the customer rather than from staff.
     public var customers: Bool = false
     /// The time of the message.
-    public var at: Int64 = 0
+    package var atMs: Int64 = 0
     /// The display name of a member of staff; empty for customers.
     public var fromName: String = ""
 
@@ -1053,7 +1073,7 @@ public struct LastMessage: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(5, self.fromName)
-        writer.plain(4, self.at)
+        writer.plain(4, self.atMs)
         writer.plain(3, self.customers)
         writer.plain(2, self.from)
         writer.plain(1, self.text)
@@ -1063,7 +1083,7 @@ public struct LastMessage: Hashable, Sendable, CallMessage {
         self.text = try reader.plain(1)
         self.from = try reader.plain(2)
         self.customers = try reader.plain(3)
-        self.at = try reader.plain(4)
+        self.atMs = try reader.plain(4)
         self.fromName = try reader.plain(5)
     }
 
@@ -1077,14 +1097,14 @@ public struct PendingDelivery: Hashable, Sendable, CallMessage {
     /// The number of delivery attempts so far.
     public var tries: UInt32 = 0
     /// The time of the next attempt.
-    public var nextAt: Int64 = 0
+    package var nextAtMs: Int64 = 0
     /// The reason why the last attempt failed. Empty before the first attempt and while an attempt is
     /// in flight.
     public var problem: String = ""
     /// The case that the mail belongs to.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// When the text was written.
-    public var since: Int64 = 0
+    package var sinceMs: Int64 = 0
     /// 0 for the mail to the customer. Otherwise the recipient's position in the CC list, starting at
     /// 1.
     public var copy: UInt32 = 0
@@ -1093,10 +1113,10 @@ public struct PendingDelivery: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(7, self.copy)
-        writer.plain(6, self.since)
-        writer.plain(5, self.caseID)
+        writer.plain(6, self.sinceMs)
+        writer.plain(5, self.caseIDText)
         writer.plain(4, self.problem)
-        writer.plain(3, self.nextAt)
+        writer.plain(3, self.nextAtMs)
         writer.plain(2, self.tries)
         writer.plain(1, self.number)
     }
@@ -1104,14 +1124,20 @@ public struct PendingDelivery: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.number = try reader.plain(1)
         self.tries = try reader.plain(2)
-        self.nextAt = try reader.plain(3)
+        self.nextAtMs = try reader.plain(3)
         self.problem = try reader.plain(4)
-        self.caseID = try reader.plain(5)
-        self.since = try reader.plain(6)
+        self.caseIDText = try reader.plain(5)
+        self.sinceMs = try reader.plain(6)
         self.copy = try reader.plain(7)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "tries", 3: "next_at", 4: "problem", 5: "case_id", 6: "since", 7: "copy"] }
+
+    /// The case that the mail belongs to.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
 }
 
 /// A file that came with a message.
@@ -1168,7 +1194,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var number: UInt64 = 0
         internal var version: UInt64 = 0
         internal var kind: EntryKind?
-        internal var at: Int64 = 0
+        internal var atMs: Int64 = 0
         internal var actor: String = ""
         internal var role: Role?
         internal var action: String = ""
@@ -1184,12 +1210,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var linkSentTo: String = ""
         internal var chat: [ChatLine] = []
         internal var html: String = ""
-        internal var arrivedAt: Int64 = 0
+        internal var arrivedAtMs: Int64 = 0
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(28, self.arrivedAt)
+            writer.plain(28, self.arrivedAtMs)
             writer.plain(27, self.html)
             writer.repeated(26, self.chat)
             writer.plain(25, self.linkSentTo)
@@ -1205,7 +1231,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(7, self.action)
             writer.optional(6, self.role)
             writer.plain(5, self.actor)
-            writer.plain(4, self.at)
+            writer.plain(4, self.atMs)
             writer.optional(3, self.kind)
             writer.plain(2, self.version)
             writer.plain(1, self.number)
@@ -1215,7 +1241,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.number = try reader.plain(1)
             self.version = try reader.plain(2)
             self.kind = try reader.known(3)
-            self.at = try reader.plain(4)
+            self.atMs = try reader.plain(4)
             self.actor = try reader.plain(5)
             self.role = try reader.known(6)
             self.action = try reader.plain(7)
@@ -1231,7 +1257,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.linkSentTo = try reader.plain(25)
             self.chat = try reader.repeated(26)
             self.html = try reader.plain(27)
-            self.arrivedAt = try reader.plain(28)
+            self.arrivedAtMs = try reader.plain(28)
         }
     }
 
@@ -1254,9 +1280,9 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.kind }
     }
     /// The time of the entry, by the shard's clock.
-    public var at: Int64 {
-        get { box.value.at }
-        _modify { Box.makeUnique(&box); yield &box.value.at }
+    package var atMs: Int64 {
+        get { box.value.atMs }
+        _modify { Box.makeUnique(&box); yield &box.value.atMs }
     }
     /// The principal who performed the action.
     public var actor: String {
@@ -1338,9 +1364,9 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.html }
     }
     /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
-    public var arrivedAt: Int64 {
-        get { box.value.arrivedAt }
-        _modify { Box.makeUnique(&box); yield &box.value.arrivedAt }
+    package var arrivedAtMs: Int64 {
+        get { box.value.arrivedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.arrivedAtMs }
     }
 
     public init(
@@ -1360,7 +1386,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
 /// A line of a chat.
 public struct ChatLine: Hashable, Sendable, CallMessage {
     /// The time of the line.
-    public var at: Int64 = 0
+    package var atMs: Int64 = 0
     /// The speaker's name in the chat.
     public var name: String = ""
     /// The speaker's role: ROLE_REQUESTER, ROLE_AGENT, or ROLE_AI_AGENT if the speaker is a program.
@@ -1374,11 +1400,11 @@ public struct ChatLine: Hashable, Sendable, CallMessage {
         writer.plain(4, self.text)
         writer.optional(3, self.role)
         writer.plain(2, self.name)
-        writer.plain(1, self.at)
+        writer.plain(1, self.atMs)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.at = try reader.plain(1)
+        self.atMs = try reader.plain(1)
         self.name = try reader.plain(2)
         self.role = try reader.known(3)
         self.text = try reader.plain(4)
@@ -1390,15 +1416,16 @@ public struct ChatLine: Hashable, Sendable, CallMessage {
 /// The result of an accepted command.
 public struct Receipt: Hashable, Sendable, CallMessage {
     /// The case.
-    public var caseID: String = ""
+    package var caseIDText: String = ""
     /// The case's version after the command.
     public var version: UInt64 = 0
-    /// The case's status after the command.
-    public var status: CaseStatus?
+    /// The case's status after the command. The Swift client reads a status that is newer than itself
+    /// as open.
+    public var statusIfKnown: CaseStatus?
     /// The case's owner after the command. Empty if there is none.
     public var owner: String = ""
     /// The time of the command, by the shard's clock.
-    public var at: Int64 = 0
+    package var atMs: Int64 = 0
     /// The key under which this result is stored. The caller provided it, or the server generated it.
     public var idempotencyKey: String = ""
 
@@ -1406,23 +1433,36 @@ public struct Receipt: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(6, self.idempotencyKey)
-        writer.plain(5, self.at)
+        writer.plain(5, self.atMs)
         writer.plain(4, self.owner)
-        writer.optional(3, self.status)
+        writer.optional(3, self.statusIfKnown)
         writer.plain(2, self.version)
-        writer.plain(1, self.caseID)
+        writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caseID = try reader.plain(1)
+        self.caseIDText = try reader.plain(1)
         self.version = try reader.plain(2)
-        self.status = try reader.known(3)
+        self.statusIfKnown = try reader.known(3)
         self.owner = try reader.plain(4)
-        self.at = try reader.plain(5)
+        self.atMs = try reader.plain(5)
         self.idempotencyKey = try reader.plain(6)
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key"] }
+
+    /// The case.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
+
+    /// The case's status after the command. The Swift client reads a status that is newer than itself
+    /// as open.
+    public var status: CaseStatus {
+        get { statusIfKnown ?? (.open) }
+        set { statusIfKnown = newValue }
+    }
 }
 
 /// Details of a failed call. The server sends them in the gRPC trailer `casecluster-error-bin`, in

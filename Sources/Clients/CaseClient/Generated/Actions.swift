@@ -1,6 +1,8 @@
 // Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
 
 import CaseAPI
+import FoundationEssentials
+import Primitives
 
 extension CaseOperation {
     /// Reply to the customer.
@@ -126,7 +128,7 @@ extension CaseOperation {
     public static let helped = CaseOperation(.helped(.init()))
 
     /// Put a case on hold for an internal reason.
-    public static func park(reason: String, until: Int64 = 0) -> CaseOperation {
+    public static func park(reason: String, until: Date? = nil) -> CaseOperation {
         CaseOperation(.park(.with {
             $0.reason = reason
             $0.until = until
@@ -236,7 +238,7 @@ extension CaseOperation {
     }
 
     /// Link a case to another one.
-    public static func link(_ kind: LinkKind, to caseID: String) -> CaseOperation {
+    public static func link(_ kind: LinkKind, to caseID: CaseID) -> CaseOperation {
         CaseOperation(.link(.with {
             $0.kind = kind
             $0.caseID = caseID
@@ -303,7 +305,7 @@ extension CaseOperation {
         case "helped":
             self = .helped
         case "park":
-            self = .park(reason: value("reason"), until: Int64(value("until")) ?? 0)
+            self = .park(reason: value("reason"), until: .init(milliseconds: Int64(value("until")) ?? 0))
         case "wait-for-external":
             self = .waitForExternal(party: value("party"), reason: value("reason"))
         case "resume":
@@ -336,7 +338,8 @@ extension CaseOperation {
             self = .removeTag(value("text"))
         case "link":
             guard let kind = LinkKind(label: value("kind")) else { return nil }
-            self = .link(kind, to: value("case_id"))
+            guard let caseID = CaseID(value("case_id")) else { return nil }
+            self = .link(kind, to: caseID)
         case "mark-sender":
             guard let kind = SenderKind(label: value("kind")) else { return nil }
             self = .markSender(value("address"), as: kind)

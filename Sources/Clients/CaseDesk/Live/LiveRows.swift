@@ -35,14 +35,17 @@ final class LiveRows: Sendable {
 
     /// Starts reading a case, unless the event's version or a newer one is cached.
     func read(_ event: WatchEvent, _ session: Session) -> Task<Case?, any Error>? {
-        let isKnown = cases.withLock { ($0[event.caseID]?.version ?? 0) >= event.version }
+        let isKnown = cases.withLock { ($0[event.caseIDText]?.version ?? 0) >= event.version }
         guard !isKnown else { return nil }
-        return reads.begin(event.caseID) { [self] in try await get(event.caseID, session) }
+        return reads.begin(event.caseIDText) { [self] in try await get(event.caseIDText, session) }
     }
 
     private func get(_ caseID: String, _ session: Session) async throws -> Case? {
         do throws(CaseClientError) {
-            return try await client.get(caseID, options: CaseCallOptions(token: session.token))
+            return try await client.cases.get(
+                CaseID(checking: caseID),
+                options: CaseCallOptions(token: session.token)
+            )
         } catch {
             guard error.code == .notFound else { throw error }
             return nil
@@ -63,7 +66,7 @@ final class LiveRows: Sendable {
             } catch {
                 // `reading` is shared between users and may have failed because another user's
                 // token expired. Retry with this user's token.
-                record = try await get(event.caseID, session)
+                record = try await get(event.caseIDText, session)
             }
             remember(record, event)
         }
@@ -73,7 +76,7 @@ final class LiveRows: Sendable {
             isCalled: event.needsYourHelp
         )
         return cases.withLock { cases in
-            guard let known = cases[event.caseID], known.version == event.version,
+            guard let known = cases[event.caseIDText], known.version == event.version,
                 let record = known.record
             else { return nil }
             if let row = known.rows[readers] { return row }
@@ -85,7 +88,7 @@ final class LiveRows: Sendable {
                 now: session.now
             ).html()
             let row = ServerEvent("case", markup).bytes
-            cases[event.caseID]?.rows[readers] = row
+            cases[event.caseIDText]?.rows[readers] = row
             return row
         }
     }
@@ -96,9 +99,9 @@ final class LiveRows: Sendable {
     private func remember(_ record: Case?, _ event: WatchEvent) {
         let version = record?.version ?? event.version
         cases.withLock { cases in
-            guard version > cases[event.caseID]?.version ?? 0 else { return }
+            guard version > cases[event.caseIDText]?.version ?? 0 else { return }
             if cases.count >= Self.casesMax { cases.removeAll(keepingCapacity: true) }
-            cases[event.caseID] = Known(version: version, record: record)
+            cases[event.caseIDText] = Known(version: version, record: record)
         }
     }
 }

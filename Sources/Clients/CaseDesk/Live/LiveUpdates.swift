@@ -42,7 +42,7 @@ struct LiveUpdates: Sendable {
         var cursor = cursor.isEmpty ? cursors.start() : cursor
         do {
             while try await !hasEnded(client, session, after: cursor, &writer) { cursor = "" }
-        } catch let error as CaseClientError where error.kind == "watch-replaced" {
+        } catch let error as CaseClientError where error.kind == .watchReplaced {
             try await writer.write(ServerEvent("over").bytes)
         }
     }
@@ -61,8 +61,12 @@ struct LiveUpdates: Sendable {
             $0.gatherMs = Self.gatherMilliseconds
             $0.desk = true
         }
-        var changes = try client.watch(request, includesHeartbeats: true, token: session.token)
-            .makeAsyncIterator()
+        var changes = try client.cases.watch(
+            request,
+            includesHeartbeats: true,
+            token: session.token
+        )
+        .makeAsyncIterator()
         var hasMissed = cursor.isEmpty
         var events: [WatchEvent] = []
         var problems: [Problem]?
@@ -97,18 +101,18 @@ struct LiveUpdates: Sendable {
         // For a customer, reload the whole page instead of updating single rows. This is cheap,
         // because a customer has few cases.
         guard session.me.role != .requester else {
-            return ServerEvent("page", "\(events.last?.caseID ?? "")").bytes
+            return ServerEvent("page", "\(events.last?.caseIDText ?? "")").bytes
         }
         var text = ByteBuffer()
         var latest: [String: WatchEvent] = [:]
-        for event in events { latest[event.caseID] = event }
+        for event in events { latest[event.caseIDText] = event }
         let changes = Array(latest.values)
         let reads = changes.map { $0.gone ? nil : rows.read($0, session) }
         let counted = begin(counting: events, session)
         for (event, reading) in zip(changes, reads) {
             let row =
                 event.gone
-                ? ServerEvent("case", CaseRow.gone(event.caseID)).bytes
+                ? ServerEvent("case", CaseRow.gone(event.caseIDText)).bytes
                 : try await rows.row(of: event, reading, session)
             if let row { text.writeImmutableBuffer(row) }
         }
@@ -144,19 +148,19 @@ struct LiveUpdates: Sendable {
         var found: [String: String] = [:]
         for event in events where event.actor != me.name && !event.gone {
             if event.needsYourHelp, event.before?.needsYourHelp == false {
-                found[event.caseID] = phrases.needsHelp
+                found[event.caseIDText] = phrases.needsHelp
             } else if event.owner == me.name {
-                let last = rows.record(event.caseID)?.lastMessage
+                let last = rows.record(event.caseIDText)?.lastMessage
                 if let before = event.before, before.owner != me.name {
-                    found[event.caseID] = phrases.cameToYou
-                } else if let last, last.customers, last.at == event.at {
-                    found[event.caseID] = phrases.customerWrote
+                    found[event.caseIDText] = phrases.cameToYou
+                } else if let last, last.customers, last.atMs == event.atMs {
+                    found[event.caseIDText] = phrases.customerWrote
                 }
             } else if let before = event.before, before.status != event.status,
                 event.status == (me.role == .agent ? .new : .escalated),
                 !me.takesCases, session.hasView(ofTeam: event.team)
             {
-                found[event.caseID] = phrases.caseWaits
+                found[event.caseIDText] = phrases.caseWaits
             }
         }
         return found
@@ -164,7 +168,7 @@ struct LiveUpdates: Sendable {
 
     private func count(_ view: DeskView, _ session: Session) async throws -> UInt64 {
         let options = CaseCallOptions(token: session.token)
-        return try await client.count([view.query], options: options).first ?? 0
+        return try await client.cases.count([view.query], options: options).first ?? 0
     }
 
     /// Starts recounting each of the user's views that a case has entered or left.

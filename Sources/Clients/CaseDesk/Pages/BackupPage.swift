@@ -33,17 +33,17 @@ struct BackupPage {
 
     private func extent(at location: String) -> HTML {
         let isBehind =
-            session.now.timeIntervalSince1970 - Double(status.restorableUntil) / 1_000
+            session.now.timeIntervalSince1970 - Double(status.restorableUntilMs) / 1_000
             > Self.lagSecondsMax
-        let doubtful = max(status.gapUntil, status.damagedBefore)
+        let doubtful = max(status.gapUntilMs, status.damagedBeforeMs)
         let gap: HTML =
             doubtful == 0
             ? .nothing
             : #"<p class="soon">\#(phrases("Some times can't be restored before:", "Vissa tidpunkter kan inte återställas före:")) \#(Frame.time(doubtful))</p>"#
         let times: HTML =
-            status.restorableUntil == 0
+            status.restorableUntilMs == 0
             ? .nothing
-            : "<p>\(phrases("Earliest time to restore:", "Tidigaste tidpunkt att återställa:")) \(Frame.time(status.restorableFrom))<br>\(phrases("Latest:", "Senaste:")) \(Frame.time(status.restorableUntil))</p>"
+            : "<p>\(phrases("Earliest time to restore:", "Tidigaste tidpunkt att återställa:")) \(Frame.time(status.restorableFromMs))<br>\(phrases("Latest:", "Senaste:")) \(Frame.time(status.restorableUntilMs))</p>"
         return """
             <section><h2>\(location)</h2><p class="soft">\(status.encrypted ? phrases("Encrypted", "Krypterad") : phrases("Not encrypted", "Inte krypterad"))</p>\(times)\(gap)
             \(Frame.alert(isBehind ? phrases("The latest changes are not in the backup.", "De senaste ändringarna finns inte i säkerhetskopian.") : ""))
@@ -53,9 +53,9 @@ struct BackupPage {
 
     private var drill: HTML {
         let last: HTML =
-            status.verifiedAt == 0
+            status.verifiedAtMs == 0
             ? "\(phrases("No drill has passed yet.", "Ingen övning har lyckats än."))"
-            : "\(phrases("Last passed:", "Senast lyckad:")) \(Frame.time(status.verifiedAt))"
+            : "\(phrases("Last passed:", "Senast lyckad:")) \(Frame.time(status.verifiedAtMs))"
         let failure =
             status.drill.problem.isEmpty
             ? ""

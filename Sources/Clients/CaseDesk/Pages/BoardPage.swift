@@ -10,9 +10,9 @@ struct BoardPage {
 
     func html() async throws -> HTML {
         let options = CaseCallOptions(token: session.token)
-        let board = try await client.board(options: options)
-        let people = try await client.principals(options: options)
-        let queues = try await client.queues(options: options)
+        let board = try await client.directory.board(options: options)
+        let people = try await client.directory.principals(options: options)
+        let queues = try await client.directory.queues(options: options)
         func name(_ principal: String) -> String {
             people.first { $0.name == principal }?.title ?? principal
         }
@@ -33,7 +33,8 @@ struct BoardPage {
             : "\(board.lines.map { row($0, title($0.queue)) })"
         let agents = board.agents.map { row($0, name($0.name)) }
         let mayCount = [.supervisor, .reviewer, .admin].contains(session.me.role)
-        let days = mayCount ? try await client.figures(days: Self.days, options: options) : []
+        let days =
+            mayCount ? try await client.cases.statistics(days: Self.days, options: options) : []
         return Frame.page(
             phrases,
             title: phrases.board,
@@ -121,7 +122,7 @@ struct BoardPage {
         return """
             <tr><td>\(link(to: .queue(line.queue), queue))</td>
             <td>\(line.team.isEmpty ? phrases.supervisors : line.team)</td><td class="number">\(line.waiting)</td>
-            <td>\(Frame.time(line.oldestAt))</td><td class="late">\(why)</td></tr>
+            <td>\(Frame.time(line.oldestAtMs))</td><td class="late">\(why)</td></tr>
             """
     }
 

@@ -87,7 +87,7 @@ struct CasePane {
     /// Shows why a form was rejected, next to the unsent text.
     private func notice(_ log: ConversationLog) -> HTML {
         guard let rejection else { return #"<div id="notice" role="alert" hidden></div>"# }
-        let isStale = rejection.error.kind == "stale-version"
+        let isStale = rejection.error.kind == .staleVersion
         let text =
             isStale ? collisionNotice(rejection, log) : "<b>\(phrases.refusal(rejection.error))</b>"
         return #"<div id="notice" role="alert">\#(text)</div>"#
@@ -163,7 +163,7 @@ struct CasePane {
         guard let draft = record.draft else { return #"<div id="suggestion" hidden></div>"# }
         return """
             <div id="suggestion"><header>\(Icon.program.html())<b>\(content.name(of: draft.by))</b>
-            <small class="cut">\(phrases.suggestion) \(Frame.time(draft.at))</small>
+            <small class="cut">\(phrases.suggestion) \(Frame.time(draft.atMs))</small>
             <button type="button" class="push" data-text="\(draft.text)">\(phrases.useSuggestion)</button></header>
             <p tabindex="0">\(draft.text)</p></div>
             """

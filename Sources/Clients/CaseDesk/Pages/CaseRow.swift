@@ -79,7 +79,7 @@ struct CaseRow {
         case .archived where record.unread: return [DeskView.owner(record.owner).address]
         // The recycle bin lists only cases that can be restored. A deleted case without a due time
         // has been permanently erased.
-        case .deleted: return record.dueAt > 0 ? [DeskView.bin.address] : []
+        case .deleted: return record.dueAtMs > 0 ? [DeskView.bin.address] : []
         default: return sla
         }
     }
@@ -89,7 +89,7 @@ struct CaseRow {
 
     private var stage: Stage? {
         switch record.status {
-        case .assigned: record.dueAt > 0 ? .offered : .answer
+        case .assigned: record.dueAtMs > 0 ? .offered : .answer
         case .open: .answer
         case .pending: .waiting
         case .parked: .parked
@@ -120,23 +120,23 @@ struct CaseRow {
     /// with this order.
     func rank(in order: DeskView.Order) -> String? {
         switch order {
-        case .latest: return Self.digits(-record.updatedAt)
+        case .latest: return Self.digits(-record.updatedAtMs)
         case .turn:
             // Sort in the order in which waiting cases are assigned to agents.
             guard record.status == .new || record.status == .escalated else { return nil }
             return
-                "\(9 - (record.priority?.rawValue ?? 0))\(9 - record.turn)\(Self.digits(record.queuedAt))"
+                "\(9 - (record.priority?.rawValue ?? 0))\(9 - record.turn)\(Self.digits(record.queuedAtMs))"
         case .stage:
             // Cases with a service-level deadline come first, earliest deadline on top.
             guard let stage else { return nil }
-            let latest = Self.digits(-record.updatedAt)
+            let latest = Self.digits(-record.updatedAtMs)
             return "\(stage.rawValue)\(slaDeadline.map { "0\(Self.digits($0))" } ?? "1\(latest)")"
         case .due: return slaDeadline.map(Self.digits)
         case .found:
-            let hasEnded = record.closedAt > 0
+            let hasEnded = record.closedAtMs > 0
             return hasEnded
-                ? Self.endedRank + Self.digits(-record.closedAt)
-                : "0\(Self.digits(-record.createdAt))"
+                ? Self.endedRank + Self.digits(-record.closedAtMs)
+                : "0\(Self.digits(-record.createdAtMs))"
         }
     }
 
@@ -150,7 +150,7 @@ struct CaseRow {
 
     /// The earlier of the reply deadline and the solution deadline.
     private var slaDeadline: Int64? {
-        [record.answerDue, record.solutionDue].filter { $0 > 0 }.min()
+        [record.answerDueMs, record.solutionDueMs].filter { $0 > 0 }.min()
     }
 
     /// Formats a timestamp with a fixed number of digits, so that it sorts as text.
@@ -163,7 +163,7 @@ struct CaseRow {
     /// Renders the next service-level deadline for the case page.
     static func slaDeadline(_ record: Case, _ phrases: Phrases, at now: Date) -> HTML {
         let slaTargets = [
-            (record.answerDue, phrases.answerBy), (record.solutionDue, phrases.solveBy),
+            (record.answerDueMs, phrases.answerBy), (record.solutionDueMs, phrases.solveBy),
         ]
         guard let (at, words) = slaTargets.filter({ $0.0 > 0 }).min(by: { $0.0 < $1.0 }) else {
             return .nothing
@@ -182,7 +182,7 @@ struct CaseRow {
         guard let call = record.helpCalls.first else { return .nothing }
         return """
             <span class="late">\(Icon.warning.html()) \(phrases.needsHelp): \(phrases.word(for: call.reason)) \
-            \(Frame.time(call.since, .short))</span>
+            \(Frame.time(call.sinceMs, .short))</span>
             """
     }
 
@@ -205,16 +205,16 @@ struct CaseRow {
     /// The time at the right of the row: the due time if there is one, otherwise the last activity.
     private var due: HTML {
         func until(_ words: String) -> HTML {
-            #"<span class="due">\#(words) \#(Frame.time(record.dueAt, .short))</span>"#
+            #"<span class="due">\#(words) \#(Frame.time(record.dueAtMs, .short))</span>"#
         }
         switch record.status {
-        case .parked where record.dueAt > 0, .pending where record.dueAt > 0:
+        case .parked where record.dueAtMs > 0, .pending where record.dueAtMs > 0:
             return until(phrases.back)
-        case .resolved where record.dueAt > 0: return until(phrases.closes)
-        case .deleted where record.dueAt > 0: return until(phrases.erased)
+        case .resolved where record.dueAtMs > 0: return until(phrases.closes)
+        case .deleted where record.dueAtMs > 0: return until(phrases.erased)
         default:
-            let isOffer = record.status == .assigned && isOwners && record.dueAt > 0
-            guard let at = isOffer ? record.dueAt : slaDeadline else {
+            let isOffer = record.status == .assigned && isOwners && record.dueAtMs > 0
+            guard let at = isOffer ? record.dueAtMs : slaDeadline else {
                 return #"<span class="due">\#(Frame.time(record.shownAt, .short))</span>"#
             }
             let cssClass = Self.isLate(at, now) ? "late" : "soon"
@@ -226,7 +226,7 @@ struct CaseRow {
 extension Case {
     /// The time shown in lists: when the case ended, or otherwise its last update. For another
     /// team's case, this is the creation time.
-    var shownAt: Int64 { closedAt > 0 ? closedAt : max(updatedAt, createdAt) }
+    var shownAt: Int64 { closedAtMs > 0 ? closedAtMs : max(updatedAtMs, createdAtMs) }
 }
 
 extension Phrases {

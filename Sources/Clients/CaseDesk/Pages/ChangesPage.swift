@@ -14,11 +14,15 @@ struct ChangesPage: Sendable {
 
     func restore(_ form: FormValues) async throws {
         let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
-        try await client.restore(form["subject"], form["name"], options: options)
+        try await client.directory.restore(form["subject"], form["name"], options: options)
     }
 
     func html(below number: UInt64) async throws -> HTML {
-        let changes = try await client.changes(below: number, limit: Self.rows, options: options)
+        let changes = try await client.directory.changes(
+            below: number,
+            limit: Self.rows,
+            options: options
+        )
         let isMore = changes.count == Int(Self.rows)
         let more: HTML =
             isMore
@@ -60,7 +64,7 @@ struct ChangesPage: Sendable {
             \(Frame.hidden("name", change.name))<button>\(phrases.bringBack)</button></form>
             """ : .nothing
         return """
-            <tr><td>\(Frame.time(change.at))</td><td>\(change.by)<br><small>\(change.origin)</small></td>
+            <tr><td>\(Frame.time(change.atMs))</td><td>\(change.by)<br><small>\(change.origin)</small></td>
             <td>\(what)\(change.removed ? " – \(phrases.removed)" : "")</td><td>\(back)\(change.removed ? [] : fields)</td></tr>
             """
     }

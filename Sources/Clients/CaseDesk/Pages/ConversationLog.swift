@@ -84,7 +84,7 @@ struct ConversationLog {
             return text(of: entry, hasArrived)
         case .delivery where !entry.text.isEmpty:
             return """
-                <li class="entry event late">\(Icon.warning.html())<span>\(phrases.notDelivered) \(Frame.time(entry.at))<br>
+                <li class="entry event late">\(Icon.warning.html())<span>\(phrases.notDelivered) \(Frame.time(entry.atMs))<br>
                 <small>\(phrases.serverSays): \(entry.text)</small></span></li>
                 """
         default: return nil
@@ -96,7 +96,7 @@ struct ConversationLog {
         let author = author(entry)
         let body = MessageBody(phrases: phrases, caseID: record.id, entry: entry)
         return """
-            <li class="entry\(side.cssClass)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAt > 0 ? entry.arrivedAt : entry.at))
+            <li class="entry\(side.cssClass)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
             \(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
             """
@@ -108,7 +108,7 @@ struct ConversationLog {
         let mark: HTML = line.role == .aiAgent ? "<span>\(phrases.program)</span>" : .nothing
         let author = isOurs || isFormer ? line.name : customer
         return """
-            <li class="entry\(isOurs ? " us" : "")">\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.at))
+            <li class="entry\(isOurs ? " us" : "")">\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.atMs))
             \(Icon.chat.html(phrases.byChat))\(mark)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
             """
     }
@@ -202,12 +202,12 @@ struct ConversationLog {
     /// Collapses consecutive events into one expandable line.
     private func folded(_ steps: [Step]) -> [HTML] {
         guard let last = steps.last else { return [] }
-        let time = Frame.time(last.entry.at)
+        let time = Frame.time(last.entry.atMs)
         guard steps.count > 1 else {
             return [#"<li class="entry event"><span>\#(last.text) \#(time)</span></li>"#]
         }
         let all = steps.dropFirst().reduce(steps[0].text) { "\($0) · \($1.text)" as HTML }
-        let lines = steps.map { "<li>\($0.text) \(Frame.time($0.entry.at))</li>" as HTML }
+        let lines = steps.map { "<li>\($0.text) \(Frame.time($0.entry.atMs))</li>" as HTML }
         return [
             """
             <li class="entry event"><details id="steps-\(steps[0].entry.number)"><summary class="row">\(Icon.down.html())<span class="cut">\(all)</span>

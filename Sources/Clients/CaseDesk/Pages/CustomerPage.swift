@@ -8,14 +8,14 @@ struct CustomerDesk: Sendable {
     private var options: CaseCallOptions { CaseCallOptions(token: session.token) }
     private var phrases: Phrases { session.phrases }
 
-    func create(_ form: FormValues) async throws -> String {
+    func create(_ form: FormValues) async throws -> CaseID {
         let new = CreateRequest.with {
             $0.title = form["title"]
             $0.message = form["text"]
             $0.files = form.files
         }
         let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
-        return try await client.create(new, options: options).caseID
+        return try await client.cases.create(new, options: options).caseID
     }
 
     private func page(_ title: String, _ content: HTML) -> HTML {
@@ -42,7 +42,7 @@ struct CustomerDesk: Sendable {
             $0.order = .liveFirst
             $0.pageToken = cursor
         }
-        let page = try await client.list(query, options: options)
+        let page = try await client.cases.list(query, options: options)
         let rows = page.cases.map { record -> HTML in
             """
             <li><a href="/my/\(record.id)"><b class="cut">\(record.title)</b>\(Frame.time(record.shownAt, .short))
@@ -71,14 +71,14 @@ struct CustomerDesk: Sendable {
         """
     }
 
-    func page(of caseID: String) async throws -> HTML {
-        let record = try await client.get(caseID, options: options)
+    func page(of caseID: CaseID) async throws -> HTML {
+        let record = try await client.cases.get(caseID, options: options)
         let desk = Desk(client: client, session: session)
         let entries = try await desk.entries(of: record, whole: true)
         let talk = entries.filter { [.created, .comment].contains($0.kind) && !$0.text.isEmpty }
         let closes: HTML =
-            record.status == .resolved && record.dueAt > 0
-            ? " · \(phrases.closes) \(Frame.time(record.dueAt))" : .nothing
+            record.status == .resolved && record.dueAtMs > 0
+            ? " · \(phrases.closes) \(Frame.time(record.dueAtMs))" : .nothing
         return page(
             record.title,
             """
@@ -90,7 +90,7 @@ struct CustomerDesk: Sendable {
         )
     }
 
-    private func said(_ entry: CaseEntry, in caseID: String) -> HTML {
+    private func said(_ entry: CaseEntry, in caseID: CaseID) -> HTML {
         guard entry.chat.isEmpty else { return "\(entry.chat.reversed().map { said($0) })" }
         let isMine = entry.role == .requester || entry.kind == .created
         // True if the message should be attributed to the address that a sign-in link was mailed
@@ -106,7 +106,7 @@ struct CustomerDesk: Sendable {
             isMine,
             author,
             program,
-            entry.at,
+            entry.atMs,
             MessageBody(phrases: phrases, caseID: caseID, entry: entry).html
         )
     }
@@ -119,7 +119,7 @@ struct CustomerDesk: Sendable {
             isMine,
             isMine ? phrases.you : line.name,
             program,
-            line.at,
+            line.atMs,
             "<p>\(line.text)</p>"
         )
     }

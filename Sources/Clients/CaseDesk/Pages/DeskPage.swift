@@ -137,7 +137,7 @@ struct DeskPage {
         guard content.view.order == .found else { return .nothing }
         let progress = content.reach.map { reach -> HTML in
             let words = reach.ended ? phrases.lookedBackTo : phrases.lookedAtOpen
-            return "<p class=\"soft\">\(words) \(Frame.time(reach.since, .short))</p>"
+            return "<p class=\"soft\">\(words) \(Frame.time(reach.sinceMs, .short))</p>"
         }
         guard case .find = content.view else { return progress ?? .nothing }
         return "<p class=\"soft\">\(phrases.searchScope)</p>\(progress ?? .nothing)"

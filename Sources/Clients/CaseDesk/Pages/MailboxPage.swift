@@ -23,7 +23,7 @@ struct MailboxPage: Sendable {
             $0.imports = form["imports"]
         }
         guard !mailbox.provider.isEmpty else {
-            try await client.connect(
+            try await client.mailboxes.connect(
                 mailbox,
                 password: form["password"],
                 smtpPassword: form["smtp-password"],
@@ -36,8 +36,12 @@ struct MailboxPage: Sendable {
             ($0.authorizeURL, $0.tokenURL) = (form["authorize"], form["token"])
             ($0.imap, $0.smtp) = (mailbox.imap, mailbox.smtp)
         }
-        try await client.put(provider, clientSecret: form["secret"], options: options)
-        return try await client.authorizationURL(for: mailbox, redirect: redirect, options: options)
+        try await client.mailboxes.put(provider, clientSecret: form["secret"], options: options)
+        return try await client.mailboxes.authorizationURL(
+            for: mailbox,
+            redirect: redirect,
+            options: options
+        )
     }
 
     /// Renders the page. After a failed submission, shows `problem` and refills the form from
@@ -47,12 +51,13 @@ struct MailboxPage: Sendable {
         problem: String = "",
         test: TestMailboxResponse? = nil
     ) async throws -> HTML {
-        let (mailboxes, providers) = try await client.mailboxes(options: options)
-        let settings = try await client.settings(options: options)
+        let listed = try await client.mailboxes.list(options: options)
+        let (mailboxes, providers) = (listed.mailboxes, listed.providers)
+        let settings = try await client.cluster.settings(options: options)
         let usual = settings.first { $0.name == "default-queue" }?.value
         let hasRelay = settings.contains { $0.name == "mail-relay" && !$0.value.isEmpty }
         let refused = try await refusedSection()
-        let queues = try await client.queues(options: options).map {
+        let queues = try await client.directory.queues(options: options).map {
             #"<option value="\#($0.name)"\#($0.name == typed.given("queue") ?? usual ? " selected" : "")>\#($0.title)</option>"#
                 as HTML
         }
@@ -80,13 +85,16 @@ struct MailboxPage: Sendable {
     private func refusedSection() async throws -> HTML {
         let mails: [RefusedMail]
         do {
-            mails = try await client.refusedMails(limit: Self.refusedShownMax, options: options)
+            mails = try await client.intake.refusedMails(
+                limit: Self.refusedShownMax,
+                options: options
+            )
         } catch {
             // The list needs every shard. Mailboxes must stay manageable while one is down.
             return Frame.alert(error.message)
         }
         guard !mails.isEmpty else { return .nothing }
-        let rows = mails.map { "<li>\(Frame.time($0.at)) \($0.from) \($0.reason)</li>" as HTML }
+        let rows = mails.map { "<li>\(Frame.time($0.atMs)) \($0.from) \($0.reason)</li>" as HTML }
         return """
             <section><h2>\(phrases("Refused emails", "Avvisade mejl"))</h2><p class="soft">\(phrases("These became no case. Move one from the folder “Refused” to the inbox to try it again.", "De här blev inte ärenden. Flytta ett från mappen ”Refused” till inkorgen för att försöka igen."))</p>
             <ul>\(rows)</ul></section>
@@ -134,7 +142,7 @@ struct MailboxPage: Sendable {
         let isRunning = test?.done == false
         return """
             <section><h2>\(mailbox.address)</h2><p class="soft">\(mailbox.provider.isEmpty ? mailbox.imap : mailbox.provider.capitalized) · \(phrases.queue) \(mailbox.queue) ·
-            \(phrases("connected", "ansluten")) \(Frame.time(mailbox.connectedAt))</p>\(Frame.alert(mailbox.problem))\(backlog(of: mailbox))
+            \(phrases("connected", "ansluten")) \(Frame.time(mailbox.connectedAtMs))</p>\(Frame.alert(mailbox.problem))\(backlog(of: mailbox))
             <form method="post" action="/mailboxes/test" class="line" data-plain \(isRunning ? "data-poll" : "")>\(Frame.hidden("address", mailbox.address))
             \(Frame.hidden("key", isRunning ? typed["key"] : client.makeKey()))<label>\(phrases("Your own address", "Din egen adress"))<input name="me" type="email" value="\(typed["me"])" required></label>
             <button>\(isRunning ? phrases("Testing …", "Testar …") : phrases("Send me a test mail", "Skicka ett testmejl"))</button>

@@ -14,7 +14,7 @@ struct MessageBody {
     private static let blockBytesMax = 8_000
 
     let phrases: Phrases
-    let caseID: String
+    let caseID: CaseID
     let entry: CaseEntry
 
     private var path: String { "/cases/\(caseID)/entries/\(entry.number)" }

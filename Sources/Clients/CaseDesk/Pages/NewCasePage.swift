@@ -9,8 +9,8 @@ struct NewCasePage: Sendable {
 
     /// Creates the case with the current user as owner. A case for another team's queue waits there
     /// unassigned.
-    func create(_ form: FormValues) async throws -> String {
-        let queues = try await client.queues(options: options)
+    func create(_ form: FormValues) async throws -> CaseID {
+        let queues = try await client.directory.queues(options: options)
         let team = queues.first { $0.name == form["queue"] }?.team
         let isOwn = team.map { session.hasView(ofTeam: $0) } ?? true
         let new = CreateRequest.with {
@@ -23,7 +23,7 @@ struct NewCasePage: Sendable {
             $0.send = !form["send"].isEmpty
         }
         let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
-        return try await client.create(new, options: options).caseID
+        return try await client.cases.create(new, options: options).caseID
     }
 
     /// Renders the form. After a failed submission, it shows the typed values and the error.
@@ -32,7 +32,7 @@ struct NewCasePage: Sendable {
         _ failure: CaseClientError? = nil
     ) async throws -> HTML {
         let phrases = session.phrases
-        let queues = try await client.queues(options: options)
+        let queues = try await client.directory.queues(options: options)
         let own = queues.filter { session.hasView(ofTeam: $0.team) }
         let others = queues.filter { !session.hasView(ofTeam: $0.team) }
         let notice: HTML =

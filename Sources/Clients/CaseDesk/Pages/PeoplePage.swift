@@ -35,24 +35,29 @@ struct PeopleDesk: Sendable {
             try await addAgent(name, role, title: title, team: form.given("team"))
             people = [name]
         case "link": people = [form["name"]]
-        case "centre": try await client.setSetting("centre-name", to: title, options: options)
+        case "centre":
+            try await client.cluster.setSetting("centre-name", to: title, options: options)
         case "samples": people = try await addSamples()
         case "end-token": return try await page(try await endToken(form["id"]))
         case "clock":
             let seen = ClockJump.with { $0.aheadMs = Int64(form["ahead"]) ?? 0 }
             let isRight = form["answer"] == "right"
-            try await client.judgeClock(isRight: isRight, seen, options: options)
+            try await client.cluster.judgeClock(
+                isRight: isRight,
+                aheadMs: seen.aheadMs,
+                options: options
+            )
         default: break
         }
         var given: [Access] = []
-        let settings = people.isEmpty ? [] : try await client.settings(options: options)
+        let settings = people.isEmpty ? [] : try await client.cluster.settings(options: options)
         let address = settings.first { $0.name == "desk-address" }?.value ?? ""
         for person in people {
-            let role = try await client.principal(named: person, options: options)?.role
+            let role = try await client.directory.principal(named: person, options: options)?.role
             // Programs need a reusable token: they use no browser and authenticate again after
             // every restart.
             let isProgram = role == .intake || role == .aiAgent
-            let token = try await client.issueToken(
+            let token = try await client.directory.issueToken(
                 for: person,
                 signsInOnce: !isProgram,
                 options: options
@@ -68,15 +73,15 @@ struct PeopleDesk: Sendable {
     /// first issues one so that they are not locked out.
     private func endToken(_ id: String) async throws -> [Access] {
         let name = session.me.name
-        let hasOwn = try await client.tokens(options: options).contains {
-            $0.principal == name && $0.kind == .access && !$0.revoked && $0.expiresAt == 0
+        let hasOwn = try await client.directory.tokens(options: options).contains {
+            $0.principal == name && $0.kind == .access && !$0.revoked && $0.expiresAtMs == 0
         }
         var given: [Access] = []
         if !hasOwn {
-            let own = try await client.issueToken(for: name, options: options)
+            let own = try await client.directory.issueToken(for: name, options: options)
             given = [Access(name: name, secret: own.secret, link: nil)]
         }
-        try await client.revokeToken(id, options: options)
+        try await client.directory.revokeToken(id, options: options)
         return given
     }
 
@@ -84,9 +89,9 @@ struct PeopleDesk: Sendable {
     /// Omits those of the signed-in admin.
     private func tokensOnDisk() async throws -> [Token] {
         let now = Int64(session.now.timeIntervalSince1970 * 1_000)
-        return try await client.tokens(options: options).filter {
+        return try await client.directory.tokens(options: options).filter {
             $0.kind == .node && !$0.revoked && $0.principal != session.me.name
-                && ($0.expiresAt == 0 || $0.expiresAt > now)
+                && ($0.expiresAtMs == 0 || $0.expiresAtMs > now)
         }
     }
 
@@ -105,20 +110,22 @@ struct PeopleDesk: Sendable {
         }
         // A new cluster has only a catch-all queue. The first added queue replaces it as the
         // default.
-        let isFirst = try await client.queues(options: options).count <= 1
-        try await client.put(queue, if: .isNew, options: options)
-        if isFirst { try await client.setSetting("default-queue", to: name, options: options) }
+        let isFirst = try await client.directory.queues(options: options).count <= 1
+        try await client.directory.put(queue, if: .isNew, options: options)
+        if isFirst {
+            try await client.cluster.setSetting("default-queue", to: name, options: options)
+        }
     }
 
     /// Updates how a queue handles customers who do not reply.
     private func changeNoReplyFollowUp(_ form: FormValues) async throws {
-        let version = try await client.directoryVersion(options: options)
-        let queues = try await client.queues(options: options)
+        let version = try await client.directory.directoryVersion(options: options)
+        let queues = try await client.directory.queues(options: options)
         guard var queue = queues.first(where: { $0.name == form["name"] }) else { return }
         queue.remindAfter = form["remind-after"]
         queue.reminder = form["reminder"]
         queue.silenceAfter = form["silence-after"]
-        try await client.put(queue, if: .directoryVersion(version), options: options)
+        try await client.directory.put(queue, if: .directoryVersion(version), options: options)
     }
 
     private func addAgent(
@@ -129,7 +136,7 @@ struct PeopleDesk: Sendable {
     ) async throws {
         let team = if let chosen, !chosen.isEmpty { chosen } else { try await usualTeam() }
         // AI agents belong to queues instead of teams. Admins and channels belong to neither.
-        let queues = role == .aiAgent ? try await client.queues(options: options) : []
+        let queues = role == .aiAgent ? try await client.directory.queues(options: options) : []
         let agent = Principal.with {
             $0.name = name
             $0.displayName = title
@@ -137,7 +144,7 @@ struct PeopleDesk: Sendable {
             $0.teams = [.agent, .supervisor, .reviewer].contains(role) ? [team] : []
             $0.queues = queues.map(\.name)
         }
-        try await client.put(agent, if: .isNew, options: options)
+        try await client.directory.put(agent, if: .isNew, options: options)
     }
 
     /// Returns the team that new people and queues join: that of the default queue.
@@ -145,15 +152,17 @@ struct PeopleDesk: Sendable {
     /// If that is still the built-in team and has no members, the team `support` first takes its
     /// queues over. Earlier releases put everyone who was added at the desk into that team.
     private func usualTeam() async throws -> String {
-        let queues = try await client.queues(options: options)
+        let queues = try await client.directory.queues(options: options)
         let usual = try await defaultTeam(of: queues)
         guard usual == Self.builtInTeam,
-            try await !client.principals(options: options).contains(where: {
+            try await !client.directory.principals(options: options).contains(where: {
                 $0.teams.contains(usual)
             })
         else { return usual }
-        if try await !client.teams(options: options).contains(where: { $0.name == Self.team }) {
-            try await client.put(
+        if try await !client.directory.teams(options: options).contains(where: {
+            $0.name == Self.team
+        }) {
+            try await client.directory.put(
                 Team.with { $0.name = Self.team },
                 if: .isNew,
                 options: options
@@ -161,13 +170,13 @@ struct PeopleDesk: Sendable {
         }
         for var queue in queues where queue.team == usual {
             queue.team = Self.team
-            try await client.put(queue, options: options)
+            try await client.directory.put(queue, options: options)
         }
         return Self.team
     }
 
     private func defaultTeam(of queues: [Queue]) async throws -> String {
-        let setting = try await client.settings(options: options).first {
+        let setting = try await client.cluster.settings(options: options).first {
             $0.name == "default-queue"
         }
         return queues.first { $0.name == setting?.value }?.team ?? Self.builtInTeam
@@ -175,7 +184,7 @@ struct PeopleDesk: Sendable {
 
     /// Renders the choice of a new person's team, or nothing if all queues belong to one team.
     private func teamChoice(_ queues: [Queue]) async throws -> HTML {
-        guard try await client.soleTeam(options: options) == nil else { return .nothing }
+        guard try await client.directory.soleTeam(options: options) == nil else { return .nothing }
         let usual = try await defaultTeam(of: queues)
         let teams = Set(queues.map(\.team)).sorted().map {
             #"<option\#($0 == usual ? " selected" : "")>\#($0)</option>"# as HTML
@@ -185,24 +194,32 @@ struct PeopleDesk: Sendable {
 
     /// Adds two sample staff members and some typical cases.
     private func addSamples() async throws -> [String] {
-        if try await !client.queues(options: options).contains(where: { $0.name == Self.team }) {
+        if try await !client.directory.queues(options: options).contains(where: {
+            $0.name == Self.team
+        }) {
             try await addQueue(Self.team, address: "")
         }
         for (name, title, role) in [
             ("eva", "Eva Lind", Role.agent), ("sam", "Sam Holm", .supervisor),
         ] {
-            guard try await client.principal(named: name, options: options) == nil else { continue }
+            guard try await client.directory.principal(named: name, options: options) == nil else {
+                continue
+            }
             try await addAgent(name, role, title: title)
         }
-        let supervisor = try await client.issueToken(for: "sam", lifetime: "10m", options: options)
+        let supervisor = try await client.directory.issueToken(
+            for: "sam",
+            lifetime: "10m",
+            options: options
+        )
         for sample in SampleCase.all {
             // The title identifies the sample, so that a reload of the form creates no duplicates.
             let call = CaseCallOptions(idempotencyKey: sample.title, token: supervisor.secret)
-            let made = try await client.submit(sample.mail, queue: Self.team, options: call)
+            let made = try await client.intake.submit(sample.mail, queue: Self.team, options: call)
             guard sample.isUrgent, !made.duplicate else { continue }
-            try await client.execute(
+            try await client.cases.execute(
                 .update(.with { $0.priority = .urgent }),
-                on: made.caseID,
+                on: CaseID(checking: made.caseIDText),
                 options: call
             )
         }
@@ -212,11 +229,13 @@ struct PeopleDesk: Sendable {
     func page(_ given: [Access] = [], failure: CaseClientError? = nil) async throws -> HTML {
         let notice: HTML =
             failure.map { #"<p class="late" role="alert">\#(phrases.refusal($0))</p>"# } ?? .nothing
-        let queues = try await client.queues(options: options)
-        let people = try await client.principals(options: options).filter { $0.role != .requester }
+        let queues = try await client.directory.queues(options: options)
+        let people = try await client.directory.principals(options: options).filter {
+            $0.role != .requester
+        }
         let isNew = people.allSatisfy { $0.role == .admin }
         let onDisk = try await tokensOnDisk()
-        let status = try await client.clusterStatus(options: options)
+        let status = try await client.cluster.status(options: options)
         let teams = try await teamChoice(queues)
         let roles = [Role.agent, .supervisor, .aiAgent, .reviewer, .intake, .admin].map {
             #"<option value="\#($0.label)">\#(phrases.word(for: $0))</option>"# as HTML
@@ -265,7 +284,7 @@ struct PeopleDesk: Sendable {
     private func offer(toEnd token: Token) -> HTML {
         """
         <form method="post" action="/people/end-token" class="line">\(Frame.hidden("id", token.tokenID))
-        <p>\(phrases.tokenOnDisk) <b>\(token.principal)</b> \(Frame.time(token.createdAt))</p>
+        <p>\(phrases.tokenOnDisk) <b>\(token.principal)</b> \(Frame.time(token.createdAtMs))</p>
         <button>\(phrases.endToken)</button></form>
         """
     }
@@ -281,7 +300,7 @@ struct PeopleDesk: Sendable {
     private func clock(_ step: ClockJump) -> HTML {
         """
         <section class="links" id="clock" role="alert"><h2>\(phrases.clockAhead)</h2>
-        <p>\(phrases.clockShows) <b>\(Self.day(step.time + step.aheadMs))</b>. \(phrases.timeInForce) <b>\(Self.day(step.time))</b>.</p>
+        <p>\(phrases.clockShows) <b>\(Self.day(step.timeMs + step.aheadMs))</b>. \(phrases.timeInForce) <b>\(Self.day(step.timeMs))</b>.</p>
         <p>\(phrases.clockHint)</p><form method="post" action="/people/clock" class="line">
         \(Frame.hidden("ahead", "\(step.aheadMs)"))
         \(step.refused ? .nothing : #"<button name="answer" value="wrong">\#(phrases.clockWrong)</button>"# as HTML)
@@ -328,7 +347,7 @@ private struct SampleCase {
     var isUrgent = false
 
     /// The sample as the customer's own email, because a text that staff enter would be a note.
-    var mail: RawContact {
+    var mail: SubmitRequest.Contact {
         let text = """
             From: \(name) <\(address)>
             Subject: \(title)

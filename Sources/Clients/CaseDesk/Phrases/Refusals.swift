@@ -4,7 +4,7 @@ extension Phrases {
     /// Returns a message for the user, based on the error's kind. The error's own message is meant
     /// for programs and logs.
     func refusal(_ error: CaseClientError) -> String {
-        guard let kind = ErrorKind(rawValue: error.kind) else { return self.failed }
+        guard let kind = error.kind else { return self.failed }
         let isMissing = kind == .invalidRequest && error.message.hasSuffix("is required")
         let words = Self.words(for: isMissing ? .missing : kind)
         let text = isSwedish ? words.1 : words.0
@@ -101,6 +101,7 @@ extension Phrases {
         case .idUsed, .nightIncomplete, .nightRunning, .noPeers, .unfitChange, .version,
             .wrongNight:
             ("The machines can't do that now.", "Maskinerna kan inte göra det nu.")
+        case .damaged, .misconfigured: ("That did not work.", "Det gick inte.")
         case .diskFull, .storage:
             (
                 "Nothing can be saved just now: tell your admin. What you have typed is kept here.",

@@ -41,9 +41,9 @@ package struct TLSConfiguration: Sendable {
     }
 
     /// Returns a client configuration that verifies the server's certificate and name. Pass a
-    /// certificate and key for mutual TLS.
+    /// certificate and key for mutual TLS. Without `roots`, the client trusts the system's.
     package static func client(
-        roots: PEMSource,
+        roots: PEMSource?,
         certificate: PEMSource? = nil,
         key: PEMSource? = nil
     ) -> TLSConfiguration {

@@ -75,7 +75,13 @@ extension TLSContext {
             let wantsRoots = configuration.role == .client || configuration.clients != .none
             guard wantsRoots else { return }
             guard configuration.roots != nil else {
-                throw .badCertificate("roots are needed to verify the other side")
+                guard configuration.role == .client else {
+                    throw .badCertificate("roots are needed to verify the other side")
+                }
+                guard SSL_CTX_set_default_verify_paths(context) == 1 else {
+                    throw .badCertificate(OpenSSLErrors.take())
+                }
+                return SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nil)
             }
             let certificates = try PEM.certificates(material.roots)
             defer { for root in certificates { X509_free(root) } }

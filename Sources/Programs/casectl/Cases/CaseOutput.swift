@@ -7,7 +7,7 @@ extension Session {
     func show(_ receipt: Receipt) throws {
         let owner = receipt.owner.isEmpty ? "nobody" : receipt.owner
         let line =
-            "\(receipt.caseID)  \(label(receipt.status))  version \(receipt.version)  "
+            "\(receipt.caseID)  \(label(receipt.statusIfKnown))  version \(receipt.version)  "
             + "owner \(owner)\n"
         try show(receipt.json, printable(line, keepLines: true))
     }
@@ -15,9 +15,9 @@ extension Session {
     /// Formats a whole case with one field per line. Unset fields are omitted.
     func text(_ record: Case) -> String {
         var lines = FieldLines()
-        lines.add("id", record.id)
+        lines.add("id", record.idText)
         lines.add("title", record.title)
-        lines.add("status", label(record.status))
+        lines.add("status", label(record.statusIfKnown))
         lines.add("version", "\(record.version)")
         lines.add("owner", record.owner)
         lines.add("queue", record.queue)
@@ -29,28 +29,28 @@ extension Session {
         for fact in record.channelInfo { lines.add("  \(fact.name)", fact.value) }
         lines.add("tags", record.tags.joined(separator: ", "))
         for field in record.fields { lines.add("field \(field.name)", field.value) }
-        for link in record.links { lines.add(link.kind.words, link.caseID) }
+        for link in record.links { lines.add(link.kind.words, link.caseIDText) }
         if let escalation = record.escalation {
             lines.add("escalated by", escalation.by.rawValue)
             lines.add("escalated to", escalation.target.text)
             lines.add("escalated for", escalation.reason)
         }
         for call in record.helpCalls {
-            lines.add("supervisor alert", "\(call.reason.label) since \(Times.text(call.since))")
+            lines.add("supervisor alert", "\(call.reason.label) since \(Times.text(call.sinceMs))")
         }
         lines.add("parked for", record.parkedReason)
         if let externalWait = record.externalWait {
             lines.add("waits for", "\(externalWait.party): \(externalWait.reason)")
         }
-        lines.add("created", Times.text(record.createdAt))
-        lines.add("updated", Times.text(record.updatedAt))
-        lines.add("first response", Times.text(record.firstResponseAt))
-        lines.add("resolved", Times.text(record.resolvedAt))
-        lines.add("due", Times.text(record.dueAt))
-        lines.add("response SLA target", Times.text(record.answerDue))
-        lines.add("resolution SLA target", Times.text(record.solutionDue))
-        lines.add("closed", Times.text(record.closedAt))
-        lines.add("archived", Times.text(record.archivedAt))
+        lines.add("created", Times.text(record.createdAtMs))
+        lines.add("updated", Times.text(record.updatedAtMs))
+        lines.add("first response", Times.text(record.firstResponseAtMs))
+        lines.add("resolved", Times.text(record.resolvedAtMs))
+        lines.add("due", Times.text(record.dueAtMs))
+        lines.add("response SLA target", Times.text(record.answerDueMs))
+        lines.add("resolution SLA target", Times.text(record.solutionDueMs))
+        lines.add("closed", Times.text(record.closedAtMs))
+        lines.add("archived", Times.text(record.archivedAtMs))
         for delivery in record.deliveries { lines.add("sending", delivery.text) }
         if let draft = record.draft { lines.add("draft by \(draft.by)", draft.text) }
         if record.reopenCount > 0 { lines.add("reopened", "\(record.reopenCount) times") }
@@ -106,7 +106,7 @@ extension PendingDelivery {
     /// The delivery as text, such as `entry 4 by email; tried 2 times, again at …: 451 try later`.
     var text: String {
         var text = "entry \(number) by email\(copy > 0 ? ", copy \(copy)" : "")"
-        if tries > 0 { text += "; tried \(tries) times, again at \(Times.text(nextAt))" }
+        if tries > 0 { text += "; tried \(tries) times, again at \(Times.text(nextAtMs))" }
         return problem.isEmpty ? text : "\(text): \(problem)"
     }
 }
@@ -118,5 +118,5 @@ extension Case: JSONConvertible {
     var fieldsByName: JSONValue { .object(fields.map { .init($0.name, .string($0.value)) }) }
 
     /// The earlier of the promised reply and solution deadlines, or 0 if the case has neither.
-    var promisedAt: Int64 { [answerDue, solutionDue].filter { $0 > 0 }.min() ?? 0 }
+    var promisedAt: Int64 { [answerDueMs, solutionDueMs].filter { $0 > 0 }.min() ?? 0 }
 }

@@ -52,9 +52,9 @@ extension VerbOptions {
     /// Executes the operation returned by `action` and prints the receipt.
     func perform(_ action: (Session) async throws -> CaseOperation) async throws {
         try await Session.run(global, key: keyOption.key) { session in
-            let receipt = try await session.client.execute(
+            let receipt = try await session.client.cases.execute(
                 try await action(session),
-                on: caseID,
+                on: CaseID(checking: caseID),
                 expecting: expectVersion,
                 options: session.call
             )

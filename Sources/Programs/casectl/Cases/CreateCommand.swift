@@ -93,7 +93,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
             if who != Requester() { new.requester = who }
             let options = CaseCallOptions(idempotencyKey: session.key ?? session.client.makeKey())
             new.files = try await session.upload(attached.paths, for: nil, options)
-            try session.show(try await session.client.create(new, options: options))
+            try session.show(try await session.client.cases.create(new, options: options))
         }
     }
 
@@ -104,7 +104,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
         let kind = try LinkKind.parse(String(text[..<colon]))
         return CaseLink.with {
             $0.kind = kind
-            $0.caseID = String(text[text.index(after: colon)...])
+            $0.caseIDText = String(text[text.index(after: colon)...])
         }
     }
 }

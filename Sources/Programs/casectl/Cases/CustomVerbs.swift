@@ -28,8 +28,10 @@ struct AssignToMeVerb: AsyncParsableCommand {
 
     func run() async throws {
         try await target.perform { session in
-            let found = try await session.client.get(target.caseID)
-            guard !found.owner.isEmpty, found.owner != (try await session.client.me().name) else {
+            let found = try await session.client.cases.get(CaseID(checking: target.caseID))
+            guard !found.owner.isEmpty,
+                found.owner != (try await session.client.directory.me().name)
+            else {
                 return .assignToMe
             }
             return .takeOver(from: found.owner)
@@ -159,7 +161,7 @@ struct LinkVerb: CaseVerb {
 
     @OptionGroup var target: VerbOptions
 
-    func action() throws -> CaseOperation { .link(kind, to: to) }
+    func action() throws -> CaseOperation { .link(kind, to: try CaseID(checking: to)) }
 }
 
 extension SubmitSurveyVerb {

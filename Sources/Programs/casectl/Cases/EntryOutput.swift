@@ -18,7 +18,7 @@ extension CaseEntry {
         let named = interaction.first { $0.name == "from" }?.value ?? writer
         let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
         let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
-        var text = "\n\(Times.text(at))  \(sender)\(mark)\n"
+        var text = "\n\(Times.text(atMs))  \(sender)\(mark)\n"
         for line in self.text.split(separator: "\n", omittingEmptySubsequences: false) {
             text += line.isEmpty ? "\n" : "    \(line)\n"
         }

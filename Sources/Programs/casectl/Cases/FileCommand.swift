@@ -22,7 +22,12 @@ extension Session {
             let content = try Files.read(path, bytesMax: Attachment.bytesMax)
             if format == .table { Terminal.note("uploading \(path), \(content.count) bytes") }
             tokens.append(
-                try await client.upload(content, named: path, for: caseID, options: options)
+                try await client.cases.upload(
+                    content,
+                    named: path,
+                    for: caseID.map(CaseID.init(checking:)),
+                    options: options
+                )
             )
         }
         return tokens
@@ -47,8 +52,8 @@ struct FileCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         for number in UInt32(0)... {
-            let chunk = try await session.client.file(
-                caseID,
+            let chunk = try await session.client.cases.file(
+                CaseID(checking: caseID),
                 entry: entry,
                 index: position - 1,
                 chunk: number

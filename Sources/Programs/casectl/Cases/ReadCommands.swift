@@ -21,9 +21,9 @@ struct ShowCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         let (record, age) = try await staleness.read { limit in
-            try await session.client.getStale(caseID, ageMax: limit)
+            try await session.client.cases.getStale(CaseID(checking: caseID), ageMax: limit)
         } _: {
-            try await session.client.get(caseID)
+            try await session.client.cases.get(CaseID(checking: caseID))
         }
         try session.show(record.json.aged(age), session.text(record))
         if full {
@@ -166,9 +166,9 @@ struct ListCommand: SessionCommand {
         var query = query
         repeat {
             let (page, age) = try await staleness.read { limit in
-                try await session.client.listStale(query, ageMax: limit)
+                try await session.client.cases.listStale(query, ageMax: limit)
             } _: {
-                try await session.client.list(query)
+                try await session.client.cases.list(query)
             }
             if let age { oldest = max(oldest ?? .zero, age) }
             for record in page.cases.prefix(left) {
@@ -195,11 +195,13 @@ struct ListCommand: SessionCommand {
             return try Terminal.write(record.json.aged(age).text + "\n")
         }
         let time =
-            order == .due ? Times.distance(to: record.promisedAt) : Times.text(record.updatedAt)
-        let (status, priority) = (session.label(record.status), session.label(record.priority))
-        let ended = showsEnds ? [Times.text(record.closedAt)] : []
+            order == .due ? Times.distance(to: record.promisedAt) : Times.text(record.updatedAtMs)
+        let (status, priority) = (
+            session.label(record.statusIfKnown), session.label(record.priority)
+        )
+        let ended = showsEnds ? [Times.text(record.closedAtMs)] : []
         table.add(
-            [record.id] + (record.isOutline ? ["", ""] : [status, priority])
+            [record.idText] + (record.isOutline ? ["", ""] : [status, priority])
                 + [record.queue, record.owner, time] + ended + [
                     Self.customer(record.requester), record.title,
                 ]
@@ -219,7 +221,7 @@ struct ListCommand: SessionCommand {
 extension ListReach {
     /// A note telling the user that the list may be incomplete, and how to see the rest.
     fileprivate var text: String {
-        let day = Times.text(since).prefix(10)
+        let day = Times.text(sinceMs).prefix(10)
         return ended
             ? "there may be more that were closed before \(day): --all" : "there may be more: --all"
     }
@@ -267,7 +269,7 @@ struct HistoryCommand: SessionCommand {
         table.add(
             "\(entry.number)",
             "\(entry.version)",
-            Times.text(entry.at),
+            Times.text(entry.atMs),
             entry.title,
             entry.actor,
             entry.summary
@@ -295,16 +297,16 @@ struct HistoryPages {
         var after = number
         while true {
             let (page, age) = try await staleness.read { limit in
-                try await session.client.historyStale(
-                    caseID,
+                try await session.client.cases.historyStale(
+                    CaseID(checking: caseID),
                     after: after,
                     pageSize: Self.rows,
                     wholeTexts: wholeTexts,
                     ageMax: limit
                 )
             } _: {
-                try await session.client.history(
-                    caseID,
+                try await session.client.cases.history(
+                    CaseID(checking: caseID),
                     after: after,
                     pageSize: Self.rows,
                     wholeTexts: wholeTexts
@@ -331,7 +333,7 @@ struct VerifyCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let found = try await session.client.verify(caseID)
+        let found = try await session.client.cases.verify(CaseID(checking: caseID))
         let head = Hex.encode(found.head)
         let json: JSONValue = [
             "valid": found.valid, "links": found.links,
@@ -368,7 +370,7 @@ struct RawCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let bytes = try await session.client.raw(caseID, entry: number)
+        let bytes = try await session.client.cases.raw(CaseID(checking: caseID), entry: number)
         try Terminal.write(bytes)
     }
 }

@@ -49,7 +49,7 @@ struct BackupCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global) { session in
-                let status = try await session.follow(session.client.createBackup(request())) {
+                let status = try await session.follow(session.client.backups.create(request())) {
                     $0.groupsCopied < $0.groups && $0.problems.isEmpty
                         ? "\($0.groupsCopied) of \($0.groups) groups are copied" : nil
                 }
@@ -99,7 +99,7 @@ struct BackupCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global) { session in
-                let status = try await session.client.backupStatus()
+                let status = try await session.client.backups.status()
                 try session.show(status.json, status.text)
             }
         }
@@ -117,11 +117,11 @@ struct BackupCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global) { session in
-                let status = try await session.follow(session.client.verifyBackup()) {
+                let status = try await session.follow(session.client.backups.verify()) {
                     $0.isDrilling ? $0.drillText : nil
                 }
                 try session.show(status.json, status.text)
-                guard status.drill.problem.isEmpty, status.verifiedAt > 0 else {
+                guard status.drill.problem.isEmpty, status.verifiedAtMs > 0 else {
                     throw Failure(
                         .badInput,
                         status.drill.foundDamage
@@ -144,7 +144,7 @@ struct BackupCommand: AsyncParsableCommand {
         func run() async throws {
             try await Session.run(global) { session in
                 try Terminal.confirm("Changes from now on will not be backed up.")
-                let status = try await session.client.stopBackup()
+                let status = try await session.client.backups.stop()
                 try session.show(status.json, "the backup is stopped\n")
             }
         }
@@ -166,7 +166,7 @@ extension Session {
             if line != shown { Terminal.note(line) }
             shown = line
             try await Task.sleep(for: Self.pollInterval)
-            status = try await client.backupStatus()
+            status = try await client.backups.status()
         }
         guard status.target != nil else {
             throw Failure(.conflict, "the backup was stopped meanwhile")
@@ -177,7 +177,7 @@ extension Session {
 
 extension BackupStatus {
     fileprivate var drillText: String {
-        if drillRequestedAt > drill.startedAt.rawValue { return "waiting for the coordinator" }
+        if drillRequestedAtMs > drill.startedAt.rawValue { return "waiting for the coordinator" }
         if isDrilling { return "\(drill.shards) of \(groups - 1) shards are verified" }
         if drill.finishedAt == .zero { return "none yet: run casectl backup verify" }
         return drill.problem.isEmpty
@@ -193,20 +193,22 @@ extension BackupStatus {
             "\(target.location), \(encrypted ? "encrypted" : "not encrypted"), kept for \(TimeSpan(milliseconds: keep))"
         )
         // These times are in UTC, so that they can be pasted into casenode restore.
-        let age = Times.length(UInt64(max(0, Times.now.rawValue - restorableUntil)))
+        let age = Times.length(UInt64(max(0, Times.now.rawValue - restorableUntilMs)))
         lines.add(
             "restorable",
-            restorableUntil == 0
+            restorableUntilMs == 0
                 ? "not known yet"
-                : "\(Times.utc(restorableFrom)) to \(Times.utc(restorableUntil)) (\(age) ago)"
+                : "\(Times.utc(restorableFromMs)) to \(Times.utc(restorableUntilMs)) (\(age) ago)"
         )
-        if gapUntil > 0 { lines.add("GAP", "\(Times.utc(gapFrom)) to \(Times.utc(gapUntil))") }
-        if damagedBefore > 0 {
-            lines.add("DAMAGED", "some times before \(Times.utc(damagedBefore))")
+        if gapUntilMs > 0 {
+            lines.add("GAP", "\(Times.utc(gapFromMs)) to \(Times.utc(gapUntilMs))")
+        }
+        if damagedBeforeMs > 0 {
+            lines.add("DAMAGED", "some times before \(Times.utc(damagedBeforeMs))")
         }
         lines.add("drill", drillText)
-        if verifiedAt != drill.finishedAt.rawValue {
-            lines.add("last passed", Times.text(verifiedAt))
+        if verifiedAtMs != drill.finishedAt.rawValue {
+            lines.add("last passed", Times.text(verifiedAtMs))
         }
         for problem in problems { lines.add("PROBLEM", "node \(problem.node): \(problem.reason)") }
         return lines.text

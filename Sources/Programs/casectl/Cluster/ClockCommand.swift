@@ -53,14 +53,17 @@ struct ClockCommand: AsyncParsableCommand {
 
     private static func judge(isRight: Bool, _ global: GlobalOptions) async throws {
         try await Session.run(global) { session in
-            let status = try await session.client.clusterStatus()
+            let status = try await session.client.cluster.status()
             guard let step = status.clockStep else {
                 throw Failure(
                     .refused,
                     "node \(status.nodeID) has no clock jump to accept or refuse"
                 )
             }
-            let time = try await session.client.judgeClock(isRight: isRight, step)
+            let time = try await session.client.cluster.judgeClock(
+                isRight: isRight,
+                aheadMs: step.aheadMs
+            ).milliseconds
             try session.show(
                 ["accepted": isRight, "time": Times.json(time)],
                 isRight
@@ -76,9 +79,9 @@ extension ClockJump: JSONConvertible {
     var text: String {
         // Round to the nearest minute, because the two clocks are not read at the same instant.
         let ahead = Times.length(UInt64(max(0, aheadMs + 30_000)))
-        let shown = Times.text(time + aheadMs)
+        let shown = Times.text(timeMs + aheadMs)
         return
-            "\(Times.text(time)); the machine's clock is \(ahead) ahead (\(shown)) and not followed. "
+            "\(Times.text(timeMs)); the machine's clock is \(ahead) ahead (\(shown)) and not followed. "
             + (refused
                 ? "Set it right"
                 : "Is it right? casectl clock accept, or casectl clock refuse")
@@ -86,7 +89,7 @@ extension ClockJump: JSONConvertible {
 
     var json: JSONValue {
         [
-            "time": Times.json(time), "machine_time": Times.json(time + aheadMs),
+            "time": Times.json(timeMs), "machine_time": Times.json(timeMs + aheadMs),
             "ahead_ms": max(0, aheadMs), "refused": refused,
         ]
     }

@@ -52,7 +52,7 @@ struct ClusterCommand: AsyncParsableCommand {
                         Connection(global).clientConfiguration(deadline: global.deadline())
                     )
                     do {
-                        _ = try await client.clusterStatus()
+                        _ = try await client.cluster.status()
                         return await client.shutdown()
                     } catch {
                         await client.shutdown()
@@ -72,7 +72,7 @@ struct ClusterCommand: AsyncParsableCommand {
         func run() async throws {
             if wait != nil { try await awaitAnswer() }
             try await Session.run(global) { session in
-                let status = try await session.client.clusterStatus()
+                let status = try await session.client.cluster.status()
                 try session.show(status.json, status.text)
             }
         }
@@ -91,7 +91,7 @@ struct ClusterCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.nights(count: count),
+                try await session.client.cluster.nights(count: count),
                 columns: ["number", "boundary", "shards_done", "finished"]
             )
         }
@@ -144,7 +144,7 @@ extension StatusResponse {
                 Self.list(group.voters),
                 Self.list(group.learners),
                 group.group == 0 ? "" : own(group.casesByStatus.reduce(0, &+)),
-                Times.text(group.nextDueAt)
+                Times.text(group.nextDueAtMs)
             )
         }
         return [lines.text, members.text, replicas.text].joined(separator: "\n")

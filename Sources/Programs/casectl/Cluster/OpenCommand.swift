@@ -24,18 +24,18 @@ struct OpenCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await Session.run(global) { session in
-            let before = try await session.client.openCluster(dryRun: true)
+            let before = try await session.client.backups.openCluster(dryRun: true)
             if before.stage == .closed, session.format == .table {
                 try await explain(before, session)
             }
             var now = before
             if !dryRun {
                 if before.stage == .closed { try Terminal.confirm("Open the cluster?") }
-                now = try await session.client.openCluster(sendWaiting: sendWaiting)
+                now = try await session.client.backups.openCluster(sendWaiting: sendWaiting)
                 if now.stage == .opening { Terminal.note(now.stage.advice) }
                 while now.stage == .opening {
                     try await Task.sleep(for: Session.pollInterval)
-                    now = try await session.client.openCluster(dryRun: true)
+                    now = try await session.client.backups.openCluster(dryRun: true)
                 }
             }
             let unread = now.mailboxes.map {
@@ -43,7 +43,7 @@ struct OpenCommand: AsyncParsableCommand {
             }
             try session.show(
                 [
-                    "stage": now.stage.name, "restored_to": Times.json(before.restoredTo),
+                    "stage": now.stage.name, "restored_to": Times.json(before.restoredToMs),
                     "waiting_mails": before.waitingMails, "new_mails": before.newMails,
                     "held_timers": before.heldTimers, "mailboxes_to_read": now.mailboxes,
                 ],
@@ -62,7 +62,7 @@ struct OpenCommand: AsyncParsableCommand {
         try Terminal.write(
             printable(
                 """
-                Changes since \(Times.text(held.restoredTo)) may be missing. Opening does this, in order:
+                Changes since \(Times.text(held.restoredToMs)) may be missing. Opening does this, in order:
                   1. Mailboxes to read again, without acknowledgements: \(mailboxes).
                   2. Timers run. Overdue closings, reminders and erasures, which wait one more day: \(held.heldTimers).
                   3. Mails written since the restore, which leave: \(held.newMails).
@@ -72,10 +72,10 @@ struct OpenCommand: AsyncParsableCommand {
                 keepLines: true
             )
         )
-        let mails = try await session.client.mails(limit: Self.mailsShownMax)
+        let mails = try await session.client.cases.mails(limit: Self.mailsShownMax)
         guard mails.count > 0 else { return }
-        try session.show(mails.waiting, columns: ["case_id", "entry", "since", "tries", "problem"])
-        if mails.count > mails.waiting.count {
+        try session.show(mails.mails, columns: ["case_id", "entry", "since", "tries", "problem"])
+        if mails.count > mails.mails.count {
             try Terminal.write("casectl email list shows more\n")
         }
     }

@@ -24,7 +24,7 @@ struct SettingsCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.settings(),
+                try await session.client.cluster.settings(),
                 columns: ["name", "value", "default", "description"]
             )
         }
@@ -52,7 +52,7 @@ struct SettingsCommand: AsyncParsableCommand {
                 )
             }
             try await Session.run(global, key: keyOption.key) { session in
-                let setting = try await session.client.setSetting(
+                let setting = try await session.client.cluster.setSetting(
                     name,
                     to: value,
                     options: session.call

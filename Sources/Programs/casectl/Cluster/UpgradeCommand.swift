@@ -25,11 +25,11 @@ struct UpgradeCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let status = try await session.client.clusterStatus()
+        let status = try await session.client.cluster.status()
         let (current, known) = (status.clusterVersion, status.nodes.map(\.versionKnown))
         let (common, newest) = (known.min() ?? current, known.max() ?? current)
         let raises = common > current && !dryRun
-        if raises { try await session.client.upgrade(to: common) }
+        if raises { try await session.client.cluster.upgrade(to: common) }
         let behind = status.nodes.filter { $0.versionKnown < newest }.map {
             "node \($0.nodeID)"
         }.joined(separator: ", ")

@@ -51,7 +51,7 @@ struct AgentCommand: AsyncParsableCommand {
             var receipts: [Receipt] = []
             var failure: CaseClientError?
             do throws(CaseClientError) {
-                try await session.client.relieve(name, to: to, reason: reason) {
+                try await session.client.cases.relieve(name, to: to, reason: reason) {
                     receipts.append($0)
                 }
             } catch { failure = error }
@@ -117,7 +117,7 @@ private struct AgentOptions: EntryOptions {
 
     func complete(_ entry: inout Principal, _ client: CaseClient) async throws {
         guard team.isEmpty, entry.role == .agent || entry.role == .supervisor,
-            let sole = try await client.soleTeam()
+            let sole = try await client.directory.soleTeam()
         else { return }
         entry.teams = [sole]
     }
@@ -125,11 +125,13 @@ private struct AgentOptions: EntryOptions {
     static func new(_ name: String) -> Principal { .with { ($0.name, $0.role) = (name, .agent) } }
 
     static func find(_ name: String, _ client: CaseClient) async throws -> Principal? {
-        try await client.principal(named: name).flatMap { $0.role == .requester ? nil : $0 }
+        try await client.directory.principal(named: name).flatMap {
+            $0.role == .requester ? nil : $0
+        }
     }
 
     static func list(_ session: Session) async throws {
-        let staff = try await session.client.principals().filter { $0.role != .requester }
+        let staff = try await session.client.directory.principals().filter { $0.role != .requester }
         var table = Table("NAME", "ROLE", "TEAMS", "QUEUES", "PRESENCE", "DISPLAY NAME")
         for person in staff {
             table.add(

@@ -37,12 +37,12 @@ struct AuditCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let changes = try await session.client.changes(below: below, limit: limit)
+            let changes = try await session.client.directory.changes(below: below, limit: limit)
             var table = Table("NUMBER", "AT", "BY", "FROM", "WHAT", "CHANGED")
             for change in changes {
                 table.add(
                     "\(change.number)",
-                    Times.text(change.at),
+                    Times.text(change.atMs),
                     "\(change.by) (\(change.role.label))",
                     change.origin,
                     change.title,
@@ -66,7 +66,7 @@ struct AuditCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let found = try await session.client.verifyChanges()
+            let found = try await session.client.directory.verifyChanges()
             let head = Hex.encode(found.head)
             let isValid = found.broken == 0
             let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
@@ -119,7 +119,7 @@ struct BringBackCommand<Entry: RestorableEntry>: AsyncParsableCommand {
 
     func run() async throws {
         try await target.change("is back") { session, name in
-            try await session.client.restore(Entry.subject, name, options: session.call)
+            try await session.client.directory.restore(Entry.subject, name, options: session.call)
         }
     }
 }

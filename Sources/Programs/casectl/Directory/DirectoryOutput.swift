@@ -35,7 +35,7 @@ extension Session {
         put: (Entry, DirectoryCondition) async throws -> UInt64
     ) async throws {
         for attempt in 1... {
-            let version = try await client.directoryVersion()
+            let version = try await client.directory.directoryVersion()
             guard let before = try await read() else {
                 throw Failure(.notFound, "there is no \(name) in the directory: see add")
             }
@@ -47,7 +47,7 @@ extension Session {
                 let changes = zip(before.json.members, after.json.members).filter { $0 != $1 }
                 return try show(changes, of: name, directoryVersion: now)
             } catch let error as CaseClientError
-                where error.kind == "directory-changed" && attempt < Self.changesMax
+                where error.kind == .directoryChanged && attempt < Self.changesMax
             {
                 continue
             }

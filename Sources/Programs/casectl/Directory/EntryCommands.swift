@@ -40,11 +40,11 @@ extension EntryOptions where Entry == Principal {
         if condition: DirectoryCondition,
         _ session: Session
     ) async throws -> UInt64 {
-        try await session.client.put(entry, if: condition, options: session.call)
+        try await session.client.directory.put(entry, if: condition, options: session.call)
     }
 
     static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.removePrincipal(name, options: session.call)
+        try await session.client.directory.removePrincipal(name, options: session.call)
     }
 }
 

@@ -32,9 +32,9 @@ struct PresenceCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await Session.run(global, key: keyOption.key) { session in
-            let version = try await session.client.setPresence(
+            let version = try await session.client.directory.setPresence(
                 presence,
-                of: name,
+                of: name ?? "",
                 options: session.call
             )
             try session.show(

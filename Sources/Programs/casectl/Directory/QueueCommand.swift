@@ -162,18 +162,18 @@ private struct QueueOptions: EntryOptions {
     }
 
     func complete(_ entry: inout Queue, _ client: CaseClient) async throws {
-        if team == nil, let sole = try await client.soleTeam() { entry.team = sole }
+        if team == nil, let sole = try await client.directory.soleTeam() { entry.team = sole }
     }
 
     static func new(_ name: String) -> Queue { .with { $0.name = name } }
 
     static func find(_ name: String, _ client: CaseClient) async throws -> Queue? {
-        try await client.queues().first { $0.name == name }
+        try await client.directory.queues().first { $0.name == name }
     }
 
     static func list(_ session: Session) async throws {
         try session.show(
-            try await session.client.queues(),
+            try await session.client.directory.queues(),
             columns: [
                 "name", "team", "addresses", "service_levels", "hours", "zone", "display_name",
             ]
@@ -185,10 +185,10 @@ private struct QueueOptions: EntryOptions {
         if condition: DirectoryCondition,
         _ session: Session
     ) async throws -> UInt64 {
-        try await session.client.put(entry, if: condition, options: session.call)
+        try await session.client.directory.put(entry, if: condition, options: session.call)
     }
 
     static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.removeQueue(name, options: session.call)
+        try await session.client.directory.removeQueue(name, options: session.call)
     }
 }

@@ -38,7 +38,7 @@ struct ReplyCommand: AsyncParsableCommand {
                     $0.name = name
                     $0.text = text
                 }
-                return try await session.client.put(reply, options: session.call)
+                return try await session.client.directory.put(reply, options: session.call)
             }
         }
     }
@@ -52,7 +52,10 @@ struct ReplyCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try session.show(try await session.client.replies(), columns: ["name", "text"])
+            try session.show(
+                try await session.client.directory.replies(),
+                columns: ["name", "text"]
+            )
         }
     }
 
@@ -67,7 +70,7 @@ struct ReplyCommand: AsyncParsableCommand {
         func run() async throws {
             try await target.change("is removed") { session, name in
                 let none = SavedReply.with { $0.name = name }
-                return try await session.client.put(none, options: session.call)
+                return try await session.client.directory.put(none, options: session.call)
             }
         }
     }

@@ -42,11 +42,15 @@ private struct RequesterOptions: EntryOptions {
     }
 
     static func find(_ name: String, _ client: CaseClient) async throws -> Principal? {
-        try await client.principal(named: name).flatMap { $0.role == .requester ? $0 : nil }
+        try await client.directory.principal(named: name).flatMap {
+            $0.role == .requester ? $0 : nil
+        }
     }
 
     static func list(_ session: Session) async throws {
-        let people = try await session.client.principals().filter { $0.role == .requester }
+        let people = try await session.client.directory.principals().filter {
+            $0.role == .requester
+        }
         try session.show(people, columns: ["name", "addresses", "phones", "display_name"])
     }
 }

@@ -26,11 +26,14 @@ private struct TeamOptions: EntryOptions {
     static func new(_ name: String) -> Team { .with { $0.name = name } }
 
     static func find(_ name: String, _ client: CaseClient) async throws -> Team? {
-        try await client.teams().first { $0.name == name }
+        try await client.directory.teams().first { $0.name == name }
     }
 
     static func list(_ session: Session) async throws {
-        try session.show(try await session.client.teams(), columns: ["name", "display_name"])
+        try session.show(
+            try await session.client.directory.teams(),
+            columns: ["name", "display_name"]
+        )
     }
 
     static func put(
@@ -38,10 +41,10 @@ private struct TeamOptions: EntryOptions {
         if condition: DirectoryCondition,
         _ session: Session
     ) async throws -> UInt64 {
-        try await session.client.put(entry, if: condition, options: session.call)
+        try await session.client.directory.put(entry, if: condition, options: session.call)
     }
 
     static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.removeTeam(name, options: session.call)
+        try await session.client.directory.removeTeam(name, options: session.call)
     }
 }

@@ -55,9 +55,9 @@ struct TokenCommand: AsyncParsableCommand {
                 if let to, Files.exists(to) {
                     throw Failure(.badInput, "\(to): already exists", hints: ["name a new file"])
                 }
-                let token = try await session.client.issueToken(
+                let token = try await session.client.directory.issueToken(
                     for: principal,
-                    lifetime: lifetime,
+                    lifetime: lifetime ?? "",
                     signsInOnce: once,
                     options: session.call
                 )
@@ -72,9 +72,9 @@ struct TokenCommand: AsyncParsableCommand {
                 let json: JSONValue = [
                     "id": token.tokenID, "principal": principal,
                     "secret": JSONValue.optional(to == nil ? token.secret : ""), "file": to,
-                    "expires_at": Times.json(token.expiresAt),
+                    "expires_at": Times.json(token.expiresAtMs),
                 ]
-                let ends = token.expiresAt == 0 ? "never" : Times.text(token.expiresAt)
+                let ends = token.expiresAtMs == 0 ? "never" : Times.text(token.expiresAtMs)
                 try session.show(
                     json,
                     """
@@ -98,7 +98,7 @@ struct TokenCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.tokens(),
+                try await session.client.directory.tokens(),
                 columns: ["id", "principal", "kind", "created_at", "expires_at", "revoked"]
             )
         }
@@ -114,7 +114,7 @@ struct TokenCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await target.change("is revoked") { session, name in
-                try await session.client.revokeToken(name, options: session.call)
+                try await session.client.directory.revokeToken(name, options: session.call)
             }
         }
     }

@@ -307,7 +307,7 @@ struct ParkVerb: CaseVerb, TextCommand {
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .park(reason: try text.read(), until: try Times.future(until))
+        .park(reason: try text.read(), until: .init(milliseconds: try Times.future(until)))
     }
 }
 

@@ -5,17 +5,17 @@ import CaseClient
 extension Case {
     var whole: JSONValue {
         [
-            "id": id,
+            "id": idText,
             "version": version,
-            "status": status.label,
+            "status": statusIfKnown.label,
             "title": title,
             "requester": requester,
             "answers_to": JSONValue.optional(answersTo),
             "copies": copies,
             "channel": channel.label,
             "channel_info": channelInfo,
-            "created_at": Times.json(createdAt),
-            "updated_at": Times.json(updatedAt),
+            "created_at": Times.json(createdAtMs),
+            "updated_at": Times.json(updatedAtMs),
             "owner": JSONValue.optional(owner),
             "queue": JSONValue.optional(queue),
             "team": JSONValue.optional(team),
@@ -27,21 +27,21 @@ extension Case {
             "help_calls": helpCalls,
             "parked_reason": JSONValue.optional(parkedReason),
             "external_wait": externalWait,
-            "resolved_at": Times.json(resolvedAt),
-            "due_at": Times.json(dueAt),
+            "resolved_at": Times.json(resolvedAtMs),
+            "due_at": Times.json(dueAtMs),
             "silence_solves": silenceSolves,
             "no_answer": noAnswer,
-            "answer_due": Times.json(answerDue),
-            "solution_due": Times.json(solutionDue),
-            "closed_at": Times.json(closedAt),
-            "archived_at": Times.json(archivedAt),
+            "answer_due": Times.json(answerDueMs),
+            "solution_due": Times.json(solutionDueMs),
+            "closed_at": Times.json(closedAtMs),
+            "archived_at": Times.json(archivedAtMs),
             "reopen_count": reopenCount,
             "survey": survey,
             "review": review,
             "senders": senders,
             "unread": unread,
             "entry_count": entryCount,
-            "first_response_at": Times.json(firstResponseAt),
+            "first_response_at": Times.json(firstResponseAtMs),
             "deliveries": deliveries,
             "draft": draft,
             "actions": actions
@@ -52,12 +52,12 @@ extension Case {
 extension Case {
     var outline: JSONValue {
         [
-            "id": id,
+            "id": idText,
             "is_outline": isOutline,
             "title": title,
             "requester": requester,
-            "created_at": Times.json(createdAt),
-            "closed_at": Times.json(closedAt)
+            "created_at": Times.json(createdAtMs),
+            "closed_at": Times.json(closedAtMs)
         ]
     }
 }
@@ -86,7 +86,7 @@ extension CaseLink: JSONConvertible {
     var json: JSONValue {
         [
             "kind": kind.label,
-            "id": caseID
+            "id": caseIDText
         ]
     }
 }
@@ -105,7 +105,7 @@ extension SupervisorAlert: JSONConvertible {
     var json: JSONValue {
         [
             "reason": reason.label,
-            "since": Times.json(since)
+            "since": Times.json(sinceMs)
         ]
     }
 }
@@ -149,12 +149,12 @@ extension Sender: JSONConvertible {
 extension PendingDelivery: JSONConvertible {
     var json: JSONValue {
         [
-            "case_id": caseID,
+            "case_id": caseIDText,
             "entry": number,
             "copy": copy,
-            "since": Times.json(since),
+            "since": Times.json(sinceMs),
             "tries": tries,
-            "next_at": Times.json(nextAt),
+            "next_at": Times.json(nextAtMs),
             "problem": JSONValue.optional(problem)
         ]
     }
@@ -165,7 +165,7 @@ extension Draft: JSONConvertible {
         [
             "text": text,
             "by": by,
-            "at": Times.json(at)
+            "at": Times.json(atMs)
         ]
     }
 }
@@ -176,7 +176,7 @@ extension CaseEntry: JSONConvertible {
             "number": number,
             "version": version,
             "kind": kind.label,
-            "at": Times.json(at),
+            "at": Times.json(atMs),
             "actor": JSONValue.optional(actor),
             "role": JSONValue.optional(role.label),
             "link_sent_to": JSONValue.optional(linkSentTo),
@@ -207,11 +207,11 @@ extension Attachment: JSONConvertible {
 extension Receipt: JSONConvertible {
     var json: JSONValue {
         [
-            "id": caseID,
+            "id": caseIDText,
             "version": version,
-            "status": status.label,
+            "status": statusIfKnown.label,
             "owner": JSONValue.optional(owner),
-            "at": Times.json(at),
+            "at": Times.json(atMs),
             "key": JSONValue.optional(idempotencyKey)
         ]
     }
@@ -221,9 +221,9 @@ extension WatchEvent: JSONConvertible {
     var json: JSONValue {
         [
             "token": resumeToken,
-            "id": caseID,
+            "id": caseIDText,
             "version": version,
-            "at": Times.json(at),
+            "at": Times.json(atMs),
             "action": JSONValue.optional(action),
             "status": JSONValue.optional(status.label),
             "owner": JSONValue.optional(owner),
@@ -286,7 +286,7 @@ extension BoardLine: JSONConvertible {
             "queue": queue,
             "team": JSONValue.optional(team),
             "count": waiting,
-            "oldest_at": Times.json(oldestAt),
+            "oldest_at": Times.json(oldestAtMs),
             "obstacle": JSONValue.optional(obstacleText)
         ]
     }
@@ -295,7 +295,7 @@ extension BoardLine: JSONConvertible {
 extension SubmitResponse: JSONConvertible {
     var json: JSONValue {
         [
-            "id": caseID,
+            "id": caseIDText,
             "outcome": outcome.label,
             "duplicate": duplicate,
             "key": externalKey,
@@ -307,7 +307,7 @@ extension SubmitResponse: JSONConvertible {
 extension RefusedMail: JSONConvertible {
     var json: JSONValue {
         [
-            "at": Times.json(at),
+            "at": Times.json(atMs),
             "from": JSONValue.optional(from),
             "reason": reason
         ]
@@ -323,7 +323,7 @@ extension Mailbox: JSONConvertible {
             "smtp": smtp,
             "user": user,
             "provider": JSONValue.optional(provider),
-            "connected_at": Times.json(connectedAt),
+            "connected_at": Times.json(connectedAtMs),
             "takes_tags": takesTags,
             "smtp_user": JSONValue.optional(smtpUser),
             "uses_relay": usesRelay,
@@ -416,8 +416,8 @@ extension Token: JSONConvertible {
             "id": tokenID,
             "principal": principal,
             "kind": kind.label,
-            "created_at": Times.json(createdAt),
-            "expires_at": Times.json(expiresAt),
+            "created_at": Times.json(createdAtMs),
+            "expires_at": Times.json(expiresAtMs),
             "revoked": revoked
         ]
     }
@@ -447,7 +447,7 @@ extension DirectoryChange: JSONConvertible {
     var json: JSONValue {
         [
             "number": number,
-            "at": Times.json(at),
+            "at": Times.json(atMs),
             "by": by,
             "role": role.label,
             "origin": JSONValue.optional(origin),
@@ -521,8 +521,8 @@ extension GroupStatus: JSONConvertible {
             "commit_index": commitIndex,
             "applied_index": appliedIndex,
             "checkpoint_index": checkpointIndex,
-            "time": Times.json(time),
-            "next_due_at": Times.json(nextDueAt),
+            "time": Times.json(timeMs),
+            "next_due_at": Times.json(nextDueAtMs),
             "cases_by_status": casesByStatus,
             "voters": voters,
             "learners": learners,
@@ -547,7 +547,7 @@ extension Night: JSONConvertible {
     var json: JSONValue {
         [
             "number": number,
-            "boundary": Times.json(boundary),
+            "boundary": Times.json(boundaryMs),
             "shards_done": shardsDone,
             "finished": finished,
             "erase_after_years": JSONValue.optional(eraseAfterYears)
@@ -585,13 +585,13 @@ extension BackupStatus: JSONConvertible {
             "target": JSONValue.optional(target?.location),
             "encrypted": encrypted,
             "keep_ms": keep,
-            "restorable_from": Times.json(restorableFrom),
-            "restorable_until": Times.json(restorableUntil),
+            "restorable_from": Times.json(restorableFromMs),
+            "restorable_until": Times.json(restorableUntilMs),
             "problems": problems,
-            "gap_from": Times.json(gapFrom),
-            "gap_until": Times.json(gapUntil),
-            "damaged_before": Times.json(damagedBefore),
-            "verified_at": Times.json(verifiedAt),
+            "gap_from": Times.json(gapFromMs),
+            "gap_until": Times.json(gapUntilMs),
+            "damaged_before": Times.json(damagedBeforeMs),
+            "verified_at": Times.json(verifiedAtMs),
             "drill_running": isDrilling,
             "drill_cases": drill.cases,
             "drill_problem": JSONValue.optional(drill.problem)

@@ -45,7 +45,7 @@ struct ContactSource {
                 mbox = OpenMbox(
                     path: path,
                     descriptor: try Files.open(path),
-                    splitter: MboxSplitter(bytesMax: RawContact.bytesMax)
+                    splitter: MboxSplitter(bytesMax: SubmitRequest.Contact.bytesMax)
                 )
             } catch {
                 return PendingContact(name: Files.name(path), content: .failure(error))
@@ -55,7 +55,7 @@ struct ContactSource {
 
     private static func whole(_ path: String) -> PendingContact {
         do throws(Failure) {
-            let bytes = try Files.read(path, bytesMax: RawContact.bytesMax)
+            let bytes = try Files.read(path, bytesMax: SubmitRequest.Contact.bytesMax)
             return PendingContact(name: Files.name(path), content: .success(bytes))
         } catch {
             return PendingContact(name: Files.name(path), content: .failure(error))
@@ -88,7 +88,7 @@ struct ContactSource {
                 content: .failure(
                     Failure(
                         .badInput,
-                        "\(bytes) bytes, at most \(RawContact.bytesMax) are allowed"
+                        "\(bytes) bytes, at most \(SubmitRequest.Contact.bytesMax) are allowed"
                     )
                 )
             )

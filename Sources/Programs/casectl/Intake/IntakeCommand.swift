@@ -43,7 +43,7 @@ struct IntakeCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.refusedMails(limit: limit)
+            let mails = try await session.client.intake.refusedMails(limit: limit)
             try session.show(mails, columns: ["at", "from", "reason"])
         }
     }
@@ -120,7 +120,7 @@ struct IntakeOptions: ParsableArguments {
 
     func run(
         isMbox: Bool,
-        _ contact: @escaping @Sendable ([UInt8]) -> RawContact
+        _ contact: @escaping @Sendable ([UInt8]) -> SubmitRequest.Contact
     ) async throws {
         do {
             try await handIn(isMbox: isMbox, contact)
@@ -134,7 +134,7 @@ struct IntakeOptions: ParsableArguments {
     /// replies to.
     private func handIn(
         isMbox: Bool,
-        _ contact: @escaping @Sendable ([UInt8]) -> RawContact
+        _ contact: @escaping @Sendable ([UInt8]) -> SubmitRequest.Contact
     ) async throws {
         try await Session.run(global, isPatient: true) { session in
             var source = try ContactSource(paths, isMbox: isMbox)
@@ -147,7 +147,10 @@ struct IntakeOptions: ParsableArguments {
                     try tally.fail(pending.name, "\(failure)", session)
                 case .success(let bytes):
                     do {
-                        let receipt = try await session.client.submit(contact(bytes), queue: queue)
+                        let receipt = try await session.client.intake.submit(
+                            contact(bytes),
+                            queue: queue
+                        )
                         silences = 0
                         try tally.take(pending.name, receipt, session)
                     } catch let error as CaseClientError {
@@ -184,7 +187,7 @@ extension CaseClientError {
     var isSilence: Bool {
         switch code {
         case .unavailable, .deadlineExceeded, .cancelled: true
-        case .resourceExhausted: ["overloaded", "disk-full", "too-many-calls"].contains(kind)
+        case .resourceExhausted: [.overloaded, .diskFull, .tooManyCalls].contains(kind)
         default: false
         }
     }

@@ -30,13 +30,13 @@ struct MailCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.mails(limit: limit)
+            let mails = try await session.client.cases.mails(limit: limit)
             try session.show(
-                mails.waiting,
+                mails.mails,
                 columns: ["case_id", "entry", "since", "tries", "next_at", "problem"]
             )
-            guard session.format == .table, mails.count > mails.waiting.count else { return }
-            try Terminal.write("\(mails.waiting.count) of \(mails.count)\n")
+            guard session.format == .table, mails.count > mails.mails.count else { return }
+            try Terminal.write("\(mails.mails.count) of \(mails.count)\n")
         }
     }
 
@@ -52,7 +52,9 @@ struct MailCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let count = try await session.client.retryMails(of: id)
+            let count = try await session.client.cases.retryMails(
+                of: id.map(CaseID.init(checking:))
+            )
             try session.show(
                 ["count": count],
                 "\(count) \(count == 1 ? "email is" : "emails are") tried now\n"

@@ -49,12 +49,12 @@ struct MailboxCommand: AsyncParsableCommand {
                 )
                 ($0.smtpUser, $0.imports) = (smtpUser, imports?.rawValue ?? "")
             }
-            let inbox = try await session.client.connect(
+            let inbox = try await session.client.mailboxes.connect(
                 mailbox,
                 password: Files.secret(in: passwordFile),
                 smtpPassword: smtpPasswordFile.map(Files.secret) ?? ""
             )
-            let stored = try await session.client.mailboxes().mailboxes
+            let stored = try await session.client.mailboxes.list().mailboxes
                 .first { $0.address == address.lowercased() }
             var text = "\(address) is connected; check sending with casectl mailbox test\n"
             if inbox.all > 0 {
@@ -90,7 +90,7 @@ struct MailboxCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try await session.client.importMail(emails.rawValue, from: address)
+            try await session.client.mailboxes.importMail(emails.rawValue, from: address)
             try session.show(
                 ["address": address, "imports": emails.rawValue],
                 "\(address) imports: \(emails.rawValue)\n"
@@ -107,7 +107,7 @@ struct MailboxCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.mailboxes().mailboxes,
+                try await session.client.mailboxes.list().mailboxes,
                 columns: [
                     "address", "queue", "imap", "provider", "takes_tags", "imports", "problem",
                 ]
@@ -129,7 +129,7 @@ struct MailboxCommand: AsyncParsableCommand {
             let key = session.client.makeKey()
             var shown = 0
             while true {
-                let progress = try await session.client.testMailbox(
+                let progress = try await session.client.mailboxes.test(
                     address,
                     replyTo: replyTo,
                     key: key
@@ -159,7 +159,7 @@ struct MailboxCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try await session.client.removeMailbox(address)
+            try await session.client.mailboxes.remove(address)
             try session.show(
                 ["address": address],
                 "\(address) is removed\n"
@@ -191,7 +191,7 @@ struct MailboxCommand: AsyncParsableCommand {
                 ($0.authorizeURL, $0.tokenURL) = (authorizeURL, tokenURL)
                 ($0.imap, $0.smtp) = (imap, smtp)
             }
-            try await session.client.put(
+            try await session.client.mailboxes.put(
                 provider,
                 clientSecret: clientSecretFile.map(Files.secret) ?? ""
             )

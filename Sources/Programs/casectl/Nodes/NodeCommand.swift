@@ -63,7 +63,7 @@ struct NodeCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let address = NodeFolder.address(peerAddress)
             let authority = try to.map { _ in try session.connection.signingDirectory() }
-            let added = try await session.client.addNode(id, peerAddress: address)
+            let added = try await session.client.cluster.addNode(id, peerAddress: address)
             let entry = NodeEntry(id: id, lost: nil, added: added, folder: to)
             if let to, let authority {
                 try NodeFolder(path: to, id: id)
@@ -130,7 +130,11 @@ struct NodeCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let address = NodeFolder.address(peerAddress)
             let authority = try to.map { _ in try session.connection.signingDirectory() }
-            let added = try await session.client.addNode(id, peerAddress: address, replacing: lost)
+            let added = try await session.client.cluster.addNode(
+                id,
+                peerAddress: address,
+                replacing: lost
+            )
             let entry = NodeEntry(id: id, lost: lost, added: added, folder: to)
             if let to, let authority {
                 try NodeFolder(path: to, id: id)
@@ -231,7 +235,7 @@ private struct NodeFollower {
     /// example during a leader change.
     private func look() async throws -> NodeProgressResponse? {
         do throws(CaseClientError) {
-            return try await session.client.nodeProgress(node)
+            return try await session.client.cluster.nodeProgress(node)
         } catch {
             switch error.code {
             case .unavailable, .deadlineExceeded:

@@ -31,7 +31,7 @@ extension NodeCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let node = try await session.client.setNode(
+            let node = try await session.client.cluster.setNode(
                 id,
                 peerAddress: NodeFolder.address(peerAddress)
             )
@@ -61,7 +61,7 @@ extension NodeCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let left = try await session.client.removeNode(id)
+            let left = try await session.client.cluster.removeNode(id)
             try session.show(
                 ["nodes": left],
                 "node \(id) is no member any more; left: "

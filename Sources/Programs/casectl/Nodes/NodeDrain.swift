@@ -31,7 +31,7 @@ extension NodeCommand {
             let end = ContinuousClock.now + .seconds(Self.secondsMax)
             // The loop needs no sleep, because `drainNode` itself waits while any Raft group still
             // depends on the node.
-            while try await session.client.drainNode(id) > 0 {
+            while try await session.client.cluster.drainNode(id) > 0 {
                 guard ContinuousClock.now < end else {
                     throw Failure(
                         .unavailable,
@@ -61,7 +61,7 @@ extension NodeCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try await session.client.drainNode(id, undo: true)
+            try await session.client.cluster.drainNode(id, undo: true)
             try session.show(
                 ["node_id": id, "drained": false],
                 "node \(id) may take calls and lead shards again\n"

@@ -28,11 +28,11 @@ struct BoardCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         guard follow, session.format == .table, Screen.isPossible else {
-            let board = try await session.client.board()
+            let board = try await session.client.directory.board()
             return try session.show(board.json, board.text(at: Times.now))
         }
         try await Screen.follow(every: Self.interval) {
-            let board = try await session.client.board()
+            let board = try await session.client.directory.board()
             return "casectl dashboard   \(Times.now)   q quits\n\n" + board.text(at: Times.now)
         }
     }
@@ -50,7 +50,7 @@ extension BoardResponse {
                 line.queue,
                 line.team.isEmpty ? "supervisors" : line.team,
                 "\(line.waiting)",
-                Times.length(UInt64(max(0, now.rawValue - line.oldestAt))),
+                Times.length(UInt64(max(0, now.rawValue - line.oldestAtMs))),
                 line.obstacleText
             )
         }

@@ -37,13 +37,13 @@ struct ExportCommand: SessionCommand {
             query.statuses = CaseStatus.allCases
         }
         if let since {
-            query.changedSince = try Times.instant(since, now: Times.now, isPast: true)
+            query.changedSinceMs = try Times.instant(since, now: Times.now, isPast: true)
         }
         query.order = .created
         query.pageSize = 500
         var meter = ProgressMeter(isShown: progress || Terminal.isWatched)
         var done = 0
-        for try await found in session.client.cases(query) {
+        for try await found in session.client.cases.all(query) {
             do {
                 try await write(found.id, session.client)
                 done += 1
@@ -55,10 +55,10 @@ struct ExportCommand: SessionCommand {
         meter.end("\(done) cases")
     }
 
-    private func write(_ id: String, _ client: CaseClient) async throws {
-        let record = try await client.get(id)
+    private func write(_ id: CaseID, _ client: CaseClient) async throws {
+        let record = try await client.cases.get(id)
         try Terminal.write(record.json.text + "\n")
-        for try await entry in client.entries(of: id, wholeTexts: true) {
+        for try await entry in client.cases.entries(of: id, wholeTexts: true) {
             // Skip entries that were added after the case was read. They belong to a later version.
             guard entry.version <= record.version else { break }
             try Terminal.write((["case_id": id] + entry.json).text + "\n")

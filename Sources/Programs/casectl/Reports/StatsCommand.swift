@@ -33,7 +33,7 @@ struct StatsCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let rows = try await session.client.figures(days: days, by: by)
+        let rows = try await session.client.cases.statistics(days: days, by: by)
         guard !csv else { return try Terminal.write(Statistics.csv(rows, by)) }
         var table = Table(
             ["DAY"] + by.map { $0.label.uppercased() } + [

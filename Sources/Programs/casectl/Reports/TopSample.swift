@@ -26,7 +26,7 @@ actor TopWatcher {
 
     /// Takes one sample.
     func look() async throws -> TopSample {
-        let status = try await client.clusterStatus()
+        let status = try await client.cluster.status()
         var asked: [(UInt64, CaseClient)] = []
         for node in status.nodes where !node.address.isEmpty {
             asked.append((node.nodeID, try self.client(of: node.address)))
@@ -44,7 +44,7 @@ actor TopWatcher {
     /// permission errors, because the user must see them.
     private static func load(_ client: CaseClient) async throws -> LoadResponse? {
         do {
-            return try await client.nodeLoad(
+            return try await client.cluster.load(
                 options: CaseCallOptions(deadline: TopSample.answerMax)
             )
         } catch  where [.permissionDenied, .unauthenticated].contains(error.code) {

@@ -41,14 +41,15 @@ struct WatchCommand: SessionCommand {
     }
 
     func run(_ session: Session) async throws {
+        let only = caseID.isEmpty ? nil : try CaseID(checking: caseID)
         let request = WatchRequest.with {
             $0.fromStart = fromStart
             $0.resumeToken = resumeToken
-            $0.caseID = caseID
+            $0.caseID = only
             if filter.query != ListRequest() { $0.list = filter.query }
         }
         // An admin's watch is accepted and stays empty, which would leave a person wondering.
-        if Terminal.isWatched, try await session.client.me().role == .admin {
+        if Terminal.isWatched, try await session.client.directory.me().role == .admin {
             Terminal.note("hint: \(Session.adminHint)")
         }
         let following = Task { try await follow(request, session) }
@@ -58,7 +59,7 @@ struct WatchCommand: SessionCommand {
 
     private func follow(_ request: WatchRequest, _ session: Session) async throws {
         // Like any other command, give up if no node responds within the call timeout.
-        let events = try session.client.watch(request, patience: session.deadline)
+        let events = try session.client.cases.watch(request, timeout: session.deadline)
         var seen = 0
         for try await event in events {
             try show(event, session)
@@ -75,7 +76,7 @@ struct WatchCommand: SessionCommand {
                 + "owner \(event.owner.isEmpty ? "nobody" : event.owner)  by \(event.actor)"
         try session.show(
             event.json,
-            printable("\(Times.text(event.at))  \(event.caseID)  \(what)\n", keepLines: true)
+            printable("\(Times.text(event.atMs))  \(event.caseIDText)  \(what)\n", keepLines: true)
         )
     }
 }

@@ -32,10 +32,10 @@ extension Connection {
                 installed as a service, use sudo
                 """
             return ["is a node running at \(settings.server)? See --server, --ca and --timeout"]
-                + (lacksRoots && error.kind.isEmpty ? [roots] : []) + switching
+                + (lacksRoots && error.kindName.isEmpty ? [roots] : []) + switching
         case .alreadyExists:
             return [
-                error.kind == "exists"
+                error.kind == .exists
                     ? "use set to change an existing entry"
                     : "use another --key for another request"
             ]
@@ -57,7 +57,7 @@ extension Session {
     /// Asks the cluster for what explains `error`: the caller's role, or the names that exist.
     func hints(for error: CaseClientError, arguments: [String]) async -> [String] {
         do {
-            if error.kind == "wrong-role" { return try await roleHints() }
+            if error.kind == .wrongRole { return try await roleHints() }
             guard error.message.contains("there is no"),
                 let (command, names) = try await names(for: error.field)
             else { return [] }
@@ -74,7 +74,7 @@ extension Session {
     }
 
     private func roleHints() async throws -> [String] {
-        let me = try await client.me()
+        let me = try await client.directory.me()
         let identity =
             "you are \(me.name) (\(me.role.label)), by the token from \(connection.tokenSource)"
         let others = try Profiles.load().saved.filter {
@@ -91,10 +91,11 @@ extension Session {
     /// Returns the names that a request's field can hold, and the command that lists them.
     private func names(for field: String) async throws -> (command: String, names: [String])? {
         switch field.split(whereSeparator: { $0 == "." || $0 == "-" }).last {
-        case "team", "teams": ("team", try await client.teams().map(\.name))
-        case "queue", "queues": ("queue", try await client.queues().map(\.name))
-        case "setting": ("settings", try await client.settings().map(\.name))
-        case "agent", "principal", "helpers": ("agent", try await client.principals().map(\.name))
+        case "team", "teams": ("team", try await client.directory.teams().map(\.name))
+        case "queue", "queues": ("queue", try await client.directory.queues().map(\.name))
+        case "setting": ("settings", try await client.cluster.settings().map(\.name))
+        case "agent", "principal", "helpers":
+            ("agent", try await client.directory.principals().map(\.name))
         default: nil
         }
     }

@@ -33,7 +33,7 @@ struct LoginCommand: SessionCommand {
         for path in [\Profile.ca, \.cert, \.certKey] {
             profile[keyPath: path] = profile[keyPath: path].map(Files.absolute)
         }
-        let me = try await session.client.me()
+        let me = try await session.client.directory.me()
         let owner = person ?? me.name
         let saved = name ?? owner
         if name == nil, let other = profiles.saved[saved], other.server != profile.server {
@@ -50,7 +50,7 @@ struct LoginCommand: SessionCommand {
             let own = isTaken ? "\(me.name)@\(profile.server)" : me.name
             profiles.saved[own] = profile
             text += "to act as \(me.name) again, add --profile \(own)\n"
-            profile.token = try await session.client.issueToken(for: person).secret
+            profile.token = try await session.client.directory.issueToken(for: person).secret
         }
         (profiles.saved[saved], profiles.current) = (profile, saved)
         try profiles.save()
@@ -100,7 +100,7 @@ struct WhoamiCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let (me, connection) = (try await session.client.me(), session.connection)
+        let (me, connection) = (try await session.client.directory.me(), session.connection)
         var lines = FieldLines()
         lines.add("name", me.name)
         lines.add("role", session.label(me.role))

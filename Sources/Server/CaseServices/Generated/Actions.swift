@@ -26,7 +26,7 @@ extension ExecuteRequest {
         case .reassign(let body): try .reassign(directory.resolve(Check.name(body.agent, "reassign.agent", bytesMax: CaseLimits.nameBytesMax), "reassign.agent"), reason: Check.length(body.reason, "reassign.reason", bytesMax: CaseLimits.textBytesMax))
         case .takeBack: .takeBack
         case .helped: .helped
-        case .park(let body): try .park(reason: Check.name(body.reason, "park.reason", bytesMax: CaseLimits.textBytesMax), until: directory.resolve(body.until, "park.until"))
+        case .park(let body): try .park(reason: Check.name(body.reason, "park.reason", bytesMax: CaseLimits.textBytesMax), until: directory.resolve(body.untilMs, "park.until"))
         case .waitForExternal(let body): try .waitForExternal(party: Check.name(body.party, "wait_for_external.party", bytesMax: CaseLimits.nameBytesMax), reason: Check.name(body.reason, "wait_for_external.reason", bytesMax: CaseLimits.textBytesMax))
         case .resume: .resume
         case .proposeSolution(let body): try .proposeSolution(note: Check.length(body.note, "propose_solution.note", bytesMax: CaseLimits.textBytesMax), message: Check.length(body.message, "propose_solution.message", bytesMax: CaseLimits.textBytesMax))

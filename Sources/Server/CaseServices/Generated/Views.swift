@@ -8,15 +8,15 @@ import CaseModel
 extension Case {
     init(_ value: CaseRecord) {
         self.init()
-        self.id = value.id.description
+        self.idText = value.id.description
         self.version = value.version
-        self.status = value.status
+        self.statusIfKnown = value.status
         self.title = value.title
         self.requester = value.requester
         self.channel = value.channel
         self.channelInfo = value.channelInfo
-        self.createdAt = value.createdAt.rawValue
-        self.updatedAt = value.updatedAt.rawValue
+        self.createdAtMs = value.createdAt.rawValue
+        self.updatedAtMs = value.updatedAt.rawValue
         if let item = value.owner { self.owner = item.rawValue }
         self.queue = value.queue.rawValue
         self.team = value.team.rawValue
@@ -25,15 +25,15 @@ extension Case {
         self.fields = value.fields
         for item in value.links { self.links.append(.init(item)) }
         self.escalation = value.escalation
-        self.queuedAt = value.queuedAt.rawValue
+        self.queuedAtMs = value.queuedAt.rawValue
         if let item = value.parkedReason { self.parkedReason = item }
-        if let item = value.resolvedAt { self.resolvedAt = item.rawValue }
+        if let item = value.resolvedAt { self.resolvedAtMs = item.rawValue }
         if let item = value.lastMessage { self.lastMessage = .init(item) }
-        if let item = value.dueAt { self.dueAt = item.rawValue }
-        if let item = value.closedAt { self.closedAt = item.rawValue }
-        if let item = value.archivedAt { self.archivedAt = item.rawValue }
+        if let item = value.dueAt { self.dueAtMs = item.rawValue }
+        if let item = value.closedAt { self.closedAtMs = item.rawValue }
+        if let item = value.archivedAt { self.archivedAtMs = item.rawValue }
         self.reopenCount = value.reopenCount
-        if let item = value.firstResponseAt { self.firstResponseAt = item.rawValue }
+        if let item = value.firstResponseAt { self.firstResponseAtMs = item.rawValue }
         self.entryCount = value.entryCount
         self.survey = value.survey
         self.copies = value.copies
@@ -48,7 +48,7 @@ extension LastMessage {
         self.init()
         self.text = value.text
         self.from = value.from.rawValue
-        self.at = value.at.rawValue
+        self.atMs = value.at.rawValue
     }
 }
 
@@ -56,7 +56,7 @@ extension SupervisorAlert {
     package init(_ value: HelpCall) {
         self.init()
         self.reason = value.reason
-        self.since = value.since.rawValue
+        self.sinceMs = value.since.rawValue
     }
 }
 
@@ -64,9 +64,9 @@ extension Receipt {
     package init(_ value: CaseReceipt) {
         self.init()
         self.version = value.version
-        self.status = value.status
+        self.statusIfKnown = value.status
         if let item = value.owner { self.owner = item.rawValue }
-        self.at = value.at.rawValue
+        self.atMs = value.at.rawValue
     }
 }
 
@@ -78,7 +78,7 @@ extension Mailbox {
         self.smtp = value.smtp
         self.user = value.user
         self.provider = value.provider
-        self.connectedAt = value.connectedAt.rawValue
+        self.connectedAtMs = value.connectedAt.rawValue
         self.problem = value.problem
         self.takesTags = value.takesTags
         self.smtpUser = value.smtpUser
@@ -103,8 +103,8 @@ extension BackupStatus {
     package init(_ value: BackupRecord) {
         self.init()
         self.problems = value.problems
-        self.drillRequestedAt = value.drillRequestedAt.rawValue
+        self.drillRequestedAtMs = value.drillRequestedAt.rawValue
         self.drill = value.drill
-        self.verifiedAt = value.verifiedAt.rawValue
+        self.verifiedAtMs = value.verifiedAt.rawValue
     }
 }

@@ -26,7 +26,7 @@ struct FinalChecks: Sendable {
             for slot in stage.cluster.slots {
                 let admin = try stage.client("admin", first: slot.index, alone: true)
                 let rows = try await stage.insist("checksums of node \(slot.nodeID)") {
-                    try await admin.checksums()
+                    try await admin.cluster.checksums()
                 }
                 for row in rows { found[row.shard, default: [:]][slot.nodeID] = row }
             }
@@ -69,7 +69,7 @@ struct FinalChecks: Sendable {
         var violations: [Violation] = []
         for found in try await stage.allCases() {
             let answer = try await stage.insist("the chain of \(found.id)") {
-                try await client.verify(found.id)
+                try await client.cases.verify(found.id)
             }
             guard !answer.valid else { continue }
             violations.append(

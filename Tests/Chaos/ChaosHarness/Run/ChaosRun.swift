@@ -128,7 +128,7 @@ package struct ChaosRun: Sendable {
         for slot in stage.cluster.slots {
             let admin = try stage.client("admin", first: slot.index, alone: true)
             let status = try await stage.insist("the state of node \(slot.nodeID)") {
-                () async throws(CaseClientError) in try await admin.clusterStatus()
+                () async throws(CaseClientError) in try await admin.cluster.status()
             }
             highest = max(highest, status.groups.first { $0.group == 0 }?.term ?? 0)
         }

@@ -157,7 +157,7 @@ struct FaultPerformer: Sendable {
         let id = cluster.takeNodeID()
         let peer = cluster.site.peerAddress(id)
         let added = try await insisting(fault) {
-            try await admin.addNode(
+            try await admin.cluster.addNode(
                 id,
                 peerAddress: "\(peer.host):\(peer.port)",
                 replacing: lost
@@ -170,7 +170,7 @@ struct FaultPerformer: Sendable {
                 try cluster.begin(slot, after: journal.faultTime)
                 return false
             }
-            return try await admin.nodeProgress(id).done
+            return try await admin.cluster.nodeProgress(id).done
         } until: {
             $0
         }

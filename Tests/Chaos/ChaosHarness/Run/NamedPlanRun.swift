@@ -153,7 +153,7 @@ struct NamedPlanRun: Workload {
 
     private func slot(of target: NamedPlan.Target) async throws -> Slot {
         let admin = try stage.client("admin")
-        let status = try await stage.insist("the status") { try await admin.clusterStatus() }
+        let status = try await stage.insist("the status") { try await admin.cluster.status() }
         let roles = NodeRoles(status, nodes: cluster.slots.map(\.nodeID))
         let id =
             switch target {
@@ -215,7 +215,7 @@ struct NamedPlanRun: Workload {
     private func read(_ worker: CommentLoad.Worker, with client: CaseClient) async throws {
         // A node that has just resumed rejects all callers until it hears from the coordinator.
         let found = try await stage.insist("case \(worker.caseID)", attemptsMax: 600) {
-            try await client.get(worker.caseID)
+            try await client.cases.get(worker.caseID)
         }
         guard let acknowledged = worker.versions.last, found.version < acknowledged else { return }
         let message = "a read shows version \(found.version) after \(acknowledged) was acknowledged"

@@ -26,11 +26,11 @@ final class AppendLoad: Workload {
         try await changing.alone {
             guard book.withLock({ $0.current }) == old else { return }
             let client = try stage.client("sven")
-            let outcome = await stage.write { try await client.create(.entered("a list")) }
+            let outcome = await stage.write { try await client.cases.create(.entered("a list")) }
             guard case .done(let receipt) = outcome else { return }
             book.withLock { book in
-                (book.current, book.count) = (receipt.caseID, 0)
-                book.order.append(receipt.caseID)
+                (book.current, book.count) = (receipt.caseIDText, 0)
+                book.order.append(receipt.caseIDText)
             }
         }
     }
@@ -69,9 +69,9 @@ final class AppendLoad: Workload {
         var mayStand = false
         loop: while true {
             let outcome = await stage.write {
-                try await client.execute(
+                try await client.cases.execute(
                     .comment(text),
-                    on: id,
+                    on: CaseID(checking: id),
                     options: CaseCallOptions(idempotencyKey: text)
                 )
             }
@@ -85,7 +85,7 @@ final class AppendLoad: Workload {
                     Violation(
                         check: "exactly once",
                         subject: "case \(id)",
-                        message: "an append was refused: \(error.kind)"
+                        message: "an append was refused: \(error.kindName)"
                     )
                 )
                 break loop
@@ -109,7 +109,9 @@ final class AppendLoad: Workload {
             turn += 1
             let id = book.withLock { $0.current }
             let from = stage.journal.now
-            let page = await stage.read { try await client.history(id, pageSize: Self.pageSize) }
+            let page = await stage.read {
+                try await client.cases.history(CaseID(checking: id), pageSize: Self.pageSize)
+            }
             if let page {
                 let read = AppendHistory.Read(
                     texts: Self.comments(page.entries).map(\.text),
@@ -132,7 +134,7 @@ final class AppendLoad: Workload {
         var violations: [Violation] = []
         for id in book.order {
             let page = try await stage.insist("case \(id)") {
-                try await client.history(id, pageSize: Self.pageSize)
+                try await client.cases.history(CaseID(checking: id), pageSize: Self.pageSize)
             }
             violations += (book.histories[id] ?? AppendHistory())
                 .violations(of: id, final: Self.comments(page.entries))

@@ -64,12 +64,12 @@ final class CreateLoad: Workload {
         var draft = CreateRequest.entered(name)
         draft.tags = [Self.tag]
         let key = CaseCallOptions(idempotencyKey: name)
-        let outcome = await stage.write { try await client.create(draft, options: key) }
+        let outcome = await stage.write { try await client.cases.create(draft, options: key) }
         switch outcome {
         case .done(let receipt):
-            creation.answers.append(receipt.caseID)
+            creation.answers.append(receipt.caseIDText)
             reportChange(stage, creation)
-        case .refused(let error): creation.answers.append("refused: \(error.kind)")
+        case .refused(let error): creation.answers.append("refused: \(error.kindName)")
         case .unknown: break
         case .failed: return creation.answers.isEmpty
         }
@@ -93,7 +93,7 @@ final class CreateLoad: Workload {
     func check(_ stage: Stage) async throws -> [Violation] {
         var final: [String: [String]] = [:]
         for found in try await stage.allCases(tag: Self.tag) {
-            final[found.title, default: []].append(found.id)
+            final[found.title, default: []].append(found.idText)
         }
         return book.withLock { $0 }.violations(final: final)
     }

@@ -54,7 +54,10 @@ final class FeedLoad: Workload {
             let limit = leaves ? Int.random(in: Self.leavesAfter, using: &random) : Int.max
             var count = 0
             do {
-                for try await event in try client.watch(request, patience: Self.reconnectTimeout) {
+                for try await event in try client.cases.watch(
+                    request,
+                    timeout: Self.reconnectTimeout
+                ) {
                     token = event.resumeToken
                     note(event, name)
                     count += 1
@@ -82,10 +85,10 @@ final class FeedLoad: Workload {
         guard !event.gone, !event.heartbeat else { return }
         book.withLock { book in
             book.seen[name, default: FeedHistory()].events.append(
-                FeedHistory.Event(caseID: event.caseID, version: event.version)
+                FeedHistory.Event(caseID: event.caseIDText, version: event.version)
             )
-            let known = book.latest[name]?[event.caseID] ?? 0
-            book.latest[name, default: [:]][event.caseID] = max(known, event.version)
+            let known = book.latest[name]?[event.caseIDText] ?? 0
+            book.latest[name, default: [:]][event.caseIDText] = max(known, event.version)
         }
     }
 
@@ -118,7 +121,7 @@ final class FeedLoad: Workload {
 
     private func versions(_ stage: Stage) async throws -> [String: UInt64] {
         var versions: [String: UInt64] = [:]
-        for found in try await stage.allCases() { versions[found.id] = found.version }
+        for found in try await stage.allCases() { versions[found.idText] = found.version }
         return versions
     }
 

@@ -33,12 +33,12 @@ final class LifecycleLoad: Workload {
             let client = try stage.client(name)
             let from = stage.journal.now
             let outcome = await stage.write {
-                try await client.create(
+                try await client.cases.create(
                     .saying("it began", title: "a life")
                 )
             }
             guard case .done(let receipt) = outcome else { return }
-            let id = try CaseID(parsing: receipt.caseID)
+            let id = receipt.caseID
             let new = NewCase(
                 title: "a life",
                 requester: Requester(principal: PrincipalID(name)),
@@ -79,7 +79,7 @@ final class LifecycleLoad: Workload {
     private static func output(_ receipt: ClientReceipt) throws -> LifecycleModel.Output {
         .accepted(
             version: receipt.version,
-            status: try status(receipt.status),
+            status: try status(receipt.statusIfKnown),
             owner: receipt.owner.isEmpty ? nil : PrincipalID(receipt.owner)
         )
     }
@@ -128,9 +128,9 @@ final class LifecycleLoad: Workload {
         let client = try stage.client(deed.who, first: worker)
         let from = stage.journal.now
         let outcome = await stage.write {
-            try await client.execute(
+            try await client.cases.execute(
                 deed.asClient,
-                on: id.description,
+                on: id,
                 expecting: version
             )
         }
@@ -143,7 +143,7 @@ final class LifecycleLoad: Workload {
         case .done(let receipt):
             step = LifecycleModel.Step(input, try Self.output(receipt), from: from, to: to)
         case .refused(let error):
-            step = LifecycleModel.Step(input, .refused(error.kind), from: from, to: to)
+            step = LifecycleModel.Step(input, .refused(error.kindName), from: from, to: to)
         case .unknown: step = LifecycleModel.Step(unknown: input, from: from)
         case .failed: return
         }
@@ -162,7 +162,7 @@ final class LifecycleLoad: Workload {
             turn += 1
             if let id = book.withLock({ $0.current }) {
                 let from = stage.journal.now
-                let found = await stage.read { try await client.get(id.description) }
+                let found = await stage.read { try await client.cases.get(id) }
                 if let found {
                     let view = try Self.view(found)
                     let to = stage.journal.now
@@ -176,7 +176,7 @@ final class LifecycleLoad: Workload {
     private static func view(_ found: ClientRecord) throws -> CaseView {
         CaseView(
             version: found.version,
-            status: try status(found.status),
+            status: try status(found.statusIfKnown),
             owner: found.owner.isEmpty ? nil : PrincipalID(found.owner),
             title: found.title,
             entryCount: found.entryCount
@@ -192,8 +192,10 @@ final class LifecycleLoad: Workload {
             let client = try stage.client(People.requesters[0], first: turn)
             turn += 1
             if let id = book.withLock({ $0.current })?.description {
-                let found = await stage.read { try await client.get(id) }
-                let page = await stage.read { try await client.history(id, pageSize: 500) }
+                let found = await stage.read { try await client.cases.get(CaseID(checking: id)) }
+                let page = await stage.read {
+                    try await client.cases.history(CaseID(checking: id), pageSize: 500)
+                }
                 var texts = (page?.entries ?? []).map { String(describing: $0) }
                 if let found { texts.append(String(describing: found)) }
                 judge(stage, id, texts)

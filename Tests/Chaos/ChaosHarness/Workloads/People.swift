@@ -32,17 +32,17 @@ enum People {
         // Require a skill that no agent has, so that cases are assigned only by the workloads,
         // never automatically.
         try await admin.assignByHand()
-        try await admin.setSetting(
+        try await admin.cluster.setSetting(
             "reopen-window",
             to: "\(Timing.reopenWindowMilliseconds / 1_000)s"
         )
-        try await admin.setSetting("night", to: "every 5s")
+        try await admin.cluster.setSetting("night", to: "every 5s")
         await admin.shutdown()
         for name in agents {
             let client = try cluster.client(token: tokens[name] ?? "") {
                 $0.deadline = .seconds(20)
             }
-            try await client.setPresence(.available)
+            try await client.directory.setPresence(.available)
             await client.shutdown()
         }
         return tokens

@@ -81,15 +81,15 @@ private final class Register: Sendable {
             guard book.withLock({ $0.current }) == old else { return }
             let client = try stage.client("sven")
             let title = "register \(number).\(book.withLock { $0.order.count })"
-            let outcome = await stage.write { try await client.create(.entered(title)) }
+            let outcome = await stage.write { try await client.cases.create(.entered(title)) }
             guard case .done(let receipt) = outcome else { return }
             // Check the history of the replaced case (`old`) now if it has no calls in flight.
             // Otherwise it is checked when its last call ends.
             defer { leave(stage, old) }
             book.withLock { book in
-                book.current = receipt.caseID
-                book.order.append(receipt.caseID)
-                book.starts[receipt.caseID] = RegisterModel.State(
+                book.current = receipt.caseIDText
+                book.order.append(receipt.caseIDText)
+                book.starts[receipt.caseIDText] = RegisterModel.State(
                     version: receipt.version,
                     value: title
                 )
@@ -154,7 +154,11 @@ private final class Register: Sendable {
         let from = stage.journal.now
         let update = UpdateAction.with { $0.title = value }
         let outcome = await stage.write {
-            try await client.execute(.update(update), on: id, expecting: expected)
+            try await client.cases.execute(
+                .update(update),
+                on: CaseID(checking: id),
+                expecting: expected
+            )
         }
         let input = RegisterModel.Input.write(expected: expected, value: value)
         let to = stage.journal.now
@@ -162,13 +166,13 @@ private final class Register: Sendable {
         case .done(let receipt):
             note(id, RegisterModel.Step(input, .written(receipt.version), from: from, to: to))
             return receipt.version
-        case .refused(let error) where error.kind == "stale-version":
+        case .refused(let error) where error.kind == .staleVersion:
             stage.journal.count(.stale)
             let current = error.currentVersion ?? 0
             note(id, RegisterModel.Step(input, .stale(current: current), from: from, to: to))
             return current
         case .refused(let error):
-            note(id, RegisterModel.Step(input, .other(error.kind), from: from, to: to))
+            note(id, RegisterModel.Step(input, .other(error.kindName), from: from, to: to))
             return nil
         case .unknown:
             note(id, RegisterModel.Step(unknown: input, from: from))
@@ -181,7 +185,7 @@ private final class Register: Sendable {
         begin(id)
         defer { end(stage, id) }
         let from = stage.journal.now
-        let outcome = await stage.ask { try await client.get(id) }
+        let outcome = await stage.ask { try await client.cases.get(CaseID(checking: id)) }
         let to = stage.journal.now
         switch outcome {
         case .done(let found):
@@ -191,8 +195,8 @@ private final class Register: Sendable {
         // The case is known to exist, so "not found" means that the node served stale data. Add
         // this result to the history, so that the linearizability check reports it.
         case .refused(let error),
-            .failed(let error) where error.kind == Self.notFound:
-            note(id, RegisterModel.Step(.read, .other(error.kind), from: from, to: to))
+            .failed(let error) where error.kindName == Self.notFound:
+            note(id, RegisterModel.Step(.read, .other(error.kindName), from: from, to: to))
             return nil
         case .unknown, .failed: return nil
         }
@@ -256,7 +260,9 @@ private final class Register: Sendable {
         var violations: [Violation] = []
         for id in book.order where !book.broken.contains(id) {
             let from = stage.journal.now
-            let found = try await stage.insist("case \(id)") { try await client.get(id) }
+            let found = try await stage.insist("case \(id)") {
+                try await client.cases.get(CaseID(checking: id))
+            }
             var history = book.histories[id] ?? []
             let seen = RegisterModel.Output.seen(version: found.version, value: found.title)
             history.append(RegisterModel.Step(.read, seen, from: from, to: stage.journal.now))

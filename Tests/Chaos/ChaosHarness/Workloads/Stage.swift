@@ -143,15 +143,17 @@ final class Stage: Sendable {
         var query = ListRequest.everything
         query.tag = tag
         return try await insist("a list") {
-            try await client.cases(query).reduce(into: []) { $0.append($1) }
+            try await client.cases.all(query).reduce(into: []) { $0.append($1) }
         }
     }
 
     /// Reads a case's history. Use this after all faults are removed.
     func history(of id: String) async throws -> [CaseEntry] {
         let client = try client(People.supervisor)
-        return try await insist("case \(id)") { try await client.history(id, pageSize: 500) }
-            .entries
+        return try await insist("case \(id)") {
+            try await client.cases.history(CaseID(checking: id), pageSize: 500)
+        }
+        .entries
     }
 
     /// The maximum number of attempts in `insist`. A node that has just started may let several

@@ -43,14 +43,16 @@ final class TimerLoad: Workload {
         isRejected: Bool
     ) async {
         let made = await stage.write {
-            try await requester.create(
+            try await requester.cases.create(
                 .saying("it hangs", title: "for the timer")
             )
         }
         guard case .done(let receipt) = made else { return }
-        let id = receipt.caseID
+        let id = receipt.caseIDText
         func act(_ client: CaseClient, _ action: CaseOperation) async -> Receipt? {
-            let outcome = await stage.write { try await client.execute(action, on: id) }
+            let outcome = await stage.write {
+                try await client.cases.execute(action, on: CaseID(checking: id))
+            }
             if case .done(let receipt) = outcome { return receipt } else { return nil }
         }
         let solution = CaseOperation.proposeSolution(note: Stage.staffMark, message: "restarted it")
@@ -64,7 +66,7 @@ final class TimerLoad: Workload {
         guard let resolved = await act(agent, solution) else { return }
         cases.withLock {
             $0[id] = TimerHistory(
-                resolvedAt: resolved.at,
+                resolvedAt: resolved.atMs,
                 resolveBegan: began,
                 window: Timing.reopenWindowMilliseconds
             )
@@ -81,7 +83,7 @@ final class TimerLoad: Workload {
                     .max { $0.value.resolveBegan < $1.value.resolveBegan }?.key
             }
             if let id = newest {
-                let found = await stage.read { try await client.get(id) }
+                let found = await stage.read { try await client.cases.get(CaseID(checking: id)) }
                 if let found, found.status == .closed || found.status == .archived {
                     let now = stage.journal.now
                     cases.withLock { $0[id]?.seenClosed = now }
@@ -103,7 +105,7 @@ final class TimerLoad: Workload {
                 await stage.cluster.pause(ChaosCluster.pollInterval)
             } while clock.now < end
             let moves = entries.filter { !$0.action.isEmpty }.map {
-                TimerHistory.Move(action: $0.action, at: $0.at, isSystem: $0.role == .system)
+                TimerHistory.Move(action: $0.action, at: $0.atMs, isSystem: $0.role == .system)
             }
             stage.journal.count(.closedByTimer, moves.count { $0.action == "close-by-timer" })
             stage.journal.count(.archived, moves.count { $0.action == "archive" })

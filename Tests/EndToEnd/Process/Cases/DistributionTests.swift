@@ -24,7 +24,7 @@ struct DistributionTests {
     }
 
     private static func make(_ number: Int, _ client: CaseClient) async throws -> Receipt {
-        try await client.create(.entered("Please help with number \(number)."))
+        try await client.cases.create(.entered("Please help with number \(number)."))
     }
 
     private static let inHand = ListRequest.with {
@@ -35,7 +35,7 @@ struct DistributionTests {
     @Test func casesAreDistributedFairlyWithinAgentLimits() async throws {
         let nodes = try await LocalCluster(["--shards", "8"])
         let boss = try await nodes.enrol("sam", .supervisor)
-        var made: [String] = []
+        var made: [CaseID] = []
         for number in 0..<Self.cases { made.append(try await Self.make(number, boss).caseID) }
         let done = Locked(0)
         let kills = Locked<[Date]>([])
@@ -58,17 +58,17 @@ struct DistributionTests {
         }
         #expect(done.withLock { $0 } == Self.cases)
         let live = ListRequest.with { $0.statuses = [.new, .escalated, .assigned, .open] }
-        #expect(try await boss.count([live]) == [0])
+        #expect(try await boss.cases.count([live]) == [0])
         // Poll, because the coordinator learns with a short delay that the last cases were closed.
-        var board = try await boss.board()
+        var board = try await boss.directory.board()
         while !board.lines.isEmpty || board.agents.contains(where: { $0.inHand > 0 }) {
             try await Task.sleep(for: Self.pace)
-            board = try await boss.board()
+            board = try await boss.directory.board()
         }
         #expect(board.agents.count == Self.agents + 1)
         var entries: [CaseEntry] = []
         for caseID in made {
-            for try await entry in boss.entries(of: caseID) { entries.append(entry) }
+            for try await entry in boss.cases.entries(of: caseID) { entries.append(entry) }
         }
         let waits = Self.waits(entries, kills: kills.withLock { $0 })
         print(
@@ -82,13 +82,15 @@ struct DistributionTests {
 
     /// Accepts and closes offered cases until all cases are done.
     private static func work(_ client: CaseClient, _ done: Locked<Int>) async throws {
-        try await client.setPresence(.available)
+        try await client.directory.setPresence(.available)
         while done.withLock({ $0 }) < cases {
-            let mine = try await client.list(inHand).cases
+            let mine = try await client.cases.list(inHand).cases
             #expect(mine.count <= maximum)
             for found in mine.prefix(2) {
-                if found.status == .assigned { try await client.execute(.accept, on: found.id) }
-                try await client.execute(.close(notes: "Helped."), on: found.id)
+                if found.status == .assigned {
+                    try await client.cases.execute(.accept, on: found.id)
+                }
+                try await client.cases.execute(.close(notes: "Helped."), on: found.id)
                 done.withLock { $0 += 1 }
             }
             try await Task.sleep(for: pace)
@@ -106,23 +108,23 @@ struct DistributionTests {
         var inHand: [String: Int] = [:]
         var freeSince: [String: Int64] = [:]
         var longest = (steady: Int64(0), killed: Int64(0))
-        for entry in entries.sorted(by: { $0.at < $1.at }) where waiting > 0 {
+        for entry in entries.sorted(by: { $0.atMs < $1.atMs }) where waiting > 0 {
             if entry.field == "owner", !entry.to.isEmpty {
                 waiting -= 1
                 inHand[entry.to, default: 0] += 1
                 if let since = freeSince[entry.to] {
-                    let isKilled = kills.contains { since - 1_000 < $0 && $0 < entry.at }
-                    let wait = entry.at - since
+                    let isKilled = kills.contains { since - 1_000 < $0 && $0 < entry.atMs }
+                    let wait = entry.atMs - since
                     if isKilled {
                         longest.killed = max(longest.killed, wait)
                     } else {
                         longest.steady = max(longest.steady, wait)
                     }
                 }
-                freeSince[entry.to] = inHand[entry.to] == maximum ? nil : entry.at
+                freeSince[entry.to] = inHand[entry.to] == maximum ? nil : entry.atMs
             } else if entry.field == "status", entry.to == "closed" {
                 inHand[entry.actor, default: 0] -= 1
-                freeSince[entry.actor] = freeSince[entry.actor] ?? entry.at
+                freeSince[entry.actor] = freeSince[entry.actor] ?? entry.atMs
             }
         }
         return longest
@@ -135,27 +137,31 @@ struct DistributionTests {
         let (one, other) = (try await agent(1, nodes), try await agent(2, nodes))
         for number in 0..<Self.claims {
             let made = try await Self.make(number, one)
-            async let first = refusal { try await one.execute(.assignToMe, on: made.caseID) }
-            async let second = refusal { try await other.execute(.assignToMe, on: made.caseID) }
+            async let first = refusal { try await one.cases.execute(.assignToMe, on: made.caseID) }
+            async let second = refusal {
+                try await other.cases.execute(.assignToMe, on: made.caseID)
+            }
             let refusals = [await first, await second]
             let reasons = refusals.compactMap { $0?.kind }
-            #expect(reasons == ["wrong-status"], "\(reasons)")
-            let owner = try await one.get(made.caseID).owner
+            #expect(reasons == [.wrongStatus], "\(reasons)")
+            let owner = try await one.cases.get(made.caseID).owner
             let holder = owner == "agent-1" ? one : other
-            try await holder.execute(.close(notes: "Helped."), on: made.caseID)
+            try await holder.cases.execute(.close(notes: "Helped."), on: made.caseID)
         }
         // The refused claims used up no capacity: each agent can still take cases up to exactly
         // their limit.
         for client in [one, other] {
             for number in 0..<Self.maximum {
-                try await client.execute(
+                try await client.cases.execute(
                     .assignToMe,
                     on: try await Self.make(number, client).caseID
                 )
             }
             let last = try await Self.make(Self.maximum, client)
-            let refused = await refusal { try await client.execute(.assignToMe, on: last.caseID) }
-            #expect(refused?.kind == "over-limit")
+            let refused = await refusal {
+                try await client.cases.execute(.assignToMe, on: last.caseID)
+            }
+            #expect(refused?.kind == .overLimit)
         }
         try await nodes.stopAll()
     }

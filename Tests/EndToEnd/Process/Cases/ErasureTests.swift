@@ -31,26 +31,26 @@ struct ErasureTests {
             "About my glioblastoma",
             "What can be done?"
         )
-        let id = try await intake.submit(.mail(email)).caseID
-        try await supervisor.execute(.note("born in 1961"), on: id)
+        let id = try #require(try await intake.intake.submit(.mail(email)).caseID)
+        try await supervisor.cases.execute(.note("born in 1961"), on: id)
         let other = Self.mail("Ann <ann@example.net>", "At home", Self.kept)
-        let keptID = try await intake.submit(.mail(other)).caseID
+        let keptID = try #require(try await intake.intake.submit(.mail(other)).caseID)
         for node in nodes.ids {
             try await until("node \(node) has what was said") {
                 try Self.words.allSatisfy { try !nodes.files(at: node, with: [$0]).isEmpty }
             }
         }
         try await nodes.stop(3)
-        try await supervisor.execute(.delete(reason: "sent by mistake"), on: id)
-        try await supervisor.execute(.erase(reason: "asked for"), on: id)
+        try await supervisor.cases.execute(.delete(reason: "sent by mistake"), on: id)
+        try await supervisor.cases.execute(.erase(reason: "asked for"), on: id)
         for node in UInt64(1)...2 { try await untilGone(from: node, nodes) }
         try await nodes.start(3)
         try await untilGone(from: 3, nodes)
 
-        let left = try await supervisor.get(id)
+        let left = try await supervisor.cases.get(id)
         #expect(left.status == .deleted && left.title.isEmpty && left.requester.address.isEmpty)
-        #expect(try await supervisor.verify(id).valid)
-        #expect(try await supervisor.get(keptID).lastMessage?.text == Self.kept)
+        #expect(try await supervisor.cases.verify(id).valid)
+        #expect(try await supervisor.cases.get(keptID).lastMessage?.text == Self.kept)
         try await nodes.stopAll()
     }
 

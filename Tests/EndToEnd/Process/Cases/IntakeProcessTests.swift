@@ -33,7 +33,7 @@ struct IntakeProcessTests {
     private func submit(_ mails: [[UInt8]], _ client: CaseClient) async throws -> [Outcome] {
         try await inParallel(mails.count, inFlight: Self.atATime) { position in
             do throws(CaseClientError) {
-                return .success(try await client.submit(.mail(mails[position])))
+                return .success(try await client.intake.submit(.mail(mails[position])))
             } catch {
                 return .failure(error)
             }
@@ -46,13 +46,14 @@ struct IntakeProcessTests {
             var first: [String: SubmitResponse] = [:]
             var expected: [Census.Raw: Int] = [:]
             for mail in mails {
-                let receipt = try await scene.intake.submit(.mail(mail.bytes))
+                let receipt = try await scene.intake.intake.submit(.mail(mail.bytes))
                 #expect(!receipt.duplicate, "\(mail.name)")
                 #expect(receipt.outcome != nil, "\(mail.name)")
                 first[mail.name] = receipt
                 // A delivery report for a mail that this cluster did not send belongs to no case.
                 guard receipt.outcome != .refused else { continue }
-                expected[Census.Raw(caseID: receipt.caseID, bytes: mail.bytes), default: 0] += 1
+                let id = try #require(receipt.caseID)
+                expected[Census.Raw(caseID: id, bytes: mail.bytes), default: 0] += 1
             }
             let before = try await Census.take(scene.supervisor)
             #expect(before.raws == expected)
@@ -130,14 +131,15 @@ struct IntakeProcessTests {
                 switch outcome {
                 case .failure(let error):
                     refused += 1
-                    #expect(error.kind == "intake-no-sender", "\(context): \(error)")
+                    #expect(error.kindName == "intake-no-sender", "\(context): \(error)")
                     #expect(error.code == .invalidArgument && error.attempts == 1, "\(context)")
                     #expect(cut.count < cut.mail.headerEnd, "\(context): the header was whole")
                 case .success(let receipt):
                     #expect(cut.count > cut.mail.senderStart, "\(context): a sender out of nothing")
-                    homes[cut.mail.name, default: []].insert(receipt.caseID)
+                    homes[cut.mail.name, default: []].insert(receipt.caseIDText)
                     guard !receipt.duplicate, receipt.outcome != .refused else { continue }
-                    expected[Census.Raw(caseID: receipt.caseID, bytes: cut.bytes), default: 0] += 1
+                    let id = try #require(receipt.caseID)
+                    expected[Census.Raw(caseID: id, bytes: cut.bytes), default: 0] += 1
                 }
             }
             let census = try await Census.take(scene.supervisor)
@@ -170,21 +172,26 @@ struct IntakeProcessTests {
                 while bytes.count < count { bytes += line }
                 return Array(bytes.prefix(count))
             }
-            let most = RawContact.bytesMax
+            let most = SubmitRequest.Contact.bytesMax
             let longest = mail(4 << 20)
-            let receipt = try await scene.intake.submit(.mail(longest))
+            let receipt = try await scene.intake.intake.submit(.mail(longest))
             let census = try await Census.take(scene.supervisor)
-            let isWhole = census.raws == [Census.Raw(caseID: receipt.caseID, bytes: longest): 1]
+            let id = try #require(receipt.caseID)
+            let isWhole = census.raws == [Census.Raw(caseID: id, bytes: longest): 1]
             #expect(isWhole)
-            let tooLarge = await refusal { try await scene.intake.submit(.mail(mail(most + 1))) }
-            #expect(tooLarge?.kind == "intake-too-large" && tooLarge?.field == "contact")
+            let tooLarge = await refusal {
+                try await scene.intake.intake.submit(.mail(mail(most + 1)))
+            }
+            #expect(tooLarge?.kindName == "intake-too-large" && tooLarge?.field == "contact")
             #expect(tooLarge?.code == .invalidArgument && tooLarge?.attempts == 1)
             #expect(
                 tooLarge?.message.contains("\(most)") == true,
                 "\(String(describing: tooLarge))"
             )
             // A mail far above the message size limit is rejected without being read.
-            let error = await refusal { try await scene.intake.submit(.mail(mail(most * 2))) }
+            let error = await refusal {
+                try await scene.intake.intake.submit(.mail(mail(most * 2)))
+            }
             #expect(error?.code == .resourceExhausted && error?.attempts == 1)
             #expect(error?.message.contains("limit") == true, "\(String(describing: error))")
             let isUnchanged = try await Census.take(scene.supervisor) == census

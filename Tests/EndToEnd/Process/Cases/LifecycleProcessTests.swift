@@ -15,7 +15,7 @@ struct LifecycleProcessTests {
 
     private func begin(night: String = "every 1s") async throws -> Cast {
         let cast = try await Cast(.init(["--shards", "4", "--checkpoint-entries", "16"]))
-        try await cast.admin.setSetting("night", to: night)
+        try await cast.admin.cluster.setSetting("night", to: night)
         return cast
     }
 
@@ -32,14 +32,14 @@ struct LifecycleProcessTests {
         try await cast.restartNode()
         try await script.repeatAll()
         // The repeated commands left no trace in the case.
-        #expect(try await cast.supervisor.verify(long).valid)
+        #expect(try await cast.supervisor.cases.verify(long).valid)
         print("lifecycle: \(script.count) commands of \(kinds.count) kinds, each sent four times")
         try await noRequesterSeesWhatStaffWrite(cast)
         #expect(await cast.node.stop() == 0)
     }
 
     /// Takes one case through all ten statuses.
-    private func wholeLife(_ cast: Cast, _ script: Script) async throws -> String {
+    private func wholeLife(_ cast: Cast, _ script: Script) async throws -> CaseID {
         let (kim, anna, sven) = (cast.kim, cast.anna, cast.supervisor)
         let mark = Self.mark
         let id = try await script.create(.saying("the door is stuck"), by: kim)
@@ -47,10 +47,15 @@ struct LifecycleProcessTests {
         let accepted = try await script.act(anna, .accept, on: id, to: .open)
         // Park the case for three seconds, so that the next calls finish before it resumes, even on
         // a slow machine.
-        let soon = accepted.at + 3_000
-        try await script.act(anna, .park(reason: mark, until: soon), on: id, to: .parked)
+        let soon = accepted.atMs + 3_000
+        try await script.act(
+            anna,
+            .park(reason: mark, until: .init(milliseconds: soon)),
+            on: id,
+            to: .parked
+        )
         let resumed = try await events(of: id, until: .open, version: 4, by: sven).last
-        #expect(resumed?.action == "resume" && (resumed?.at ?? 0) >= soon)
+        #expect(resumed?.action == "resume" && (resumed?.atMs ?? 0) >= soon)
         try await script.act(anna, .requestInfo("which door?"), on: id, to: .pending)
         try await script.act(kim, .comment("the front door"), on: id, to: .open)
         let wait = CaseOperation.waitForExternal(party: "smith@example.com", reason: mark)
@@ -66,12 +71,12 @@ struct LifecycleProcessTests {
         try await script.act(kim, .rejectSolution(reason: "still stuck"), on: id, to: .open)
         // Shorten `reopen-window` only now. Otherwise the case could have closed automatically
         // before the customer rejected the first solution.
-        try await cast.admin.setSetting("reopen-window", to: "1s")
+        try await cast.admin.cluster.setSetting("reopen-window", to: "1s")
         let resolved = try await script.act(anna, solution, on: id, to: .resolved)
-        try await cast.admin.setSetting("reopen-window", to: "7d")
+        try await cast.admin.cluster.setSetting("reopen-window", to: "7d")
         let closed = try await events(of: id, until: .closed, by: sven).last
         #expect(closed?.action == "close-by-timer" && closed?.version == resolved.version + 1)
-        let late = (closed?.at ?? 0) - resolved.at - 1_000
+        let late = (closed?.atMs ?? 0) - resolved.atMs - 1_000
         // The cluster starts closing a case within a second of its due time. The rest is tolerance
         // for a busy machine.
         #expect((0...3_000).contains(late), "closed \(late) ms after it was due")
@@ -93,7 +98,7 @@ struct LifecycleProcessTests {
     }
 
     /// Performs the actions that `wholeLife` does not cover.
-    private func sideRoads(_ cast: Cast, _ script: Script, related: String) async throws {
+    private func sideRoads(_ cast: Cast, _ script: Script, related: CaseID) async throws {
         let (kim, anna, bert) = (cast.kim, cast.anna, cast.bert)
         let (sven, robot) = (cast.supervisor, cast.robot)
         let mark = Self.mark
@@ -161,10 +166,10 @@ struct LifecycleProcessTests {
     /// and the feed.
     private func everything(_ client: CaseClient) async throws -> [String] {
         var texts: [String] = []
-        for found in try await client.list(.everything).cases {
+        for found in try await client.cases.list(.everything).cases {
             texts.append(String(describing: found))
-            texts.append(String(describing: try await client.get(found.id)))
-            for entry in try await client.history(found.id, pageSize: 500).entries {
+            texts.append(String(describing: try await client.cases.get(found.id)))
+            for entry in try await client.cases.history(found.id, pageSize: 500).entries {
                 texts.append(String(describing: entry))
             }
         }
@@ -172,8 +177,8 @@ struct LifecycleProcessTests {
         request.fromStart = true
         // Create a case to mark the end of the feed: once it appears, all earlier events have been
         // delivered. This works whether `client` is a requester or staff.
-        let end = try await client.create(.entered("the end of the feed")).caseID
-        for try await event in try client.watch(request, includesHeartbeats: true) {
+        let end = try await client.cases.create(.entered("the end of the feed")).caseID
+        for try await event in try client.cases.watch(request, includesHeartbeats: true) {
             if event.caseID == end { break }
             texts.append(String(describing: event))
         }
@@ -185,59 +190,59 @@ struct LifecycleProcessTests {
     @Test func staleDecisionsAreRefusedAndReopeningRestartsTheClock() async throws {
         let cast = try await begin(night: "02:00")
         let (kim, anna) = (cast.kim, cast.anna)
-        let id = try await kim.create(.saying("again and again")).caseID
-        let taken = try await anna.execute(.assignToMe, on: id, expecting: 1)
+        let id = try await kim.cases.create(.saying("again and again")).caseID
+        let taken = try await anna.cases.execute(.assignToMe, on: id, expecting: 1)
         let stale = await refusal {
-            try await anna.execute(.close(notes: "too late"), on: id, expecting: 1)
+            try await anna.cases.execute(.close(notes: "too late"), on: id, expecting: 1)
         }
-        #expect(stale?.kind == "stale-version" && stale?.code == .aborted)
+        #expect(stale?.kind == .staleVersion && stale?.code == .aborted)
         #expect(stale?.currentVersion == taken.version && stale?.refused == true)
-        #expect(try await anna.get(id).version == taken.version)
+        #expect(try await anna.cases.get(id).version == taken.version)
         let week: Int64 = 7 * 86_400_000
         var dues: Set<Int64> = []
         for round in 0..<10 {
             let solution = CaseOperation.proposeSolution(note: "n", message: "try \(round)")
-            let resolved = try await anna.execute(solution, on: id)
-            let found = try await anna.get(id)
-            #expect(found.resolvedAt == resolved.at && found.dueAt == resolved.at + week)
-            dues.insert(found.dueAt)
+            let resolved = try await anna.cases.execute(solution, on: id)
+            let found = try await anna.cases.get(id)
+            #expect(found.resolvedAtMs == resolved.atMs && found.dueAtMs == resolved.atMs + week)
+            dues.insert(found.dueAtMs)
             switch round % 3 {
-            case 0: try await kim.execute(.rejectSolution(), on: id)
-            case 1: try await kim.execute(.comment("no"), on: id)
-            default: try await anna.execute(.reopen(reason: "r"), on: id)
+            case 0: try await kim.cases.execute(.rejectSolution(), on: id)
+            case 1: try await kim.cases.execute(.comment("no"), on: id)
+            default: try await anna.cases.execute(.reopen(reason: "r"), on: id)
             }
-            let open = try await anna.get(id)
-            #expect(open.status == .open && open.dueAt == 0 && open.resolvedAt == 0)
+            let open = try await anna.cases.get(id)
+            #expect(open.status == .open && open.dueAtMs == 0 && open.resolvedAtMs == 0)
             // A customer's comment may be just a thank-you, so the case counts as reopened only
             // after staff reply to the comment.
             let counted = round % 3 == 1 ? round : round + 1
             #expect(open.owner == "anna" && open.reopenCount == UInt32(counted))
         }
         #expect(dues.count == 10)
-        #expect(try await anna.verify(id).valid)
+        #expect(try await anna.cases.verify(id).valid)
         #expect(await cast.node.stop() == 0)
     }
 
     @Test func removedAgentsCasesAreReleased() async throws {
         var cast = try await begin(night: "02:00")
         let (kim, bert, sven) = (cast.kim, cast.bert, cast.supervisor)
-        var ids: [String] = []
+        var ids: [CaseID] = []
         for number in 0..<6 {
-            let id = try await kim.create(.saying("case \(number)")).caseID
-            try await bert.execute(.assignToMe, on: id)
+            let id = try await kim.cases.create(.saying("case \(number)")).caseID
+            try await bert.cases.execute(.assignToMe, on: id)
             ids.append(id)
         }
-        try await cast.admin.removePrincipal("bert")
+        try await cast.admin.directory.removePrincipal("bert")
         // Kill the node while the cases are being released.
         try await cast.restartNode()
         for id in ids {
             let released = try await events(of: id, until: .new, version: 2, by: sven)
             #expect(released.last?.action == "release" && released.last?.owner == "")
             #expect(released.count { $0.action == "release" } == 1)
-            let found = try await sven.get(id)
+            let found = try await sven.cases.get(id)
             #expect(found.status == .new && found.owner.isEmpty && found.queue == Cast.queue)
         }
-        let stranger = await refusal { try await bert.get(ids[0]) }
+        let stranger = await refusal { try await bert.cases.get(ids[0]) }
         #expect(stranger?.code == .unauthenticated)
         #expect(await cast.node.stop() == 0)
     }
@@ -250,8 +255,10 @@ struct LifecycleProcessTests {
     @Test func theFeedHasNoGapAndNoRepeatOverKills() async throws {
         var cast = try await begin(night: "02:00")
         let (kim, sven) = (cast.kim, cast.supervisor)
-        var ids: [String] = []
-        for number in 0..<3 { ids.append(try await kim.create(.saying("case \(number)")).caseID) }
+        var ids: [CaseID] = []
+        for number in 0..<3 {
+            ids.append(try await kim.cases.create(.saying("case \(number)")).caseID)
+        }
         let perRound = 20
         let rounds = 4
         let total = ids.count * (1 + rounds * perRound)
@@ -259,7 +266,7 @@ struct LifecycleProcessTests {
             var seen: [WatchEvent] = []
             var request = WatchRequest()
             request.fromStart = true
-            for try await event in try sven.watch(request) {
+            for try await event in try sven.cases.watch(request) {
                 seen.append(event)
                 if seen.count == total { break }
             }
@@ -269,7 +276,9 @@ struct LifecycleProcessTests {
         var token = ""
         for round in 0..<rounds {
             for number in 0..<perRound {
-                for id in ids { try await kim.execute(.comment("\(round) \(number)"), on: id) }
+                for id in ids {
+                    try await kim.cases.execute(.comment("\(round) \(number)"), on: id)
+                }
             }
             var request = WatchRequest()
             request.resumeToken = token
@@ -277,7 +286,7 @@ struct LifecycleProcessTests {
             // Leave the last seven events unread. The next watch must deliver them after the node
             // has been killed and restarted.
             let wanted = (round + 1) * perRound * ids.count - 7
-            for try await event in try sven.watch(request) where pieces.count < wanted {
+            for try await event in try sven.cases.watch(request) where pieces.count < wanted {
                 pieces.append(event)
                 token = event.resumeToken
                 if pieces.count == wanted { break }
@@ -286,7 +295,7 @@ struct LifecycleProcessTests {
         }
         var request = WatchRequest()
         request.resumeToken = token
-        for try await event in try sven.watch(request) {
+        for try await event in try sven.cases.watch(request) {
             pieces.append(event)
             if pieces.count == total { break }
         }

@@ -14,16 +14,16 @@ final class Script {
 
     /// Sends a create request twice, then checks that a different request with the same key is
     /// refused.
-    func create(_ new: CreateRequest, by client: CaseClient) async throws -> String {
+    func create(_ new: CreateRequest, by client: CaseClient) async throws -> CaseID {
         var new = new
         new.idempotencyKey = client.makeKey()
-        let receipt = try await client.create(new)
-        #expect(try await client.create(new) == receipt)
+        let receipt = try await client.cases.create(new)
+        #expect(try await client.cases.create(new) == receipt)
         var other = new
         other.message += "!"
-        let error = await refusal { try await client.create(other) }
-        #expect(error?.kind == "key-reused" && error?.code == .alreadyExists)
-        repeats.append { () async throws in #expect(try await client.create(new) == receipt) }
+        let error = await refusal { try await client.cases.create(other) }
+        #expect(error?.kind == .keyReused && error?.code == .alreadyExists)
+        repeats.append { () async throws in #expect(try await client.cases.create(new) == receipt) }
         return receipt.caseID
     }
 
@@ -33,21 +33,21 @@ final class Script {
     func act(
         _ client: CaseClient,
         _ action: CaseOperation,
-        on caseID: String,
+        on caseID: CaseID,
         to status: CaseStatus
     ) async throws -> Receipt {
         let options = CaseCallOptions(idempotencyKey: client.makeKey())
-        let receipt = try await client.execute(action, on: caseID, options: options)
+        let receipt = try await client.cases.execute(action, on: caseID, options: options)
         #expect(receipt.status == status, "\(action)")
         repeats.append {
-            let again = try await client.execute(action, on: caseID, options: options)
+            let again = try await client.cases.execute(action, on: caseID, options: options)
             #expect(again == receipt, "\(action)")
         }
         try await repeats.last?()
         let error = await refusal {
-            try await client.execute(.addTag("other"), on: caseID, options: options)
+            try await client.cases.execute(.addTag("other"), on: caseID, options: options)
         }
-        #expect(error?.kind == "key-reused", "\(action): \(String(describing: error))")
+        #expect(error?.kind == .keyReused, "\(action): \(String(describing: error))")
         let request = Mirror(reflecting: action).children.first?.value as? ExecuteRequest
         let wire = try #require(request?.action)
         kinds.formUnion(Mirror(reflecting: wire).children.compactMap(\.label))
@@ -64,7 +64,7 @@ final class Script {
 /// Collects a case's feed events until the case reaches `status`. There is no timeout other than
 /// the test suite's time limit.
 func events(
-    of caseID: String,
+    of caseID: CaseID,
     until status: CaseStatus,
     version: UInt64 = 0,
     by client: CaseClient
@@ -73,7 +73,7 @@ func events(
     request.fromStart = true
     request.caseID = caseID
     var events: [WatchEvent] = []
-    for try await event in try client.watch(request) {
+    for try await event in try client.cases.watch(request) {
         events.append(event)
         if event.status == status, event.version > version { break }
     }

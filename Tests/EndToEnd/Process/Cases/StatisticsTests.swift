@@ -26,7 +26,7 @@ struct StatisticsTests {
         let nodes = try await LocalCluster(["--shards", "4"])
         let admin = try nodes.admin()
         for (name, team) in [("default", "default"), ("billing", "default")] {
-            try await admin.put(
+            try await admin.directory.put(
                 Queue.with {
                     $0.name = name
                     $0.team = team
@@ -35,7 +35,7 @@ struct StatisticsTests {
             )
         }
         for (name, value) in [("night", "every 1s"), ("reopen-window", "5s")] {
-            try await admin.setSetting(name, to: value)
+            try await admin.cluster.setSetting(name, to: value)
         }
         let boss = try await nodes.enrol("sam", .supervisor)
         let kim = try await nodes.enrol("kim", .requester)
@@ -59,7 +59,7 @@ struct StatisticsTests {
         }
         // Wait until all resolved cases have been closed and archived automatically.
         let ending = ListRequest.with { $0.statuses = [.resolved, .closed] }
-        try await eventually { try await boss.list(ending).cases.isEmpty }
+        try await eventually { try await boss.cases.list(ending).cases.isEmpty }
         try await compare(nodes, boss.token)
         try await nodes.stopAll()
     }
@@ -104,13 +104,14 @@ struct StatisticsTests {
     /// a timer acted first.
     private static func work(_ client: CaseClient, seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
-        try await client.setPresence(.available)
+        try await client.directory.setPresence(.available)
         let mine = ListRequest.with {
             $0.owner = "me"
             $0.statuses = [.assigned, .open, .pending]
         }
         for _ in 0..<deeds {
-            guard let found = try await client.list(mine).cases.randomElement(using: &random) else {
+            guard let found = try await client.cases.list(mine).cases.randomElement(using: &random)
+            else {
                 try await Task.sleep(for: .milliseconds(50))
                 continue
             }
@@ -143,10 +144,13 @@ struct StatisticsTests {
     private static func ask(_ client: CaseClient, seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         for number in 0..<casesOfARound {
-            _ = try await client.create(CreateRequest.saying("number \(number) is broken"))
+            _ = try await client.cases.create(CreateRequest.saying("number \(number) is broken"))
         }
         for _ in 0..<deeds {
-            guard let found = try await client.list(.everything).cases.randomElement(using: &random)
+            guard
+                let found = try await client.cases.list(.everything).cases.randomElement(
+                    using: &random
+                )
             else {
                 continue
             }
@@ -168,7 +172,7 @@ struct StatisticsTests {
         on found: Case,
         _ client: CaseClient
     ) async throws {
-        let refused = await refusal { try await client.execute(action, on: found.id) }
+        let refused = await refusal { try await client.cases.execute(action, on: found.id) }
         if let refused, !refused.refused { throw refused }
     }
 }

@@ -29,7 +29,7 @@ struct JoinCommandTests {
         let tls = first.dataDirectory + "/tls"
         var nodes = [try await NodeProcess.start(first)]
         let reader = try await nodes[0].enrol("sam", .supervisor)
-        let receipt = try await reader.create(.entered("before anybody came"))
+        let receipt = try await reader.cases.create(.entered("before anybody came"))
         for id in 2...3 {
             let made = try await casectl("tls", "node", "--directory", tls, "--id", "\(id)")
             #expect(made.status == 0, "\(made.errors)")
@@ -53,13 +53,13 @@ struct JoinCommandTests {
         let shown = try await casectl("cluster", "status", "--output", "json")
         let status = try JSONDecoder().decode(Status.self, from: Data(shown.output.utf8))
         #expect(status.groups.map(\.voters) == Array(repeating: [1, 2, 3], count: 17))
-        #expect(try await reader.get(receipt.caseID).version == 1)
+        #expect(try await reader.cases.get(receipt.caseID).version == 1)
         await reader.shutdown()
         // The first node finds the others when it is restarted with its original options.
         #expect(await nodes[0].stop() == 0)
         nodes[0] = try await NodeProcess.start(first)
         let again = try nodes[0].client(token: reader.token)
-        #expect(try await again.get(receipt.caseID).version == 1)
+        #expect(try await again.cases.get(receipt.caseID).version == 1)
         await again.shutdown()
         for node in nodes { #expect(await node.stop() == 0) }
     }
@@ -137,7 +137,7 @@ struct JoinCommandTests {
         let used = try await refusal("node", "join", "--id", "2", "--peer-address", address)
         #expect(used.contains("the next free one is 4"))
         let client = try node.admin()
-        _ = try await client.setSetting("centre-name", to: "Alone")
+        _ = try await client.cluster.setSetting("centre-name", to: "Alone")
         await client.shutdown()
         #expect(await node.stop() == 0)
     }

@@ -53,8 +53,8 @@ struct MembershipTests {
         let shards = try await cluster.status(at: 2).shardCount
         var written: Set<ShardID> = []
         while written.count < shards {
-            let receipt = try await writer.create(.entered("written without node 1"))
-            written.insert(try CaseID(parsing: receipt.caseID).shard)
+            let receipt = try await writer.cases.create(.entered("written without node 1"))
+            written.insert(receipt.caseID.shard)
         }
         try await cluster.start(1)
         try await cluster.stopAll()
@@ -65,11 +65,11 @@ struct MembershipTests {
     @Test func nodesComeBackAtNewAddresses() async throws {
         let cluster = try await LocalCluster(of: 5, ["--shards", "4"])
         let before = try await cluster.enrol("sam", .supervisor)
-        let made = try await before.create(.entered("made before the move"))
+        let made = try await before.cases.create(.entered("made before the move"))
         try await cluster.move()
         let after = try cluster.client(token: before.token)
-        #expect(try await after.get(made.caseID).version == 1)
-        _ = try await after.execute(.comment("read after it"), on: made.caseID)
+        #expect(try await after.cases.get(made.caseID).version == 1)
+        _ = try await after.cases.execute(.comment("read after it"), on: made.caseID)
         // Wait until the cluster has recorded the new addresses. A node whose options still list
         // the old addresses relies on that record to find its peers.
         var addresses: Set<String> = []
@@ -140,7 +140,7 @@ struct MembershipTests {
         } else {
             #expect(try await cluster.exit(2) == 77)
         }
-        let gone = await refusal { try await cluster.admin().nodeProgress(2) }
+        let gone = await refusal { try await cluster.admin().cluster.nodeProgress(2) }
         #expect(gone?.code == .notFound)
         try await cluster.stopAll()
     }
@@ -202,25 +202,27 @@ struct MembershipTests {
     /// Makes every kind of call through one node, on cases of both shards.
     private func everythingIsAnswered(by id: UInt64, _ cluster: LocalCluster) async throws {
         let client = try await cluster.enrol("sam-\(id)", .supervisor, at: [id])
-        var events = try client.watch(includesHeartbeats: true).makeAsyncIterator()
+        var events = try client.cases.watch(includesHeartbeats: true).makeAsyncIterator()
         // The first heartbeat marks the start of the stream. All later changes are delivered.
         #expect(try await events.next()?.heartbeat == true)
-        var ids: Set<String> = []
+        var ids: Set<CaseID> = []
         for number in 0..<8 {
-            let receipt = try await client.create(.entered("case \(number) through node \(id)"))
+            let receipt = try await client.cases.create(
+                .entered("case \(number) through node \(id)")
+            )
             ids.insert(receipt.caseID)
-            _ = try await client.execute(.comment("more of \(number)"), on: receipt.caseID)
-            #expect(try await client.get(receipt.caseID).version == 2)
-            let history = try await client.history(receipt.caseID)
+            _ = try await client.cases.execute(.comment("more of \(number)"), on: receipt.caseID)
+            #expect(try await client.cases.get(receipt.caseID).version == 2)
+            let history = try await client.cases.history(receipt.caseID)
             #expect(history.entries.contains { $0.text == "more of \(number)" })
-            #expect(try await client.verify(receipt.caseID).valid)
+            #expect(try await client.cases.verify(receipt.caseID).valid)
         }
-        var listed: Set<String> = []
-        for try await record in client.cases() { listed.insert(record.id) }
+        var listed: Set<CaseID> = []
+        for try await record in client.cases.all() { listed.insert(record.id) }
         #expect(ids.isSubset(of: listed))
-        var seen: Set<String> = []
+        var seen: Set<CaseID> = []
         while !ids.isSubset(of: seen), let event = try await events.next() {
-            seen.insert(event.caseID)
+            seen.insert(try #require(event.caseID))
         }
         #expect(ids.isSubset(of: seen))
         await client.shutdown()
@@ -235,8 +237,8 @@ struct MembershipTests {
                 The door is stuck.\r
 
                 """
-            let first = try await channel.submit(.mail(Array(text.utf8)))
-            let again = try await channel.submit(.mail(Array(text.utf8)))
+            let first = try await channel.intake.submit(.mail(Array(text.utf8)))
+            let again = try await channel.intake.submit(.mail(Array(text.utf8)))
             #expect(first.caseID == again.caseID && again.duplicate)
         }
     }

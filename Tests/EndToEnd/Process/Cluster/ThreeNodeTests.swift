@@ -17,31 +17,31 @@ struct ThreeNodeTests {
             agent.name = name
             agent.role = .agent
             agent.teams = ["default"]
-            _ = try await client.put(agent)
+            _ = try await client.directory.put(agent)
             let next = (index + 1) % 3
-            let secret = try await clients[next].issueToken(for: name).secret
+            let secret = try await clients[next].directory.issueToken(for: name).secret
             let other = try nodes.client([nodes.ids[(index + 2) % 3]], token: secret)
             let new = CreateRequest.entered("told to one node")
-            let receipt = try await other.create(new)
+            let receipt = try await other.cases.create(new)
             for reader in readers {
-                #expect(try await reader.get(receipt.caseID).version == 1)
+                #expect(try await reader.cases.get(receipt.caseID).version == 1)
             }
-            _ = try await other.execute(.assignToMe, on: receipt.caseID)
-            #expect(try await readers[index].get(receipt.caseID).owner == name)
+            _ = try await other.cases.execute(.assignToMe, on: receipt.caseID)
+            #expect(try await readers[index].cases.get(receipt.caseID).owner == name)
             // The same idempotency key sent to three nodes creates only one case.
             let key = CaseCallOptions(idempotencyKey: "same-\(index)")
-            var again: Set<String> = []
+            var again: Set<CaseID> = []
             for reader in readers {
-                again.insert(try await reader.create(new, options: key).caseID)
+                again.insert(try await reader.cases.create(new, options: key).caseID)
             }
             #expect(again.count == 1)
         }
         for (client, reader) in zip(clients, readers) {
-            let status = try await client.clusterStatus()
+            let status = try await client.cluster.status()
             #expect(status.nodes.map(\.alive) == [true, true, true])
             let ports = try nodes.ids.map { "127.0.0.1:\(try nodes.options($0).port)" }
             #expect(status.nodes.map(\.address) == ports)
-            #expect(try await reader.list().cases.count == 6)
+            #expect(try await reader.cases.list().cases.count == 6)
         }
         try await nodes.stopAll()
     }
@@ -51,14 +51,14 @@ struct ThreeNodeTests {
         let token = try await nodes.admin().add("sam", .supervisor)
         try await nodes.kill(3)
         let client = try nodes.client(token: token)
-        let receipt = try await client.create(.entered("two are enough"))
+        let receipt = try await client.cases.create(.entered("two are enough"))
         try await nodes.kill(2)
         let alone = try nodes.client([1], token: token) { $0.deadline = .seconds(3) }
-        let refused = await refusal { try await alone.get(receipt.caseID) }
+        let refused = await refusal { try await alone.cases.get(receipt.caseID) }
         #expect(refused?.code == .unavailable || refused?.code == .deadlineExceeded)
         try await nodes.start(2)
         let again = try nodes.client(token: token)
-        #expect(try await again.get(receipt.caseID).version == 1)
+        #expect(try await again.cases.get(receipt.caseID).version == 1)
         try await nodes.start(3)
         try await nodes.stopAll()
     }

@@ -23,7 +23,7 @@ struct DamageTests {
         let options: NodeProcess.Options
         let load: CommentLoad
         var agent: CaseClient { load.client }
-        let caseID: String
+        let caseID: CaseID
 
         /// Copies a data directory for the test to damage. The returned options keep the port, so
         /// that existing clients can connect.
@@ -44,7 +44,7 @@ struct DamageTests {
         let options = try NodeProcess.Options(arguments)
         let node = try await NodeProcess.start(options)
         let agent = try await node.enrol("load", .agent)
-        let caseID = try await agent.create(.entered("one more", asOwner: true)).caseID
+        let caseID = try await agent.cases.create(.entered("one more", asOwner: true)).caseID
         let load = try await CommentLoad(agent, workers: 4)
         await load.advance(by: comments)
         await load.stop()
@@ -67,7 +67,7 @@ struct DamageTests {
         try copyDirectory(scene.options.dataDirectory, before)
         let key = CaseCallOptions(idempotencyKey: "one-more")
         let second = try await NodeProcess.start(scene.options)
-        try await scene.agent.execute(.comment("one more"), on: scene.caseID, options: key)
+        try await scene.agent.cases.execute(.comment("one more"), on: scene.caseID, options: key)
         await second.kill()
 
         let name = try LogOnDisk(dataDirectory: before).lastSegment()
@@ -107,7 +107,11 @@ struct DamageTests {
             if cut == 0 { #expect(!isThere, "\(context): a comment out of nothing") }
             if cut == tail.count { #expect(isThere, "\(context): nothing was cut") }
             // A client that got no response retries, and the comment is stored exactly once.
-            try await scene.agent.execute(.comment("one more"), on: scene.caseID, options: key)
+            try await scene.agent.cases.execute(
+                .comment("one more"),
+                on: scene.caseID,
+                options: key
+            )
             #expect(try await comments(scene) == 1, "\(context)")
             #expect(await node.stop() == 0, "\(context)")
         }
@@ -117,7 +121,8 @@ struct DamageTests {
     }
 
     private func comments(_ scene: Scene) async throws -> Int {
-        try await scene.agent.history(scene.caseID).entries.filter { $0.kind == .comment }.count
+        try await scene.agent.cases.history(scene.caseID).entries.filter { $0.kind == .comment }
+            .count
     }
 
     // MARK: Damage to durable data
@@ -183,7 +188,7 @@ struct DamageTests {
         try copyDirectory(scene.options.dataDirectory, middle)
         let later = try await NodeProcess.start(scene.options)
         for number in 0..<40 {
-            try await scene.agent.execute(.comment("later \(number)"), on: scene.caseID)
+            try await scene.agent.cases.execute(.comment("later \(number)"), on: scene.caseID)
         }
         #expect(await later.stop() == 0)
 
@@ -204,7 +209,7 @@ struct DamageTests {
         let files = FileManager.default
         // Choose a shard whose log has certainly been compacted, so that its store cannot be
         // rebuilt from the log.
-        let shard = try CaseID(parsing: scene.caseID).shard
+        let shard = scene.caseID.shard
         let store = "shard-000\(shard.rawValue).sqlite"
         try await expect("a shard's store", Self.damagedCode, ["the store has lost"]) { path in
             for ending in ["", "-wal", "-shm"] {

@@ -14,7 +14,7 @@ struct HostileWireTests {
 
     private struct Scene {
         let cast: Cast
-        let caseID: String
+        let caseID: CaseID
 
         /// Expects the node to refuse a call with this code and detail, and with `words` in the message.
         func expect(
@@ -38,7 +38,7 @@ struct HostileWireTests {
         }
 
         func get(_ id: String, token: String?) throws -> WireCall {
-            WireCall("Cases/Get", GetRequest.with { $0.caseID = id }, token: token)
+            WireCall("Cases/Get", GetRequest.with { $0.caseIDText = id }, token: token)
         }
 
         func execute(_ adjust: (inout ExecuteRequest) -> Void) -> ExecuteRequest {
@@ -51,10 +51,10 @@ struct HostileWireTests {
 
     private func withNode(_ body: (Scene) async throws -> Void) async throws {
         let cast = try await Cast(.init(["--shards", "4"]))
-        let caseID = try await cast.kim.create(.saying("the first word")).caseID
+        let caseID = try await cast.kim.cases.create(.saying("the first word")).caseID
         try await body(Scene(cast: cast, caseID: caseID))
         // After any input, the node must still respond and shut down gracefully.
-        #expect(try await cast.kim.get(caseID).title == "a case")
+        #expect(try await cast.kim.cases.get(caseID).title == "a case")
         #expect(await cast.node.stop() == 0)
     }
 
@@ -147,13 +147,13 @@ struct HostileWireTests {
         try await withNode { scene in
             let cast = scene.cast
             let sven = cast.supervisor.token
-            let known = try CaseID(parsing: scene.caseID)
+            let known = scene.caseID
             // A well-formed case ID can name any of 1,024 shards. Use a shard that this four-shard
             // cluster does not have.
             let strange = CaseID(tick: known.tick, shard: ShardID(1_000), sequence: 0)
             let never = CaseID(tick: 1, shard: known.shard, sequence: 7)
             // Replace the check character with a different valid character.
-            let spoiled = scene.caseID.dropLast() + (scene.caseID.last == "0" ? "1" : "0")
+            let spoiled = "\(known)".dropLast() + ("\(known)".last == "0" ? "1" : "0")
             for id in ["0000", String(spoiled), ""] {
                 let call = try scene.get(id, token: sven)
                 try await scene.expect(call, .invalidArgument, "invalid-request", field: "case_id")
@@ -163,12 +163,12 @@ struct HostileWireTests {
                 try await scene.expect(call, .notFound, "not-found", field: "case_id")
             }
 
-            let revoked = try await cast.admin.issueToken(for: "anna")
-            try await cast.admin.revokeToken(revoked.tokenID)
+            let revoked = try await cast.admin.directory.issueToken(for: "anna")
+            try await cast.admin.directory.revokeToken(revoked.tokenID)
             let unknown = ["x", "cct_0123456789abcdef", "cct_" + String(repeating: "0", count: 64)]
             let tokens = unknown + [revoked.secret, try await expiredToken(scene)]
             for header in [nil, "Basic YTpi", "Bearer", sven] + tokens.map({ "Bearer \($0)" }) {
-                var call = try scene.get(scene.caseID, token: nil)
+                var call = try scene.get("\(known)", token: nil)
                 call.metadata["authorization"] = header
                 try await scene.expect(
                     call,
@@ -221,15 +221,15 @@ struct HostileWireTests {
 
     /// Returns a token that worked and has since expired.
     private func expiredToken(_ scene: Scene) async throws -> String {
-        var issued = try await scene.cast.admin.issueToken(for: "anna", lifetime: "1s")
+        var issued = try await scene.cast.admin.directory.issueToken(for: "anna", lifetime: "1s")
         var client = try scene.cast.node.client(token: issued.secret)
         func refused() async -> CaseClientError.Code? {
-            let error = await refusal { try await client.get(scene.caseID) }
+            let error = await refusal { try await client.cases.get(scene.caseID) }
             return error?.code
         }
         // Retry if the token expired before its first use.
         while await refused() == .unauthenticated {
-            issued = try await scene.cast.admin.issueToken(for: "anna", lifetime: "1s")
+            issued = try await scene.cast.admin.directory.issueToken(for: "anna", lifetime: "1s")
             client = try scene.cast.node.client(token: issued.secret)
         }
         let deadline = ContinuousClock.now + .seconds(10)
@@ -243,7 +243,7 @@ struct HostileWireTests {
     /// reach a node's services, so the RPC module's `HostileClientTests` covers them.
     @Test func wrongPathsAndBytesAreRefused() async throws {
         try await withNode { scene in
-            let good = try scene.get(scene.caseID, token: scene.cast.kim.token)
+            let good = try scene.get("\(scene.caseID)", token: scene.cast.kim.token)
             _ = try await good.run(port: scene.cast.node.options.port)
             var (lost, garbled, long) = (good, good, good)
             for path in ["/casecluster.v1.Cases/Nothing", "/nobody.Here/Get", "/"] {
@@ -307,7 +307,7 @@ struct HostileWireTests {
             }
             // Idle connections must not keep the node from serving other clients.
             let silent = try (0..<64).map { _ in try RawSocket(port: port) }
-            #expect(try await scene.cast.kim.get(scene.caseID).title == "a case")
+            #expect(try await scene.cast.kim.cases.get(scene.caseID).title == "a case")
             #expect(silent.count == 64)
             print(
                 "garbageClosesOnlyItsOwnConnection: \(fixed.count + 64 + silent.count) connections that were no HTTP/2"

@@ -44,14 +44,19 @@ struct StartTests {
                 token: token
             )
         )
-        let status = try await client.clusterStatus()
+        let status = try await client.cluster.status()
         #expect(status.shardCount == 16 && status.nodes.count == 1)
-        #expect(try await client.put(Team.with { $0.name = "first" }) > 0)
+        #expect(try await client.directory.put(Team.with { $0.name = "first" }) > 0)
         // A client that uses plaintext or does not trust the node's CA cannot connect.
         let plain = try CaseClient(
-            CaseClientConfiguration(endpoints: [endpoint], token: token, retry: .none)
+            CaseClientConfiguration(
+                endpoints: [endpoint],
+                security: .plaintext,
+                token: token,
+                retry: .none
+            )
         )
-        #expect(await refusal { try await plain.clusterStatus() } != nil)
+        #expect(await refusal { try await plain.cluster.status() } != nil)
         process.signal(SIGTERM)
         #expect(await process.end() == 0)
     }
@@ -139,7 +144,7 @@ struct StartTests {
             saying: ["in use by another casenode"]
         )
         let client = try node.admin()
-        #expect(try await client.clusterStatus().shardCount == 1)
+        #expect(try await client.cluster.status().shardCount == 1)
         // If the port is in use, the node exits with code 1 instead of the code for configuration
         // errors. The error message includes the port.
         var third = try NodeProcess.Options()

@@ -29,18 +29,18 @@ struct AIAgentTests {
         /// Polls the case as a supervisor until it satisfies the predicate.
         @discardableResult
         func wait(
-            for caseID: String,
+            for caseID: CaseID,
             _ isThere: (Case) -> Bool
         ) async throws -> Case {
             while true {
-                let record = try await cast.supervisor.get(caseID)
+                let record = try await cast.supervisor.cases.get(caseID)
                 if isThere(record) { return record }
                 try await Task.sleep(for: .milliseconds(50))
             }
         }
 
-        func ask(_ words: String) async throws -> String {
-            try await cast.kim.create(.with { $0.message = words }).caseID
+        func ask(_ words: String) async throws -> CaseID {
+            try await cast.kim.cases.create(.with { $0.message = words }).caseID
         }
 
     }
@@ -52,9 +52,11 @@ struct AIAgentTests {
         _ body: (Scene) async throws -> Void
     ) async throws {
         let cast = try await Cast(.init())
-        var queue = try #require(try await cast.admin.queues().first { $0.name == Cast.queue })
+        var queue = try #require(
+            try await cast.admin.directory.queues().first { $0.name == Cast.queue }
+        )
         adjust(&queue)
-        try await cast.admin.put(queue)
+        try await cast.admin.directory.put(queue)
         let tokenFile = try directory.write(cast.robot.token, to: "robot.token")
         let usual = [
             "--server", "127.0.0.1:\(cast.node.options.port)", "--plaintext", "--token-file",
@@ -62,7 +64,7 @@ struct AIAgentTests {
         ]
         let agent = try ChildProcess.start(Command.options("caseagent", usual + arguments))
         let scene = Scene(cast: cast, agent: agent)
-        try await eventually { try await cast.robot.me().presence == .available }
+        try await eventually { try await cast.robot.directory.me().presence == .available }
         try await body(scene)
         agent.signal(SIGKILL)
         _ = await agent.end()
@@ -78,15 +80,15 @@ struct AIAgentTests {
             let drafted = try await scene.wait(for: known) { $0.draft != nil }
             #expect(drafted.draft?.text == "Switch the router off for ten seconds.")
             #expect(drafted.draft?.by == "robot" && drafted.status == .new && drafted.owner == "")
-            #expect(drafted.firstResponseAt == 0 && drafted.lastMessage?.customers == true)
-            #expect(try await kim.get(known).draft == nil)
-            for try await entry in kim.entries(of: known) { #expect(entry.kind == .created) }
+            #expect(drafted.firstResponseAtMs == 0 && drafted.lastMessage?.customers == true)
+            #expect(try await kim.cases.get(known).draft == nil)
+            for try await entry in kim.cases.entries(of: known) { #expect(entry.kind == .created) }
             // A command that expects the case version from before the AI agent's draft still
             // succeeds. Sending a reply removes the draft.
-            try await anna.execute(.assignToMe, on: known, expecting: 1)
-            try await anna.execute(.comment("Is the router's light on?"), on: known)
-            #expect(try await anna.get(known).draft == nil)
-            try await kim.execute(
+            try await anna.cases.execute(.assignToMe, on: known, expecting: 1)
+            try await anna.cases.execute(.comment("Is the router's light on?"), on: known)
+            #expect(try await anna.cases.get(known).draft == nil)
+            try await kim.cases.execute(
                 .comment("No light, and the router is off the internet"),
                 on: known
             )
@@ -99,7 +101,7 @@ struct AIAgentTests {
             #expect(handed.escalation?.reason == "No text answers this." && handed.draft == nil)
             scene.agent.signal(SIGTERM)
             #expect(await scene.agent.end() == 0)
-            #expect(try await scene.cast.robot.me().presence == .offline)
+            #expect(try await scene.cast.robot.directory.me().presence == .offline)
         }
     }
 
@@ -115,11 +117,11 @@ struct AIAgentTests {
                 #expect(answered.owner == "robot" && answered.draft == nil)
             }
             var said: [String] = []
-            for try await entry in kim.entries(of: known) where entry.kind == .comment {
+            for try await entry in kim.cases.entries(of: known) where entry.kind == .comment {
                 said.append(entry.text)
             }
             #expect(said == ["Switch the router off for ten seconds."])
-            try await kim.execute(.comment("It does not help."), on: known)
+            try await kim.cases.execute(.comment("It does not help."), on: known)
             let handed = try await scene.wait(for: known) { $0.status == .escalated }
             #expect(handed.escalation?.reason == "The customer wrote again.")
             // The AI agent gives up its cases when it is stopped.
@@ -142,7 +144,7 @@ struct AIAgentTests {
             try await scene.wait(for: known) { $0.status == .pending }
             scene.agent.signal(SIGKILL)
             _ = await scene.agent.end()
-            try await scene.cast.kim.execute(.comment("It does not help."), on: known)
+            try await scene.cast.kim.cases.execute(.comment("It does not help."), on: known)
             try await scene.wait(for: known) { $0.status == .new && $0.owner.isEmpty }
         }
     }

@@ -48,7 +48,7 @@ struct PythonClientTests {
         let report = try await run(node, token: token)
         try check(report)
         // The Swift client sees the Python client's changes.
-        let found = try await node.client(token: token).get(report.caseID)
+        let found = try await node.client(token: token).cases.get(CaseID(parsing: report.caseID))
         #expect(found.requester.name == "Ödla" && found.version == report.version)
         #expect(await node.stop() == 0)
     }

@@ -70,9 +70,9 @@ import Testing
             #expect(missing.status != 0 && missing.errors.contains("nobody"), "\(missing)")
         }
         let admin = try node.admin()
-        let sam = try await admin.principals().first { $0.name == "sam" }
+        let sam = try await admin.directory.principals().first { $0.name == "sam" }
         #expect(sam?.role == .supervisor && sam?.teams == ["night"])
-        let billing = try await admin.queues().first { $0.name == "billing" }
+        let billing = try await admin.directory.queues().first { $0.name == "billing" }
         #expect(billing?.addresses == ["mailto:billing@example.com"] && billing?.team == "night")
         await admin.shutdown()
         #expect(await node.stop() == 0)

@@ -33,7 +33,7 @@ struct Cast: Sendable {
         lou = try await node.enrol("lou", .requester)
         intake = try await node.enrol("mailgate", .intake)
         try await admin.assignByHand()
-        for agent in [anna, bert] { try await agent.setPresence(.available) }
+        for agent in [anna, bert] { try await agent.directory.setPresence(.available) }
     }
 
     /// Kills the node with SIGKILL, then restarts it with the same directory and port.

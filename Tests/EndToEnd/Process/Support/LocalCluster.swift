@@ -53,7 +53,7 @@ final class LocalCluster: Sendable {
     /// Adds a node to the cluster's membership, so that it can be started.
     func admit(_ id: UInt64, replacing lost: UInt64 = 0) async throws {
         let address = "127.0.0.1:\(freePort())"
-        let added = try await admin().addNode(id, peerAddress: address, replacing: lost)
+        let added = try await admin().cluster.addNode(id, peerAddress: address, replacing: lost)
         let join = added.nodes.filter { $0.nodeID != lost }
             .map { "\($0.nodeID)=\($0.peerAddress)" }.joined(separator: ",")
         try plan(id, ["--node-id", "\(id)", "--cluster-id", added.clusterID, "--join", join])
@@ -150,7 +150,11 @@ final class LocalCluster: Sendable {
         let endpoints = try (ids.isEmpty ? self.ids : ids).map {
             CaseEndpoint(host: "127.0.0.1", port: try options($0).port)
         }
-        var configuration = CaseClientConfiguration(endpoints: endpoints, token: token)
+        var configuration = CaseClientConfiguration(
+            endpoints: endpoints,
+            security: .plaintext,
+            token: token
+        )
         configuration.deadline = .seconds(20)
         adjust(&configuration)
         let client = try CaseClient(configuration)
@@ -174,7 +178,7 @@ final class LocalCluster: Sendable {
     /// Returns the cluster status from the given node, or from any node if `id` is nil.
     func status(at id: UInt64? = nil) async throws -> StatusResponse {
         let admin = try admin(id.map { [$0] } ?? [])
-        let status = try await admin.clusterStatus()
+        let status = try await admin.cluster.status()
         await admin.shutdown()
         return status
     }
@@ -188,7 +192,7 @@ final class LocalCluster: Sendable {
     func waitUntilDone(_ id: UInt64) async throws -> NodeProgressResponse {
         let admin = try admin()
         while true {
-            let progress = try await admin.nodeProgress(id)
+            let progress = try await admin.cluster.nodeProgress(id)
             if progress.done { return progress }
         }
     }
@@ -201,7 +205,7 @@ final class LocalCluster: Sendable {
         repeat {
             shards = [:]
             for admin in admins {
-                for row in try await admin.checksums() {
+                for row in try await admin.cluster.checksums() {
                     shards[row.shard, default: []].append(row)
                 }
             }

@@ -38,7 +38,7 @@ struct ClockStepTests {
         until isReached: (StatusResponse) -> Bool
     ) async throws -> StatusResponse {
         while true {
-            let status = try await admin.clusterStatus()
+            let status = try await admin.cluster.status()
             if isReached(status) { return status }
         }
     }
@@ -58,7 +58,7 @@ struct ClockStepTests {
         let script = Command.python("clock.py", "http://127.0.0.1:\(desk)", admin.token, "wrong")
         let answered = try await ChildProcess.outcome(script)
         #expect(answered.output == "answered\n", "\(answered.errors)")
-        #expect(try await admin.clusterStatus().clockStep?.refused == true)
+        #expect(try await admin.cluster.status().clockStep?.refused == true)
         await admin.shutdown()
         #expect(await node.stop() == 0)
     }
@@ -67,7 +67,7 @@ struct ClockStepTests {
         var node = try await start()
         var admin = try node.admin()
         _ = try await admin.add("eva", .agent)
-        let token = try await admin.issueToken(for: "eva", lifetime: "2d").secret
+        let token = try await admin.directory.issueToken(for: "eva", lifetime: "2d").secret
         var agent = try node.client(token: token)
         let solved = try await ResolvedCases.make(1, agent)
         #expect(try await casectl("clock", "accept", fails: true).isEmpty)
@@ -75,7 +75,7 @@ struct ClockStepTests {
         try clock.jump(to: clock.now + Self.step)
         let asked = try await status(admin) { $0.clockStep != nil }
         let step = try #require(asked.clockStep)
-        #expect(step.time < solved.firstDue.rawValue)
+        #expect(step.timeMs < solved.firstDue.rawValue)
         #expect(abs(step.aheadMs - Self.step.milliseconds) < 60_000)
         #expect(try await casectl("cluster", "status").contains("casectl clock accept"))
         // The node ignored the clock jump: the agent's two-day token still works, and the resolved
@@ -90,10 +90,10 @@ struct ClockStepTests {
         node = try await start()
         admin = try node.admin()
         agent = try node.client(token: token)
-        #expect(try await admin.clusterStatus().clockStep != nil)
+        #expect(try await admin.cluster.status().clockStep != nil)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
         #expect(try await casectl("clock", "refuse").contains("set the machine's clock right"))
-        #expect(try await admin.clusterStatus().clockStep?.refused == true)
+        #expect(try await admin.cluster.status().clockStep?.refused == true)
 
         // Correct the clock, then jump ten days ahead and restart the node. The jump must still
         // need an admin's confirmation. The node must not mistake it for ten days of downtime.
@@ -107,7 +107,7 @@ struct ClockStepTests {
         #expect(await node.stop() == 0)
         node = try await start()
         admin = try node.admin()
-        #expect(try await admin.clusterStatus().clockStep != nil)
+        #expect(try await admin.cluster.status().clockStep != nil)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
 
         #expect(try await casectl("clock", "accept").contains("time goes on from"))

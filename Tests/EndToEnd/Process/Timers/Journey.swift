@@ -22,7 +22,7 @@ final class Journey {
         self.clock = clock
         each = try nodes.ids.map { try nodes.admin([$0]) }
         admin = try nodes.admin()
-        _ = try await admin.setSetting("zone", to: CalendarTests.zone)
+        _ = try await admin.cluster.setSetting("zone", to: CalendarTests.zone)
         agent = try await nodes.enrol("anna", .agent)
         reader = try await nodes.enrol("sven", .supervisor)
     }
@@ -49,23 +49,23 @@ final class Journey {
         try await travel(to: begin)
         // Check that the job does not start early. On a busy machine, `begin` may already have
         // passed, which skips this check.
-        var last = try await admin.nights(count: 1).first
+        var last = try await admin.cluster.nights(count: 1).first
         while clock.now < begin {
-            #expect(last?.boundary ?? 0 < begin.rawValue, "a night began early")
+            #expect(last?.boundaryMs ?? 0 < begin.rawValue, "a night began early")
             for found in try await batches.first?.now(reader) ?? [] where clock.now < begin {
                 #expect(found.status == .closed, "\(found.id) was archived before its night")
             }
-            last = try await admin.nights(count: 1).first
+            last = try await admin.cluster.nights(count: 1).first
         }
-        while last?.boundary ?? 0 < begin.rawValue || last?.finished != true {
-            last = try await admin.nights(count: 1).first
+        while last?.boundaryMs ?? 0 < begin.rawValue || last?.finished != true {
+            last = try await admin.cluster.nights(count: 1).first
         }
-        #expect(last?.boundary == begin.rawValue, "a night began at another time")
+        #expect(last?.boundaryMs == begin.rawValue, "a night began at another time")
         nightsSeen += 1
         for batch in batches {
             for found in try await batch.now(reader) {
                 #expect(found.status == .archived, "\(found.id) waits for another night")
-                let late = TimeSpan(milliseconds: found.archivedAt - begin.rawValue)
+                let late = TimeSpan(milliseconds: found.archivedAtMs - begin.rawValue)
                 #expect(late.milliseconds >= 0 && late < CalendarTests.late, "\(found.id): \(late)")
                 latestArchive = max(latestArchive, late)
             }
@@ -79,7 +79,7 @@ final class Journey {
         // due time.
         for found in try await batch.now(reader) where found.status != .resolved {
             let before = try #require(batch.records[found.id])
-            #expect(found.closedAt >= before.dueAt, "\(found.id) was closed early")
+            #expect(found.closedAtMs >= before.dueAtMs, "\(found.id) was closed early")
         }
         var found: [Case] = []
         repeat {
@@ -88,7 +88,7 @@ final class Journey {
         for found in found {
             let before = try #require(batch.records[found.id])
             #expect(found.status == .closed)
-            let late = TimeSpan(milliseconds: found.closedAt - before.dueAt)
+            let late = TimeSpan(milliseconds: found.closedAtMs - before.dueAtMs)
             #expect(late.milliseconds >= 0 && late < CalendarTests.late, "\(found.id): \(late)")
             latestClose = max(latestClose, late)
         }
@@ -110,6 +110,6 @@ final class Journey {
     }
 
     private func time(at node: CaseClient) async throws -> Timestamp {
-        Timestamp(rawValue: try await node.clusterStatus().groups.map(\.time).max() ?? 0)
+        Timestamp(rawValue: try await node.cluster.status().groups.map(\.timeMs).max() ?? 0)
     }
 }

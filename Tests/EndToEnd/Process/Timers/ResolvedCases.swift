@@ -10,18 +10,18 @@ struct ResolvedCases: Sendable {
     static let window = TimeSpan.days(7)
     private static let workers = 64
 
-    private(set) var records: [String: Case] = [:]
+    private(set) var records: [CaseID: Case] = [:]
 
     /// The latest due time of these cases.
-    var lastDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAt).max() ?? 0) }
-    var firstDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAt).min() ?? 0) }
+    var lastDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAtMs).max() ?? 0) }
+    var firstDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAtMs).min() ?? 0) }
 
     /// Creates cases and resolves them.
     static func make(_ count: Int, _ agent: CaseClient) async throws -> ResolvedCases {
         let made = try await inParallel(count, inFlight: workers) { _ in
-            let id = try await agent.create(.entered("it squeaks", asOwner: true)).caseID
-            try await agent.execute(.proposeSolution(note: "oil", message: "Oil it"), on: id)
-            return (id, try await agent.get(id))
+            let id = try await agent.cases.create(.entered("it squeaks", asOwner: true)).caseID
+            try await agent.cases.execute(.proposeSolution(note: "oil", message: "Oil it"), on: id)
+            return (id, try await agent.cases.get(id))
         }
         return ResolvedCases(records: Dictionary(uniqueKeysWithValues: made))
     }
@@ -29,7 +29,7 @@ struct ResolvedCases: Sendable {
     /// Fetches the current state of the cases.
     func now(_ client: CaseClient) async throws -> [Case] {
         var found: [Case] = []
-        for id in records.keys.sorted() { found.append(try await client.get(id)) }
+        for id in records.keys.sorted() { found.append(try await client.cases.get(id)) }
         return found
     }
 }

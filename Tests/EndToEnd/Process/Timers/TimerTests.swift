@@ -41,11 +41,11 @@ struct TimerTests {
         try await nodes.startAll()
         let atKill = try await killCoordinatorAmid(nodes)
         let rest = try await writeAlong(sven) { client in
-            while try await client.clusterStatus().count(.closed) < Self.dueCases {}
+            while try await client.cluster.status().count(.closed) < Self.dueCases {}
         }
         let end = ContinuousClock.now + rest.time
         let calm = try await writeAlong(sven) { client in
-            while .now < end { _ = try await client.clusterStatus().count(.closed) }
+            while .now < end { _ = try await client.cluster.status().count(.closed) }
         }
         try await judge(resolved, sven)
         print(
@@ -68,7 +68,7 @@ struct TimerTests {
         _ client: CaseClient,
         until isDone: (CaseClient) async throws -> Void
     ) async throws -> (writes: Int, time: Duration) {
-        let id = try await client.create(.entered("it squeaks again")).caseID
+        let id = try await client.cases.create(.entered("it squeaks again")).caseID
         let begin = ContinuousClock.now
         let isOver = Locked(false)
         async let writes = Self.comments(on: id, client) { isOver.withLock { $0 } }
@@ -79,13 +79,13 @@ struct TimerTests {
     }
 
     private static func comments(
-        on id: String,
+        on id: CaseID,
         _ client: CaseClient,
         until isOver: @Sendable () -> Bool
     ) async throws -> Int {
         var count = 0
         while !isOver() {
-            try await client.execute(.comment("still"), on: id)
+            try await client.cases.execute(.comment("still"), on: id)
             count += 1
         }
         return count
@@ -95,13 +95,13 @@ struct TimerTests {
         var query = ListRequest()
         query.statuses = [.closed]
         query.pageSize = 500
-        var seen: Set<String> = []
-        for try await found in client.cases(query) {
+        var seen: Set<CaseID> = []
+        for try await found in client.cases.all(query) {
             #expect(seen.insert(found.id).inserted, "\(found.id) was listed twice")
             let before = try #require(resolved.records[found.id])
-            #expect(before.dueAt == before.resolvedAt + ResolvedCases.window.milliseconds)
+            #expect(before.dueAtMs == before.resolvedAtMs + ResolvedCases.window.milliseconds)
             #expect(found.version == before.version + 1, "\(found.id) was closed once")
-            #expect(found.closedAt >= before.dueAt, "\(found.id) was closed early")
+            #expect(found.closedAtMs >= before.dueAtMs, "\(found.id) was closed early")
         }
         #expect(seen.count == Self.dueCases)
     }
@@ -113,7 +113,7 @@ struct TimerTests {
         var status = StatusResponse()
         let client = try nodes.admin()
         while status.count(.closed) < Self.dueCases / 10 {
-            status = try await client.clusterStatus()
+            status = try await client.cluster.status()
         }
         try await nodes.kill(status.coordinator)
         let after = try await nodes.status(at: status.coordinator % 3 + 1).count(.closed)

@@ -67,7 +67,7 @@ import Testing
 
     static func line(_ sequence: Int, _ outcome: Journal.Outcome, worker: Int = 1) -> Journal.Line {
         Journal.Line(
-            caseID: "C",
+            caseID: .zero,
             marker: Marker(run: run, worker: worker, sequence: sequence),
             outcome: outcome
         )
@@ -83,7 +83,7 @@ import Testing
 
     static func audit(_ stored: [Audit.Stored], _ lines: [Journal.Line]) -> Audit {
         var audit = Audit()
-        audit.check("C", stored: stored, lines: lines, run: run, payloadBytes: 100)
+        audit.check(.zero, stored: stored, lines: lines, run: run, payloadBytes: 100)
         return audit
     }
 

@@ -145,7 +145,7 @@ import Testing
             (["park", "--reason", "r"], .park(reason: "r")),
             (
                 ["park", "--reason", "r", "--until", "2025-01-31T12:00:00Z"],
-                .park(reason: "r", until: 1_738_324_800_000)
+                .park(reason: "r", until: .init(milliseconds: 1_738_324_800_000))
             ),
             (["draft", "--text", "d"], .draft("d")),
             (["request-info", "--text", "q"], .requestInfo("q")),
@@ -189,7 +189,7 @@ import Testing
                 )
             ),
             (["tag", "--tag", "t"], .addTag("t")), (["untag", "--tag", "t"], .removeTag("t")),
-            (["link", "--to", Self.id], .link(.relatedTo, to: Self.id)),
+            (["link", "--to", Self.id], .link(.relatedTo, to: CaseID(Self.id)!)),
             (["survey", "--rating", "5", "--text", "t"], .submitSurvey(rating: 5, text: "t")),
         ]
         for (arguments, action) in expected {

@@ -110,7 +110,7 @@ import Testing
             ] {
                 try Data(text.utf8).write(to: URL(fileURLWithPath: "\(directory)/\(name)"))
             }
-            try Data(repeating: 120, count: RawContact.bytesMax + 1)
+            try Data(repeating: 120, count: SubmitRequest.Contact.bytesMax + 1)
                 .write(to: URL(fileURLWithPath: "\(directory)/d.eml"))
             var source = try ContactSource([directory], isMbox: false)
             var texts: [String] = []
@@ -155,7 +155,7 @@ import Testing
         // does not bounce the customer's mail.
         for kind in ["overloaded", "disk-full", "too-many-calls"] {
             var failure = error(.resourceExhausted)
-            failure.kind = kind
+            failure.kindName = kind
             #expect(failure.isSilence, "\(kind)")
         }
         for code in [CaseClientError.Code.invalidArgument, .internal, .resourceExhausted] {

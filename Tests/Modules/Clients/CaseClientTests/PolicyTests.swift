@@ -44,7 +44,7 @@ import Testing
     }
 
     @Test func laterRefusalResolvesAnUnknownOutcome() {
-        var trial = Trial(retry: CaseRetryPolicy(), ends: .distantFuture)
+        var trial = RetryState(retry: CaseRetryPolicy(), ends: .distantFuture)
         trial.attempts = 2
         let silence = trial.note(CaseClientError(code: .unavailable, kind: "", message: ""))
         #expect(silence.outcomeUnknown)
@@ -56,7 +56,7 @@ import Testing
     }
 
     @Test func leaderHintIsIgnoredAfterAnUnknownOutcome() {
-        let trial = Trial(retry: CaseRetryPolicy(), ends: .distantFuture)
+        let trial = RetryState(retry: CaseRetryPolicy(), ends: .distantFuture)
         var failure = CaseClientError(code: .unavailable, kind: "not-leader", message: "")
         failure.leader = "127.0.0.1:7401"
         #expect(trial.hop(after: failure) == "127.0.0.1:7401")
@@ -65,14 +65,14 @@ import Testing
     }
 
     @Test func eachAttemptMayTakeTwiceAsLong() {
-        var trial = Trial(retry: CaseRetryPolicy(), ends: .now())
-        var patience: [TimeAmount] = []
+        var trial = RetryState(retry: CaseRetryPolicy(), ends: .now())
+        var timeouts: [TimeAmount] = []
         for attempt in [1, 2, 3, 100] {
             trial.attempts = attempt
-            patience.append(trial.patience(.milliseconds(500)))
+            timeouts.append(trial.timeout(.milliseconds(500)))
         }
-        #expect(patience.prefix(3) == [.milliseconds(500), .seconds(1), .seconds(2)])
-        #expect(patience[3] > .hours(1))
+        #expect(timeouts.prefix(3) == [.milliseconds(500), .seconds(1), .seconds(2)])
+        #expect(timeouts[3] > .hours(1))
     }
 
     @Test(arguments: [
@@ -100,9 +100,12 @@ import Testing
         for host in ["10.0.0.1", "127.0.0.1.example.com", "1127.0.0.1", "127.0.0", "example.com"] {
             #expect(!CaseEndpoint(host: host).isLoopback, "\(host)")
         }
-        let remote = CaseClientConfiguration(endpoints: [CaseEndpoint(host: "10.0.0.1")])
+        let remote = CaseClientConfiguration(
+            endpoints: [CaseEndpoint(host: "10.0.0.1")],
+            security: .plaintext
+        )
         let error = #expect(throws: CaseClientError.self) { try CaseClient(remote) }
-        #expect(error?.kind == "misconfigured")
+        #expect(error?.kind == .misconfigured)
         #expect(error?.field == "security")
     }
 
@@ -157,7 +160,7 @@ import Testing
         #expect(CaseStatus.resolved.swedish == "Löst")
         #expect(CaseStatus(label: "parked") == .parked)
         #expect(CaseStatus(label: "") == nil)
-        #expect(Case().status.label == "")
+        #expect(Case().statusIfKnown.label == "")
         #expect(Role(label: "ai-agent") == .aiAgent)
         #expect(LinkKind.followUpOf.label == "follow-up-of")
         #expect(SubmitOutcome.followUp.label == "follow-up")

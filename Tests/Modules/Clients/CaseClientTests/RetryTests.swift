@@ -7,7 +7,7 @@ import Testing
 
 /// Tests retries over a real connection: which calls are retried, and with which idempotency key.
 @Suite struct RetryTests {
-    static let caseID = CaseID(tick: 7, shard: ShardID(3), sequence: 1).description
+    static let caseID = CaseID(tick: 7, shard: ShardID(3), sequence: 1)
 
     static func receipt() -> Receipt {
         .with {
@@ -25,7 +25,7 @@ import Testing
             try .reply(Self.receipt()),
         ]
         try await withScript(script) { client, server in
-            let receipt = try await client.execute(.comment("hello"), on: Self.caseID)
+            let receipt = try await client.cases.execute(.comment("hello"), on: Self.caseID)
             #expect(receipt.version == 2)
             let keys = try server.requests(ExecuteRequest.self).map(\.idempotencyKey)
             #expect(keys.count == 3)
@@ -37,8 +37,8 @@ import Testing
 
     @Test func twoCommandsCarryTwoKeys() async throws {
         try await withScript([try .reply(Self.receipt())]) { client, server in
-            try await client.execute(.accept, on: Self.caseID)
-            try await client.execute(.accept, on: Self.caseID)
+            try await client.cases.execute(.accept, on: Self.caseID)
+            try await client.cases.execute(.accept, on: Self.caseID)
             let keys = try server.requests(ExecuteRequest.self).map(\.idempotencyKey)
             #expect(Set(keys).count == 2)
         }
@@ -47,7 +47,7 @@ import Testing
     @Test func theCallersKeyIsUsed() async throws {
         try await withScript([try .reply(Self.receipt())]) { client, server in
             let options = CaseCallOptions(idempotencyKey: "mine", token: "theirs")
-            try await client.create(.with { $0.message = "m" }, options: options)
+            try await client.cases.create(.with { $0.message = "m" }, options: options)
             let request = try CreateRequest(decoding: server.received[0].message, from: .response)
             #expect(request.idempotencyKey == "mine")
             #expect(server.received[0].authorization == "Bearer theirs")
@@ -67,9 +67,9 @@ import Testing
             $0.currentVersion = 9
         }
         try await withScript([try .failure(code, detail)]) { client, server in
-            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+            let error = await failure { try await client.cases.execute(.resume, on: Self.caseID) }
             #expect(error?.code.rawValue == code.rawValue)
-            #expect(error?.kind == "some-kind")
+            #expect(error?.kindName == "some-kind")
             #expect(error?.currentVersion == 9)
             #expect(error?.refused == true)
             #expect(error?.outcomeUnknown == false)
@@ -84,7 +84,7 @@ import Testing
         let detail = ErrorDetail.with { $0.refused = true }
         try await withScript([try .failure(.unavailable, detail)]) { client, server in
             await #expect(throws: CaseClientError.self) {
-                try await client.get(Self.caseID)
+                try await client.cases.get(Self.caseID)
             }
             #expect(server.received.count == 1)
         }
@@ -92,7 +92,7 @@ import Testing
 
     @Test func attemptsAreBounded() async throws {
         try await withScript([try .failure(.unavailable)], attemptsMax: 3) { client, server in
-            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+            let error = await failure { try await client.cases.execute(.resume, on: Self.caseID) }
             #expect(error?.attempts == 3)
             #expect(error?.outcomeUnknown == true, "silence may hide a commit")
             #expect(server.received.count == 3)
@@ -103,7 +103,7 @@ import Testing
     @Test func refusedConnectionHasAKnownOutcome() async throws {
         let nobody = CaseEndpoint(host: "127.0.0.1", port: freePort())
         try await withClient(testConfiguration([nobody], attemptsMax: 2)) { client in
-            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+            let error = await failure { try await client.cases.execute(.resume, on: Self.caseID) }
             #expect(error?.code == .unavailable && error?.outcomeUnknown == false)
             #expect(error?.message.contains("refused") == true, "\(error?.message ?? "")")
         }
@@ -113,7 +113,7 @@ import Testing
     @Test func serverReportedFailureHasAKnownOutcome() async throws {
         let detail = ErrorDetail.with { $0.kind = "starting" }
         try await withScript([try .failure(.unavailable, detail)], attemptsMax: 2) { client, _ in
-            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+            let error = await failure { try await client.cases.execute(.resume, on: Self.caseID) }
             #expect(error?.outcomeUnknown == false)
         }
     }
@@ -125,9 +125,9 @@ import Testing
                 var configuration = testConfiguration([silent.endpoint, good.endpoint])
                 configuration.attemptDeadline = .seconds(2)
                 try await withClient(configuration) { client in
-                    let receipt = try await client.execute(.resume, on: Self.caseID)
+                    let receipt = try await client.cases.execute(.resume, on: Self.caseID)
                     #expect(receipt.version == 2)
-                    try await client.execute(.resume, on: Self.caseID)
+                    try await client.cases.execute(.resume, on: Self.caseID)
                 }
                 #expect(silent.received.count == 1, "the good node is asked first from then on")
                 #expect(good.received.count == 2)
@@ -142,7 +142,9 @@ import Testing
             configuration.attemptDeadline = .milliseconds(100)
             try await withClient(configuration) { client in
                 let begun = ContinuousClock.now
-                let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+                let error = await failure {
+                    try await client.cases.execute(.resume, on: Self.caseID)
+                }
                 #expect(error?.code == .deadlineExceeded)
                 #expect(error?.outcomeUnknown == true)
                 #expect(ContinuousClock.now - begun < .seconds(5))
@@ -159,7 +161,7 @@ import Testing
                 $0.leader = leader.endpoint.description
             }
             try await withScript([try .failure(.unavailable, detail)]) { client, follower in
-                let receipt = try await client.execute(.resume, on: Self.caseID)
+                let receipt = try await client.cases.execute(.resume, on: Self.caseID)
                 #expect(receipt.version == 2)
                 #expect(follower.received.count == 1)
                 #expect(leader.received.count == 1)
@@ -186,7 +188,7 @@ import Testing
                 var configuration = testConfiguration([follower.endpoint])
                 configuration.followsLeaders = false
                 try await withClient(configuration) { client in
-                    try await client.execute(.resume, on: Self.caseID)
+                    try await client.cases.execute(.resume, on: Self.caseID)
                 }
                 #expect(follower.received.count == 2)
                 #expect(leader.received.isEmpty)
@@ -204,7 +206,7 @@ import Testing
             try ScriptedServer.Answer.failure(.unavailable, detail), try .reply(Self.receipt()),
         ]
         try await withScript(script) { client, server in
-            try await client.execute(.resume, on: Self.caseID)
+            try await client.cases.execute(.resume, on: Self.caseID)
             #expect(server.received.count == 2)
         }
     }
@@ -222,10 +224,10 @@ import Testing
         ]
         try await withScript(script) { client, server in
             if retryAfterMs > 0 {
-                try await client.execute(.resume, on: Self.caseID)
+                try await client.cases.execute(.resume, on: Self.caseID)
             } else {
                 await #expect(throws: CaseClientError.self) {
-                    try await client.execute(.resume, on: Self.caseID)
+                    try await client.cases.execute(.resume, on: Self.caseID)
                 }
             }
             #expect(server.received.count == (retryAfterMs > 0 ? 2 : 1))
@@ -235,7 +237,7 @@ import Testing
     @Test func unreachableServerIsUnavailable() async throws {
         let gone = try await ScriptedServer.with([]) { $0.endpoint }
         try await withClient(testConfiguration([gone], attemptsMax: 2)) { client in
-            let error = await failure { try await client.get(Self.caseID) }
+            let error = await failure { try await client.cases.get(Self.caseID) }
             #expect(error?.code == .unavailable)
             #expect(error?.outcomeUnknown == false, "a read has no outcome")
         }
@@ -243,7 +245,7 @@ import Testing
 
     @Test func aCancelledTaskEndsTheCall() async throws {
         try await withScript([.silence]) { client, _ in
-            let task = Task { try await client.execute(.resume, on: Self.caseID) }
+            let task = Task { try await client.cases.execute(.resume, on: Self.caseID) }
             task.cancel()
             let error = await failure { try await task.value }
             #expect(error?.code == .cancelled)
@@ -253,15 +255,20 @@ import Testing
     /// The client rejects a mistyped case ID without sending a request.
     @Test func mistypedIDIsRejectedWithoutARequest() async throws {
         try await withScript([try .reply(Self.receipt())]) { client, server in
-            let error = await failure { try await client.get("0000000000001") }
+            let error = await failure {
+                try await client.cases.get(CaseID(checking: "0000000000001"))
+            }
             #expect(error?.field == "case_id")
             #expect(error?.attempts == 0)
-            try await client.execute(.resume, on: Self.caseID.lowercased())
+            try await client.cases.execute(
+                .resume,
+                on: CaseID(checking: Self.caseID.description.lowercased())
+            )
             let request = try ExecuteRequest(
                 decoding: server.received[0].message,
                 from: .response
             )
-            #expect(request.caseID == Self.caseID)
+            #expect(request.caseIDText == Self.caseID.description)
         }
     }
 }

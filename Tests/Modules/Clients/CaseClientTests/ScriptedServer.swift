@@ -155,6 +155,7 @@ func testConfiguration(_ endpoints: [CaseEndpoint], attemptsMax: Int = 4) -> Cas
 {
     CaseClientConfiguration(
         endpoints: endpoints,
+        security: .plaintext,
         token: "test-token",
         deadline: .seconds(20),
         // Tests count requests, so an attempt must not time out and be retried on a slow machine.

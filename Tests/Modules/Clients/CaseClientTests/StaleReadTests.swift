@@ -16,11 +16,14 @@ import Testing
             try .reply(ListResponse(), age: "250"), try .reply(HistoryResponse(), age: "250"),
         ]
         try await withScript(script) { client, server in
-            let found = try await client.getStale(RetryTests.caseID, ageMax: .milliseconds(250))
+            let found = try await client.cases.getStale(
+                RetryTests.caseID,
+                ageMax: .milliseconds(250)
+            )
             #expect(found.age == .milliseconds(250) && found.value.version == 4)
-            let list = try await client.listStale()
+            let list = try await client.cases.listStale()
             #expect(list.age == .milliseconds(250))
-            let history = try await client.historyStale(RetryTests.caseID)
+            let history = try await client.cases.historyStale(RetryTests.caseID)
             #expect(history.age == .milliseconds(250))
             #expect(server.received.map(\.stale) == ["1", "1", "1"])
         }
@@ -35,7 +38,10 @@ import Testing
         newer.version = 5
         let script = [try ScriptedServer.Answer.reply(Self.record, age: age), try .reply(newer)]
         try await withScript(script) { client, server in
-            let found = try await client.getStale(RetryTests.caseID, ageMax: .milliseconds(250))
+            let found = try await client.cases.getStale(
+                RetryTests.caseID,
+                ageMax: .milliseconds(250)
+            )
             #expect(found.age == .zero && found.value.version == 5)
             #expect(server.received.map(\.stale) == ["1", nil])
         }
@@ -43,9 +49,9 @@ import Testing
 
     @Test func responseWithoutAnAgeCountsAsFresh() async throws {
         try await withScript([try .reply(Self.record)]) { client, server in
-            let found = try await client.getStale(RetryTests.caseID, ageMax: .zero)
+            let found = try await client.cases.getStale(RetryTests.caseID, ageMax: .zero)
             #expect(found.age == .zero)
-            _ = try await client.get(RetryTests.caseID)
+            _ = try await client.cases.get(RetryTests.caseID)
             #expect(server.received.map(\.stale) == ["1", nil])
         }
     }
@@ -55,7 +61,7 @@ import Testing
             try ScriptedServer.Answer.failure(.unavailable), try .reply(Self.record, age: "9"),
         ]
         try await withScript(script) { client, server in
-            let found = try await client.getStale(RetryTests.caseID)
+            let found = try await client.cases.getStale(RetryTests.caseID)
             #expect(found.age == .milliseconds(9))
             #expect(server.received.map(\.stale) == ["1", "1"])
         }

@@ -11,7 +11,7 @@ import Testing
             try await withTaskExecutorPreference(client.taskExecutor) {
                 for _ in 0..<3 {
                     #expect(loop.inEventLoop)
-                    try await client.execute(.accept, on: RetryTests.caseID)
+                    try await client.cases.execute(.accept, on: RetryTests.caseID)
                 }
                 #expect(loop.inEventLoop)
             }

@@ -33,7 +33,7 @@ import Testing
             .stream([try Self.event(5)], nil),
         ]
         try await withScript(script) { client, server in
-            let watch = try client.watch(.with { $0.fromStart = true })
+            let watch = try client.cases.watch(.with { $0.fromStart = true })
             #expect(try await Self.versions(watch, count: 4) == [1, 2, 3, 5])
             let requests = try server.requests(WatchRequest.self)
             #expect(requests.map(\.resumeToken) == ["", "token-2", "token-4"])
@@ -51,10 +51,10 @@ import Testing
             try .failure(code, .with { $0.kind = "final" }),
         ]
         try await withScript(script) { client, server in
-            let watch = try client.watch()
+            let watch = try client.cases.watch()
             let error = await failure { try await Self.versions(watch, count: 2) }
             #expect(error?.code.rawValue == code.rawValue)
-            #expect(error?.kind == "final")
+            #expect(error?.kindName == "final")
             #expect(server.received.count == 2)
         }
     }
@@ -65,7 +65,7 @@ import Testing
             .stream([try Self.event(1)], nil), .stream([try Self.event(2)], nil),
         ]
         try await withScript(script) { client, _ in
-            var watch = try client.watch(patience: .milliseconds(50))
+            var watch = try client.cases.watch(timeout: .milliseconds(50))
             watch.streamLife = .milliseconds(400)
             #expect(try await Self.versions(watch, count: 2) == [1, 2])
         }
@@ -74,7 +74,7 @@ import Testing
     @Test func failsAfterTheReconnectTimeout() async throws {
         let gone = try await ScriptedServer.with([]) { $0.endpoint }
         try await withClient(testConfiguration([gone])) { client in
-            let watch = try client.watch(patience: .milliseconds(100))
+            let watch = try client.cases.watch(timeout: .milliseconds(100))
             let error = await failure { try await Self.versions(watch, count: 1) }
             #expect(error?.code == .unavailable)
         }
@@ -85,7 +85,7 @@ import Testing
             try await ScriptedServer.with([try .failure(.unavailable)]) { bad in
                 let configuration = testConfiguration([bad.endpoint, good.endpoint])
                 try await withClient(configuration) { client in
-                    let versions = try await Self.versions(try client.watch(), count: 1)
+                    let versions = try await Self.versions(try client.cases.watch(), count: 1)
                     #expect(versions == [9])
                 }
             }
@@ -94,7 +94,7 @@ import Testing
 
     @Test func cancellationEndsTheWatch() async throws {
         try await withScript([.stream([], nil)]) { client, _ in
-            let watch = try client.watch()
+            let watch = try client.cases.watch()
             let task = Task { try await Self.versions(watch, count: 1) }
             task.cancel()
             #expect(try await task.value == [])
@@ -104,7 +104,7 @@ import Testing
     @Test func heartbeatsOnDemand() async throws {
         let script: [ScriptedServer.Answer] = [.stream([try Self.event(1, heartbeat: true)], nil)]
         try await withScript(script) { client, _ in
-            let watch = try client.watch(includesHeartbeats: true)
+            let watch = try client.cases.watch(includesHeartbeats: true)
             #expect(try await Self.versions(watch, count: 1) == [1])
         }
     }
@@ -112,7 +112,7 @@ import Testing
     @Test func startAndTokenExcludeEachOther() async throws {
         try await withClient(testConfiguration([CaseEndpoint(host: "127.0.0.1")])) { client in
             let error = #expect(throws: CaseClientError.self) {
-                _ = try client.watch(
+                _ = try client.cases.watch(
                     .with {
                         $0.fromStart = true
                         $0.resumeToken = "t"
@@ -135,7 +135,7 @@ import Testing
         }
         try await withScript(try pages.map { try .reply($0) }) { client, server in
             var versions: [UInt64] = []
-            for try await record in client.cases() { versions.append(record.version) }
+            for try await record in client.cases.all() { versions.append(record.version) }
             #expect(versions == [0, 1, 2, 3, 4, 5])
             let tokens = try server.requests(ListRequest.self).map(\.pageToken)
             #expect(tokens == ["", "page-1", "page-2"])
@@ -150,7 +150,7 @@ import Testing
         }
         try await withScript([try .reply(page)]) { client, _ in
             var count = 0
-            for try await _ in client.cases() { count += 1 }
+            for try await _ in client.cases.all() { count += 1 }
             #expect(count == 2)
         }
     }
@@ -166,7 +166,7 @@ import Testing
         }
         try await withScript(script) { client, server in
             var numbers: [UInt64] = []
-            for try await entry in client.entries(of: RetryTests.caseID) {
+            for try await entry in client.cases.entries(of: RetryTests.caseID) {
                 numbers.append(entry.number)
             }
             #expect(numbers == [1, 2])
@@ -185,7 +185,7 @@ import Testing
             )
         }
         try await withScript(script) { client, _ in
-            let names = try await client.teams().map(\.name)
+            let names = try await client.directory.teams().map(\.name)
             #expect(names == ["a", "b"])
         }
     }

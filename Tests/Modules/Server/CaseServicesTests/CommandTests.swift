@@ -28,7 +28,7 @@ import Testing
                 .escalate(reason: "r", target: .supervisor, summary: "s")
             ),
             (
-                .park(.with { ($0.reason, $0.until) = ("r", 5) }),
+                .park(.with { ($0.reason, $0.untilMs) = ("r", 5) }),
                 .park(reason: "r", until: Timestamp(rawValue: 5))
             ),
             (.park(.with { $0.reason = "r" }), .park(reason: "r", until: nil)),
@@ -69,7 +69,7 @@ import Testing
             (.addTag(.with { $0.text = "t" }), .addTag("t")),
             (.removeTag(.with { $0.text = "t" }), .removeTag("t")),
             (
-                .link(.with { ($0.kind, $0.caseID) = (.relatedTo, "\(Fixture.caseID)") }),
+                .link(.with { ($0.kind, $0.caseIDText) = (.relatedTo, "\(Fixture.caseID)") }),
                 .link(CaseLinkRecord(kind: .relatedTo, other: Fixture.caseID))
             ),
             (
@@ -122,7 +122,7 @@ import Testing
             (.escalate(.init()), "escalate.reason"),
             (.escalate(.with { $0.reason = "r" }), "escalate.target"),
             (.park(.init()), "park.reason"),
-            (.park(.with { ($0.reason, $0.until) = ("r", -1) }), "park.until"),
+            (.park(.with { ($0.reason, $0.untilMs) = ("r", -1) }), "park.until"),
             (.requestInfo(.init()), "request_info.text"),
             (.waitForExternal(.init()), "wait_for_external.party"),
             (.waitForExternal(.with { $0.party = "p" }), "wait_for_external.reason"),
@@ -156,7 +156,10 @@ import Testing
             (.addTag(.init()), "add_tag.text"),
             (.removeTag(.with { $0.text = name }), "remove_tag.text"),
             (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
-            (.link(.with { ($0.kind, $0.caseID) = (.relatedTo, "0000000000001") }), "link.case_id"),
+            (
+                .link(.with { ($0.kind, $0.caseIDText) = (.relatedTo, "0000000000001") }),
+                "link.case_id"
+            ),
             (.submitSurvey(Survey(rating: 0)), "submit_survey.rating"),
             (.submitSurvey(Survey(rating: 6)), "submit_survey.rating"),
             (.submitSurvey(Survey(rating: 1, text: long)), "submit_survey.text"),
@@ -212,7 +215,7 @@ import Testing
             request.links = [
                 .with {
                     $0.kind = .followUpOf
-                    $0.caseID = Fixture.caseID.description
+                    $0.caseIDText = Fixture.caseID.description
                 }
             ]
             request.asOwner = true
@@ -256,7 +259,7 @@ import Testing
     @Test func requesterCannotSetStaffOnlyFields() throws {
         let link = CaseLink.with {
             $0.kind = .relatedTo
-            $0.caseID = Fixture.caseID.description
+            $0.caseIDText = Fixture.caseID.description
         }
         let value = NamedValue("n", "")
         let given: [(String, (inout CreateRequest) -> Void)] = [

@@ -67,7 +67,7 @@ import Testing
     @Test func responseOfANewerNodeKeepsWhatIsKnown() throws {
         let hex = "1863 220174 8a0104 1a022001 ba0305 0a0161 1063 ba0305 0a0162 1002 980601"
         let found: Case = try decode(hex, from: .response)
-        #expect(found.status == nil && found.escalation == nil && found.title == "t")
+        #expect(found.statusIfKnown == nil && found.escalation == nil && found.title == "t")
         #expect(found.senders == [Sender(address: "b", kind: .customer)])
     }
 

@@ -41,9 +41,9 @@ import Testing
         let shown = Case(marked(status), forStaff: false)
         #expect(!(String(describing: shown)).contains(Self.mark))
         #expect(shown.tags.isEmpty && shown.fields.isEmpty)
-        #expect(shown.links.map(\.caseID) == [Fixture.caseID.description])
+        #expect(shown.links.map(\.caseIDText) == [Fixture.caseID.description])
         #expect(shown.escalation == nil && shown.externalWait == nil && shown.parkedReason.isEmpty)
-        #expect(shown.dueAt == (status == .resolved ? 77 : 0))
+        #expect(shown.dueAtMs == (status == .resolved ? 77 : 0))
         #expect(shown.owner == "anna" && shown.status == status)
     }
 
@@ -51,7 +51,7 @@ import Testing
         let mark = Self.mark
         let shown = Case(marked(), forStaff: true)
         #expect(shown.tags == [mark] && shown.fields.map(\.value) == [mark])
-        #expect(shown.links.count == 2 && shown.dueAt == 77)
+        #expect(shown.links.count == 2 && shown.dueAtMs == 77)
         #expect(
             shown.escalation?.by.rawValue == mark
                 && shown.escalation?.target == .queue(QueueID(mark))
@@ -77,7 +77,7 @@ import Testing
 
     @Test func anEntryCarriesItsContext() {
         let found = entry(.noteAdded(text: "n", interaction: nil))
-        #expect(found.number == 3 && found.version == 2 && found.at == 50)
+        #expect(found.number == 3 && found.version == 2 && found.atMs == 50)
         #expect(found.actor == "anna" && found.role == .agent)
         #expect(found.staffOnly && found.hasRaw)
     }
@@ -201,8 +201,8 @@ import Testing
             at: Timestamp(rawValue: 9)
         )
         let found = Receipt(receipt, key: "k")
-        #expect(found.caseID == Fixture.caseID.description && found.version == 4)
-        #expect(found.status == .open && found.owner == "anna" && found.at == 9)
+        #expect(found.caseIDText == Fixture.caseID.description && found.version == 4)
+        #expect(found.status == .open && found.owner == "anna" && found.atMs == 9)
         #expect(found.idempotencyKey == "k")
     }
 }

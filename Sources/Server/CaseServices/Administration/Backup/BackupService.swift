@@ -40,16 +40,16 @@ struct BackupService: Sendable {
         status.target = record.plan.target
         status.encrypted = !record.plan.key.isEmpty
         status.keep = record.plan.keep.milliseconds
-        status.requestedAt = record.plan.requestedAt.rawValue
+        status.requestedAtMs = record.plan.requestedAt.rawValue
         status.groups = UInt32(state.shardCount + 1)
         status.groupsCopied = UInt32(head?.groupsCopied(since: record.plan.requestedAt) ?? 0)
-        status.restorableFrom = head?.restorable?.lowerBound.rawValue ?? 0
-        status.restorableUntil = head?.restorable?.upperBound.rawValue ?? 0
+        status.restorableFromMs = head?.restorable?.lowerBound.rawValue ?? 0
+        status.restorableUntilMs = head?.restorable?.upperBound.rawValue ?? 0
         if let gap = head?.gap {
-            (status.gapFrom, status.gapUntil) = (gap.from.rawValue, gap.until.rawValue)
+            (status.gapFromMs, status.gapUntilMs) = (gap.from.rawValue, gap.until.rawValue)
         }
-        if record.plan.trustedFrom.rawValue > status.restorableFrom {
-            status.damagedBefore = record.plan.trustedFrom.rawValue
+        if record.plan.trustedFrom.rawValue > status.restorableFromMs {
+            status.damagedBeforeMs = record.plan.trustedFrom.rawValue
         }
         return status
     }
@@ -128,7 +128,7 @@ struct BackupService: Sendable {
             )
         }
         response.stage = state.restoreStage
-        response.restoredTo = restoration.cut.rawValue
+        response.restoredToMs = restoration.cut.rawValue
         response.mailboxes = state.mailboxes.filter(\.needsRereading).map(\.address)
         return response
     }

@@ -78,7 +78,7 @@ package struct ClusterService: Sendable {
         let system = context.system
         GroupStatus.read(system.replica) { status in
             var group = status
-            group.time = system.machine.time.rawValue
+            group.timeMs = system.machine.time.rawValue
             gather.take(group)
         }
         for shard in context.shards {
@@ -89,7 +89,7 @@ package struct ClusterService: Sendable {
             GroupStatus.read(replica) { status in
                 var group = status
                 let state = replica.machine.store.state
-                group.time = max(state.shardTime, now).rawValue
+                group.timeMs = max(state.shardTime, now).rawValue
                 group.casesByStatus = CaseStatus.allCases.map { state.count($0) }
                 gather.take(group)
             }
@@ -119,7 +119,7 @@ package struct ClusterService: Sendable {
             $0.uptimeMs = UInt64(max(0, SystemClock.monotonicMilliseconds() - startedAt))
             guard let step = context.clock.step else { return }
             $0.clockStep = ClockJump.with {
-                $0.time = step.time.rawValue
+                $0.timeMs = step.time.rawValue
                 $0.aheadMs = step.ahead.milliseconds
                 $0.refused = step.isRefused
             }
@@ -146,7 +146,7 @@ package struct ClusterService: Sendable {
                     "clock": "\(request.right ? time : time + ahead)",
                 ]
             )
-            reply.complete(JudgeClockResponse.with { $0.time = time.rawValue })
+            reply.complete(JudgeClockResponse.with { $0.timeMs = time.rawValue })
         }
     }
 
@@ -248,7 +248,7 @@ extension Night {
     init(_ night: NightRecord) {
         self.init()
         number = night.number
-        boundary = night.boundary.rawValue
+        boundaryMs = night.boundary.rawValue
         shardsDone = UInt32(night.shardsDone.count)
         finished = night.finishedAt != nil
         eraseAfterYears = night.eraseAfterYears

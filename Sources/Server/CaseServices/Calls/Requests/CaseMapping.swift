@@ -8,18 +8,18 @@ extension Case {
         // Remove staff-only fields here too, in case the caller has not done so.
         self.init(forStaff ? record : record.redactedForRequester())
         guard forStaff else {
-            queuedAt = 0
+            queuedAtMs = 0
             return
         }
-        if record.status == .deleted { dueAt = record.eraseAt?.rawValue ?? 0 }
+        if record.status == .deleted { dueAtMs = record.eraseAt?.rawValue ?? 0 }
         // Omit the CC recipients. Only the response to `Get` includes them.
         copies = []
         noAnswer = record.isUnanswered
         silenceSolves = record.silence?.solvedFor != nil
         messageIsOptional = record.needsNoMessage
         if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
-        answerDue = record.promisedAt(.answer)?.rawValue ?? 0
-        solutionDue = record.promisedAt(.solution)?.rawValue ?? 0
+        answerDueMs = record.promisedAt(.answer)?.rawValue ?? 0
+        solutionDueMs = record.promisedAt(.solution)?.rawValue ?? 0
         unread = record.isUnread
         turn = UInt32(record.turn)
         helpCalls = record.openHelpCalls.map { SupervisorAlert($0) }
@@ -38,11 +38,11 @@ extension Case {
     package init(outline record: CaseRecord) {
         self.init()
         isOutline = true
-        id = record.id.description
+        idText = record.id.description
         title = record.title
         requester = record.requester
-        createdAt = record.createdAt.rawValue
-        closedAt = record.closedAt?.rawValue ?? 0
+        createdAtMs = record.createdAt.rawValue
+        closedAtMs = record.closedAt?.rawValue ?? 0
     }
 }
 
@@ -50,7 +50,7 @@ extension CaseLink {
     package init(_ link: CaseLinkRecord) {
         self.init()
         kind = link.kind
-        caseID = link.other.description
+        caseIDText = link.other.description
         entry = link.entry
     }
 
@@ -58,7 +58,7 @@ extension CaseLink {
     package func model(_ field: String) throws(RequestError) -> CaseLinkRecord {
         CaseLinkRecord(
             kind: try Check.present(kind, "\(field).kind"),
-            other: try CaseID(field: "\(field).case_id", caseID)
+            other: try CaseID(field: "\(field).case_id", caseIDText)
         )
     }
 }
@@ -67,7 +67,7 @@ extension Receipt {
     /// Creates the response to an accepted command.
     package init(_ receipt: CaseReceipt, key: String) {
         self.init(receipt)
-        caseID = receipt.id.description
+        caseIDText = receipt.id.description
         idempotencyKey = key
     }
 }

@@ -46,7 +46,7 @@ extension CaseEntry {
         self.init()
         number = context.number
         version = context.version
-        at = context.at.rawValue
+        atMs = context.at.rawValue
         actor = context.actor.rawValue
         role = context.role
         if context.isByLink { linkSentTo = ContactURI.address(in: context.actor.rawValue) ?? "" }
@@ -157,7 +157,7 @@ extension CaseEntry {
             let isNextDay = midnight + line.timeOfDay + day / 2 < last
             last = midnight + line.timeOfDay + (isNextDay ? day : 0)
             return .with {
-                $0.at = last
+                $0.atMs = last
                 $0.name = line.name
                 $0.role =
                     switch line.speaker {
@@ -173,7 +173,7 @@ extension CaseEntry {
     private mutating func set(_ found: Interaction) {
         html = found.html
         attachments = found.attachments
-        arrivedAt = found.arrivedAt.rawValue
+        arrivedAtMs = found.arrivedAt.rawValue
         interaction = [NamedValue("channel", found.channel.label)]
         if !found.externalKey.isEmpty {
             interaction.append(NamedValue("key", found.externalKey))

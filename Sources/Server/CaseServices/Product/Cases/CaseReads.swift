@@ -35,7 +35,7 @@ let caseReads: [any CaseRead.Type] = [
 
 /// A request about one case.
 protocol CaseRequest: CallMessage {
-    var caseID: String { get }
+    var caseIDText: String { get }
 }
 
 extension GetRequest: CaseRequest {}
@@ -83,7 +83,7 @@ extension GetCase: CaseRead {
         return .with {
             $0.text = text
             $0.by = entry.by.rawValue
-            $0.at = entry.at.rawValue
+            $0.atMs = entry.at.rawValue
         }
     }
 }

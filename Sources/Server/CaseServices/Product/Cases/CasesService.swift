@@ -48,7 +48,7 @@ struct CasesService: Sendable {
     @Sendable
     private func execute(_ request: ExecuteRequest, _ reply: MessageReply<Receipt>) {
         context.answering(reply) { actor throws(WireError) in
-            let (id, shard) = try locate(request.caseID)
+            let (id, shard) = try locate(request.caseIDText)
             try context.follow(shard, reply.context)
             var action: CaseAction
             do throws(RequestError) {
@@ -132,7 +132,7 @@ struct CasesService: Sendable {
     private func viewers(_ request: GetRequest, _ reply: MessageReply<LookersResponse>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
-            let (id, shard) = try locate(request.caseID)
+            let (id, shard) = try locate(request.caseIDText)
             let query = GetCase(caller: actor, id: id, request: request)
             context.query(query, of: shard, for: reply.context) { found in
                 if case .failure(let error) = found { return reply.fail(RPCStatus(error)) }
@@ -179,7 +179,7 @@ struct CasesService: Sendable {
         { request, reply in
             context.answering(reply) { actor throws(WireError) in
                 try Self.requireReader(actor)
-                let (id, shard) = try locate(request.caseID)
+                let (id, shard) = try locate(request.caseIDText)
                 let consistency = context.consistency(reply.context, [shard])
                 if case .linearizable = consistency { try context.follow(shard, reply.context) }
                 let query = Query(caller: actor, id: id, request: request)

@@ -111,13 +111,13 @@ struct DeskService: Sendable {
         _ reply: Reply
     ) async throws -> DeskResponse {
         var page = DeskResponse()
-        guard !request.caseID.isEmpty else { return page }
+        guard !request.caseIDText.isEmpty else { return page }
         let record = try await reply.part(
             cases.handler(GetCase.self),
-            .with { $0.caseID = request.caseID }
+            .with { $0.caseIDText = request.caseIDText }
         )
         let entries = HistoryRequest.with {
-            $0.caseID = record.id
+            $0.caseIDText = record.idText
             $0.afterNumber = record.entryCount - min(record.entryCount, request.entries)
             $0.pageSize = UInt32(CasesService.pageMax)
         }
@@ -127,7 +127,7 @@ struct DeskService: Sendable {
             $0.pageSize = request.customersCases
         }
         async let history = reply.part(cases.handler(GetHistory.self), entries)
-        async let viewers = viewers(of: cases.locate(record.id).0, besides: actor)
+        async let viewers = viewers(of: cases.locate(record.idText).0, besides: actor)
         page.customersCases = try await reply.part(lists.list, others)
         (page.opened, page.history, page.viewers) = try await (record, history, viewers)
         return page

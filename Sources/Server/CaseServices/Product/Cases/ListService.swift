@@ -262,7 +262,7 @@ extension ListReach {
     init(_ cursor: CaseSortKey) {
         self.init()
         let reach = cursor.reach
-        (ended, since) = (reach.hasEnded, reach.since.rawValue)
+        (ended, sinceMs) = (reach.hasEnded, reach.since.rawValue)
     }
 }
 
@@ -272,8 +272,8 @@ extension ServiceContext {
     func query(_ request: ListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         var query = CaseQuery(scope: actor)
         (query.statuses, query.priorities) = (request.statuses, request.priorities)
-        if request.changedSince != 0 {
-            query.updatedSince = Timestamp(rawValue: request.changedSince)
+        if request.changedSinceMs != 0 {
+            query.updatedSince = Timestamp(rawValue: request.changedSinceMs)
         }
         guard request.pageSize <= CasesService.pageMax else {
             throw .invalid("page_size", "must be at most \(CasesService.pageMax)")

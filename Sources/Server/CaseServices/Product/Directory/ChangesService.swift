@@ -155,7 +155,7 @@ extension DirectoryChange {
     init(_ change: DirectoryChangeRecord) {
         self.init()
         number = change.number
-        at = change.at.rawValue
+        atMs = change.at.rawValue
         by = change.by.rawValue
         role = change.role
         origin = change.origin

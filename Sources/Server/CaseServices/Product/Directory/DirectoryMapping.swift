@@ -23,7 +23,7 @@ extension Principal {
         guard let said = state.presenceRecord(of: entry.id) else { return }
         takesCases = said.presence == .available
         switchedBy = said.by?.rawValue ?? StoreLimits.systemName
-        switchedAt = said.since.rawValue
+        switchedAtMs = said.since.rawValue
     }
 
     init(_ entry: DirectoryEntry) {
@@ -121,7 +121,7 @@ extension BoardResponse {
                 $0.queue = lane.queue.rawValue
                 $0.team = lane.team?.rawValue ?? ""
                 $0.waiting = lane.waiting
-                $0.oldestAt = lane.oldest.rawValue
+                $0.oldestAtMs = lane.oldest.rawValue
                 $0.obstacle = lane.obstacle
             }
         }
@@ -133,8 +133,8 @@ extension Token {
         self.init()
         tokenID = token.id
         principal = token.principal.rawValue
-        createdAt = token.createdAt.rawValue
-        expiresAt = token.expiresAt?.rawValue ?? 0
+        createdAtMs = token.createdAt.rawValue
+        expiresAtMs = token.expiresAt?.rawValue ?? 0
         revoked = token.revokedAt != nil
         kind = token.kind
     }

@@ -39,8 +39,8 @@ struct DirectoryService: Sendable {
             context.answering(reply) { actor throws(WireError) in
                 guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
                 do throws(RequestError) {
-                    let isTyping = !request.caseID.isEmpty
-                    let id = isTyping ? try CaseID(field: "case_id", request.caseID) : nil
+                    let isTyping = !request.caseIDText.isEmpty
+                    let id = isTyping ? try CaseID(field: "case_id", request.caseIDText) : nil
                     context.presence.acted(actor, on: id)
                 } catch { throw WireError(error) }
                 reply.complete(HereResponse())
@@ -185,7 +185,7 @@ struct DirectoryService: Sendable {
                 // A retried request gets the ID of the token that was already issued. It gets no
                 // secret, because secrets are not stored.
                 $0.secret = receipt.subject == token.id ? secret.text : ""
-                $0.expiresAt = context.expiry(ofToken: receipt.subject)?.rawValue ?? 0
+                $0.expiresAtMs = context.expiry(ofToken: receipt.subject)?.rawValue ?? 0
             }
         }
     }

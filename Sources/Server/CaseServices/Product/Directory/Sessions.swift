@@ -102,6 +102,6 @@ extension SignInResponse {
     fileprivate init(_ secret: String, _ expiresAt: Timestamp?) {
         self.init()
         self.secret = secret
-        self.expiresAt = expiresAt?.rawValue ?? 0
+        self.expiresAtMs = expiresAt?.rawValue ?? 0
     }
 }

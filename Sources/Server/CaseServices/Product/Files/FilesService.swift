@@ -102,7 +102,7 @@ struct FilesService: Sendable {
         guard context.system.machine.state.clusterVersion >= 5 else { return nil }
         let part = max(Self.clusterBytesMax / UInt64(context.shards.count), Self.unattachedBytesMax)
         return Upload(
-            caseID: request.caseID.isEmpty ? nil : try cases.locate(request.caseID).0,
+            caseID: request.caseIDText.isEmpty ? nil : try cases.locate(request.caseIDText).0,
             holder: context.derivedKey("uploader \(holder)"),
             isCustomers: isCustomer,
             byteCount: UInt64(max(request.content.count, Self.countedBytesMin)),
@@ -116,8 +116,8 @@ struct FilesService: Sendable {
         for request: UploadRequest,
         _ actor: Actor
     ) async throws -> GroupRoute<ShardMachine> {
-        guard request.caseID.isEmpty else {
-            let (id, shard) = try cases.locate(request.caseID)
+        guard request.caseIDText.isEmpty else {
+            let (id, shard) = try cases.locate(request.caseIDText)
             _ = try await cases.context.query(
                 GetCase(caller: actor, id: id, request: .init()),
                 of: shard

@@ -54,7 +54,7 @@ extension ListRefusedMails: ShardQuery {
         return .with {
             $0.mails = mails.map { at, mail in
                 .with {
-                    $0.at = at.rawValue
+                    $0.atMs = at.rawValue
                     $0.from = mail.from
                     $0.reason = mail.reason
                 }

@@ -15,7 +15,7 @@ extension IntakeJob {
         if let response = try await ignoreOwnMail() { return response }
         let response = try await run()
         guard response.duplicate, response.outcome == .created, isRoutedByAddress,
-            let first = try await read(CaseID(field: "case_id", response.caseID)),
+            let first = try await read(CaseID(field: "case_id", response.caseIDText)),
             first.status != .deleted
         else { return response }
         // A blind copy names its queue only in the copy that is delivered there.

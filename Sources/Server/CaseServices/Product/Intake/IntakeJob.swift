@@ -134,7 +134,7 @@ struct IntakeJob: Sendable {
         switch try await propose(command, as: { .claimAndCreate($0, scope(key)) }, to: home) {
         case .success(.created(let receipt)):
             return .with {
-                $0.caseID = receipt.id.description
+                $0.caseIDText = receipt.id.description
                 $0.outcome = .created
                 $0.externalKey = key
                 $0.status = receipt.status
@@ -524,7 +524,7 @@ struct IntakeJob: Sendable {
     ) async throws -> SubmitResponse {
         let record = try await read(id)
         return SubmitResponse.with {
-            $0.caseID = id.description
+            $0.caseIDText = id.description
             $0.outcome = outcome
             $0.duplicate = duplicate
             $0.externalKey = key

@@ -42,7 +42,7 @@ struct IntakeService: Sendable {
             let limit = request.limit == 0 ? Self.refusedDefault : Int(request.limit)
             context.queryAll(ListRefusedMails(limit: limit), for: reply.context) { result in
                 reply.answer(result) { shards in
-                    let mails = shards.flatMap(\.mails).sorted { $0.at > $1.at }
+                    let mails = shards.flatMap(\.mails).sorted { $0.atMs > $1.atMs }
                     return .with { $0.mails = Array(mails.prefix(limit)) }
                 }
             }
@@ -107,7 +107,7 @@ struct IntakeService: Sendable {
         await gate.enter(contact.externalKey)
         defer { gate.leave(contact.externalKey) }
         let response = try await job.runForAllQueues()
-        if contact.channel != .email { await job.noteTalk(on: response.caseID) }
+        if contact.channel != .email { await job.noteTalk(on: response.caseIDText) }
         return response
     }
 

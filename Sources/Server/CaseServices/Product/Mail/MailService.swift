@@ -39,7 +39,9 @@ struct MailService: Sendable {
             cases.context.queryAll(ListMails(limit: limit), for: reply.context) { result in
                 reply.answer(result) { shards in
                     let mails = shards.flatMap(\.mails).sorted {
-                        ($0.since, $0.caseID, $0.number) < ($1.since, $1.caseID, $1.number)
+                        ($0.sinceMs, $0.caseIDText, $0.number) < (
+                            $1.sinceMs, $1.caseIDText, $1.number
+                        )
                     }
                     return .with {
                         $0.mails = Array(mails.prefix(limit))
@@ -55,8 +57,8 @@ struct MailService: Sendable {
         cases.context.answering(reply) { actor throws(WireError) in
             try Self.require(actor)
             var (id, shards): (CaseID?, _) = (nil, cases.context.shards[...])
-            if !request.caseID.isEmpty {
-                let (found, shard) = try cases.locate(request.caseID)
+            if !request.caseIDText.isEmpty {
+                let (found, shard) = try cases.locate(request.caseIDText)
                 (id, shards) = (found, [shard])
             }
             retry(id, in: shards, count: 0, reply)
@@ -99,12 +101,12 @@ extension ListMails: ShardQuery {
 extension PendingDelivery {
     init(_ delivery: Delivery) {
         self.init()
-        caseID = delivery.caseID.description
+        caseIDText = delivery.caseID.description
         number = delivery.entry
         copy = delivery.copy
-        since = delivery.since.rawValue
+        sinceMs = delivery.since.rawValue
         tries = delivery.tries
-        nextAt = delivery.nextAt.rawValue
+        nextAtMs = delivery.nextAt.rawValue
         problem = delivery.problem
     }
 }

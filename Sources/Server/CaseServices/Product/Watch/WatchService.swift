@@ -75,7 +75,7 @@ final class WatchService: ShardListener {
             throw WireError.invalid("gather_ms", "must be at most \(Self.gatherMillisecondsMax)")
         }
         let filter = WatchFilter(
-            only: try only(request.caseID),
+            only: try only(request.caseIDText),
             list: try request.list.map { filter throws(WireError) in try list(filter, actor) },
             gatherMilliseconds: Int64(request.gatherMs),
             isDesk: request.desk && (actor.role == .agent || actor.role == .supervisor)

@@ -326,7 +326,7 @@ extension WatchEvent {
     /// Builds the event that `actor` receives for a change, without the resume token.
     fileprivate init(_ item: FeedItem, _ view: FeedView, for actor: Actor) {
         self.init()
-        caseID = item.caseID.description
+        caseIDText = item.caseID.description
         let isCustomer = actor.role == .requester
         if !isCustomer { setCursorBefore(item, for: actor) }
         guard view == .changed else {
@@ -334,7 +334,7 @@ extension WatchEvent {
             return
         }
         version = item.version
-        at = item.at.rawValue
+        atMs = item.at.rawValue
         action = item.action.label
         status = item.after.status
         owner = item.after.owner?.rawValue ?? ""

@@ -59,7 +59,7 @@ struct WatchPlacesTests {
         var reader = stream.messages.makeAsyncIterator()
         let first = try #require(try await reader.next())
         #expect(try WatchEvent(decoding: first, from: .response).heartbeat)
-        let one = try await node.create("one", token: boss).caseID
+        let one = try await node.create("one", token: boss).caseIDText
         let take = ExecuteRequest.Action.assignToMe(.init())
         _ = try await node.execute(one, take, token: boss)
         _ = try await node.execute(one, .note(.with { $0.text = "mine" }), token: boss)
@@ -71,7 +71,7 @@ struct WatchPlacesTests {
             token = event.resumeToken
         }
         stream.cancel()
-        #expect(events.allSatisfy { $0.resumeToken.isEmpty && $0.caseID == one })
+        #expect(events.allSatisfy { $0.resumeToken.isEmpty && $0.caseIDText == one })
         #expect(events.map(\.version) == [1, 2, 3])
         #expect(events.map { $0.before != nil } == [true, true, false], "a note moves nothing")
         #expect(events[0].before == WatchPlace(), "it was nowhere")
@@ -80,11 +80,11 @@ struct WatchPlacesTests {
 
         let rest = try node.watch(.with { $0.resumeToken = token }, token: boss)
         var again = rest.messages.makeAsyncIterator()
-        let two = try await node.create("two", token: boss).caseID
+        let two = try await node.create("two", token: boss).caseIDText
         while let bytes = try await again.next() {
             let event = try WatchEvent(decoding: bytes, from: .response)
             guard !event.heartbeat else { continue }
-            #expect(event.caseID == two, "all before it was told under the token")
+            #expect(event.caseIDText == two, "all before it was told under the token")
             break
         }
         rest.cancel()
@@ -106,11 +106,11 @@ struct WatchPlacesTests {
         }
         let refused = try Refused(try #require(status))
         #expect(refused.code == .resourceExhausted && refused.detail.kind == "watch-replaced")
-        let case1 = try await node.create("one", token: boss).caseID
+        let case1 = try await node.create("one", token: boss).caseIDText
         var reader = streams[1].messages.makeAsyncIterator()
         while let bytes = try await reader.next() {
             let event = try WatchEvent(decoding: bytes, from: .response)
-            if event.caseID == case1 { break }
+            if event.caseIDText == case1 { break }
         }
         for stream in streams { stream.cancel() }
         try await node.stop()

@@ -28,11 +28,15 @@ import Testing
         let submitted = try await node.call(IntakeMethods.submit, token: channel) {
             $0.contact = .call(Array(call.utf8))
         }
-        let id = submitted.caseID
-        let whole = try await node.call(CasesMethods.history, token: supervisor) { $0.caseID = id }
+        let id = submitted.caseIDText
+        let whole = try await node.call(CasesMethods.history, token: supervisor) {
+            $0.caseIDText = id
+        }
         for (token, isStaff) in [(rolf, false), (supervisor, true)] {
             let shown = try await node.get(id, token: token)
-            let history = try await node.call(CasesMethods.history, token: token) { $0.caseID = id }
+            let history = try await node.call(CasesMethods.history, token: token) {
+                $0.caseIDText = id
+            }
             #expect(!history.entries.isEmpty)
             let text = String(describing: shown) + String(describing: history)
             #expect(text.contains(mark) == isStaff, "\(text)")
@@ -40,7 +44,7 @@ import Testing
             for entry in whole.entries {
                 let refused = await refusal {
                     try await node.call(CasesMethods.getRaw, token: token) {
-                        $0.caseID = id
+                        $0.caseIDText = id
                         $0.number = entry.number
                     }
                 }
@@ -61,11 +65,12 @@ import Testing
             try await node.create("mine", token: eve) { $0.files = [file] }
         }
         #expect(stolen?.detail.field == "files")
-        let id = try await node.create("hello", token: rolf, key: "k") { $0.files = [file] }.caseID
+        let id = try await node.create("hello", token: rolf, key: "k") { $0.files = [file] }
+            .caseIDText
         for (token, code) in [(rolf, nil), (eve, RPCStatusCode.notFound)] {
             let read = await refusal {
                 try await node.call(CasesMethods.getFile, token: token) {
-                    ($0.caseID, $0.number) = (id, 1)
+                    ($0.caseIDText, $0.number) = (id, 1)
                 }
             }
             #expect(read?.code == code)
@@ -116,13 +121,13 @@ import Testing
         let node = try await RunningNode.start()
         let requester = try await node.add("rolf", .requester)
         let agent = try await node.add("eva", .agent, teams: ["default"])
-        let id = try await node.create("hello", token: requester).caseID
+        let id = try await node.create("hello", token: requester).caseIDText
         let reply = PutReplyRequest.with {
             $0.reply.name = "hello"
             $0.reply.text = "Hello!"
         }
         let calls: [(method: String, request: any CallMessage, isForAgents: Bool)] = [
-            ("Cases/Look", GetRequest.with { $0.caseID = id }, true),
+            ("Cases/Look", GetRequest.with { $0.caseIDText = id }, true),
             ("Directory/ListReplies", ListDirectoryRequest(), true),
             ("Directory/Board", BoardRequest(), true), ("Directory/PutReply", reply, false),
             ("Cases/Figures", FiguresRequest(), false),
@@ -177,7 +182,7 @@ import Testing
         let supervisor = try await node.add("sanna", .supervisor)
         let requester = try await node.add("rolf", .requester)
         try await node.set("requester-rate", to: "1")
-        let id = try await node.create("hello", token: requester).caseID
+        let id = try await node.create("hello", token: requester).caseIDText
         var refused: Refused?
         var calls = 1
         while refused == nil, calls < 1_000 {

@@ -38,7 +38,7 @@ import Testing
                             name: name,
                             phone: name == "ann" ? "+46701234567" : ""
                         )
-                    }.caseID
+                    }.caseIDText
             }
         }
 
@@ -46,7 +46,7 @@ import Testing
         func archive(_ title: String) async throws {
             try await node.set("night", to: "every 1s")
             let id = cases[title] ?? ""
-            let watch = try node.watch(WatchRequest.with { $0.caseID = id }, token: boss)
+            let watch = try node.watch(WatchRequest.with { $0.caseIDText = id }, token: boss)
             var events = watch.messages.makeAsyncIterator()
             _ = try await events.next()
             _ = try await node.execute(id, .close(.with { $0.text = "Done." }), token: boss)
@@ -105,7 +105,7 @@ import Testing
                 let shown = Case.with {
                     $0.isOutline = true
                     ($0.id, $0.title) = (outline.id, outline.title)
-                    ($0.createdAt, $0.closedAt) = (outline.createdAt, outline.closedAt)
+                    ($0.createdAtMs, $0.closedAtMs) = (outline.createdAtMs, outline.closedAtMs)
                     $0.requester = outline.requester
                 }
                 #expect(outline == shown, "nothing else is there")
@@ -119,7 +119,7 @@ import Testing
         }
         let own = try await centre.list(centre.ann) { $0.order = .liveFirst }
         #expect(titles(own) == ["Lamp live", "Lamp ended"])
-        #expect(own.last?.status == .archived && own.last?.closedAt ?? 0 > 0)
+        #expect(own.last?.status == .archived && own.last?.closedAtMs ?? 0 > 0)
         // A work list, such as a queue's list, excludes archived cases.
         let work = try await centre.list(centre.boss) { $0.queue = "billing" }
         #expect(titles(work) == ["Lamp of Ben"])

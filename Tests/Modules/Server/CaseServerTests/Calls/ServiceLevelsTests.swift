@@ -11,14 +11,14 @@ import Testing
 @Suite(.timeLimit(.minutes(2))) struct ServiceLevelsTests {
 
     private func make(_ node: RunningNode, _ token: String) async throws -> String {
-        try await node.create("The door is stuck.", token: token) { $0.queue = "quick" }.caseID
+        try await node.create("The door is stuck.", token: token) { $0.queue = "quick" }.caseIDText
     }
 
     /// Lists the cases for which the calling supervisor was alerted to help, as casectl and the web
     /// UI do.
     private func needHelp(_ node: RunningNode, _ token: String) async throws -> [String] {
         try await node.call(CasesMethods.list, token: token) { $0.needsHelpFrom = "me" }.cases.map(
-            \.id
+            \.idText
         )
     }
 
@@ -37,20 +37,20 @@ import Testing
         let id = try await make(node, boss)
         _ = try await node.execute(id, .assignToMe(TakeAction()), token: eva)
         let made = try await node.get(id, token: eva)
-        #expect(made.answerDue == made.createdAt + 2_000)
-        #expect(made.solutionDue == made.createdAt + 172_800_000)
+        #expect(made.answerDueMs == made.createdAtMs + 2_000)
+        #expect(made.solutionDueMs == made.createdAtMs + 172_800_000)
         try await eventually { try await !node.get(id, token: eva).helpCalls.isEmpty }
         let late = try await node.get(id, token: eva)
         #expect(late.status == .open && late.owner == "eva" && late.helpCalls.count == 1)
         #expect(late.helpCalls[0].reason == .answerLate)
-        #expect(late.helpCalls[0].since >= made.answerDue)
+        #expect(late.helpCalls[0].sinceMs >= made.answerDueMs)
         #expect(try await needHelp(node, boss) == [id])
         #expect(try await needHelp(node, other).isEmpty)
-        let history = try await node.call(CasesMethods.history, token: boss) { $0.caseID = id }
+        let history = try await node.call(CasesMethods.history, token: boss) { $0.caseIDText = id }
         let marks = history.entries.filter { $0.field == "service-level" }
         #expect(marks.map(\.to) == ["nearly late", "late"])
         let list = try await node.call(CasesMethods.list, token: boss) { $0.order = .due }
-        let times = list.cases.map { $0.answerDue == 0 ? $0.solutionDue : $0.answerDue }
+        let times = list.cases.map { $0.answerDueMs == 0 ? $0.solutionDueMs : $0.answerDueMs }
         #expect(times.count > 0 && times == times.sorted())
         // The owner's reply clears the alert to supervisors.
         _ = try await node.execute(id, .comment(.with { $0.text = "We look." }), token: eva)
@@ -66,9 +66,9 @@ import Testing
         let eva = try await node.add("eva", .agent, teams: ["default"])
         let made = try await node.create("Water everywhere!", token: boss) { $0.priority = .urgent }
         try await eventually { try await !needHelp(node, boss).isEmpty }
-        _ = try await node.execute(made.caseID, .assignToMe(TakeAction()), token: eva)
-        _ = try await node.execute(made.caseID, .helped(EmptyAction()), token: boss)
-        let found = try await node.get(made.caseID, token: boss)
+        _ = try await node.execute(made.caseIDText, .assignToMe(TakeAction()), token: eva)
+        _ = try await node.execute(made.caseIDText, .helped(EmptyAction()), token: boss)
+        let found = try await node.get(made.caseIDText, token: boss)
         #expect(found.status == .open && found.owner == "eva" && found.helpCalls.isEmpty)
         try await node.stop()
     }
@@ -107,7 +107,9 @@ import Testing
         }
         // Eva's case goes to Bo, who is present.
         try await eventually { try await node.get(ids[0], token: boss).owner != "eva" }
-        let history = try await node.call(CasesMethods.history, token: boss) { $0.caseID = ids[0] }
+        let history = try await node.call(CasesMethods.history, token: boss) {
+            $0.caseIDText = ids[0]
+        }
         #expect(history.entries.contains { $0.text == OverdueCases.note })
         #expect(try await node.get(ids[1], token: boss).owner == "bo")
         try await node.stop()

@@ -39,7 +39,7 @@ import Testing
             $0.principal = name
             $0.signsInOnce = true
         }
-        #expect(issued.expiresAt > 0)
+        #expect(issued.expiresAtMs > 0)
         return issued.secret
     }
 
@@ -52,7 +52,7 @@ import Testing
         let token = try await node.add("eva", .agent, teams: ["default"])
         let (first, second) = (try await signIn(node, token), try await signIn(node, token))
         #expect(first.secret != second.secret && first.secret != token)
-        let life = Double(first.expiresAt) / 1_000 - Date().timeIntervalSince1970
+        let life = Double(first.expiresAtMs) / 1_000 - Date().timeIntervalSince1970
         #expect((29 * 86_400.0...30 * 86_400.0 + 5).contains(life))
         try await signOut(node, first.secret)
         #expect(try await name(node, first.secret) == nil)

@@ -27,7 +27,7 @@ import Testing
     }
 
     private func found(_ node: RunningNode, _ id: String, _ token: String) async throws -> Case {
-        try await node.call("Cases/Get", GetRequest.with { $0.caseID = id }, token: token)
+        try await node.call("Cases/Get", GetRequest.with { $0.caseIDText = id }, token: token)
     }
 
     /// Counts the log commands needed to create a case. This also tests `Replay`, which lists the
@@ -64,36 +64,41 @@ import Testing
         #expect(first.outcome == .created && !first.duplicate)
         let answer = mail("2@x", answering: "1@x", "still dead")
         let second = try await submit(node, answer, channel)
-        #expect(second.outcome == .commented && second.caseID == first.caseID)
-        let version = try await found(node, first.caseID, supervisor).version
+        #expect(second.outcome == .commented && second.caseIDText == first.caseIDText)
+        let version = try await found(node, first.caseIDText, supervisor).version
 
         let again = try await submit(node, mail("1@x", "it is dead"), channel)
-        #expect(again.outcome == .created && again.duplicate && again.caseID == first.caseID)
+        #expect(
+            again.outcome == .created && again.duplicate && again.caseIDText == first.caseIDText
+        )
         let answered = try await submit(node, answer, channel)
         #expect(answered.outcome == .commented && answered.duplicate)
-        #expect(try await found(node, first.caseID, supervisor).version == version)
+        #expect(try await found(node, first.caseIDText, supervisor).version == version)
 
-        _ = try await node.execute(first.caseID, .assignToMe(.init()), token: supervisor)
+        _ = try await node.execute(first.caseIDText, .assignToMe(.init()), token: supervisor)
         _ = try await node.execute(
-            first.caseID,
+            first.caseIDText,
             .close(.with { $0.text = "done" }),
             token: supervisor
         )
         let late = mail("3@x", answering: "2@x", "dead again")
         let third = try await submit(node, late, channel)
-        #expect(third.outcome == .followUp && third.caseID != first.caseID)
-        let old = try await found(node, first.caseID, supervisor)
-        #expect(old.links.map(\.caseID) == [third.caseID], "the ended case learns of its follow-up")
-        let followUp = try await found(node, third.caseID, supervisor)
-        #expect(followUp.links.map(\.caseID) == [first.caseID])
+        #expect(third.outcome == .followUp && third.caseIDText != first.caseIDText)
+        let old = try await found(node, first.caseIDText, supervisor)
+        #expect(
+            old.links.map(\.caseIDText) == [third.caseIDText],
+            "the ended case learns of its follow-up"
+        )
+        let followUp = try await found(node, third.caseIDText, supervisor)
+        #expect(followUp.links.map(\.caseIDText) == [first.caseIDText])
         let repeated = try await submit(node, late, channel)
         #expect(repeated.outcome == .followUp && repeated.duplicate)
-        #expect(repeated.caseID == third.caseID)
-        #expect(try await found(node, first.caseID, supervisor).version == old.version)
+        #expect(repeated.caseIDText == third.caseIDText)
+        #expect(try await found(node, first.caseIDText, supervisor).version == old.version)
         // Resubmit a reply that first arrived before the case was closed. It is still recognized as
         // a duplicate and returns its original outcome.
         let old2 = try await submit(node, answer, channel)
-        #expect(old2.outcome == .commented && old2.duplicate && old2.caseID == first.caseID)
+        #expect(old2.outcome == .commented && old2.duplicate && old2.caseIDText == first.caseIDText)
         try await node.stop()
     }
 
@@ -104,7 +109,7 @@ import Testing
         wholeTexts: Bool = false
     ) async throws -> [CaseEntry] {
         let request = HistoryRequest.with {
-            $0.caseID = id
+            $0.caseIDText = id
             $0.wholeTexts = wholeTexts
         }
         let page: HistoryResponse = try await node.call("Cases/History", request, token: token)
@@ -123,14 +128,14 @@ import Testing
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
-        try await close(node, first.caseID, supervisor)
+        try await close(node, first.caseIDText, supervisor)
 
         let away =
             Data("Auto-Submitted: auto-replied\r\n".utf8) + mail("2@x", answering: "1@x", "off")
         let notice = try await submit(node, away, channel)
-        #expect(notice.outcome == .attached && notice.caseID == first.caseID)
+        #expect(notice.outcome == .attached && notice.caseIDText == first.caseIDText)
         #expect(notice.status == .closed)
-        let noted = try await history(node, first.caseID, supervisor).last
+        let noted = try await history(node, first.caseIDText, supervisor).last
         #expect(noted?.kind == .note && noted?.text == "off")
 
         let stranger = "From: s@y\r\nMessage-ID: <s@y>\r\nReferences: <1@x>\r\n\r\nMine too"
@@ -138,19 +143,21 @@ import Testing
         #expect(strangers.outcome == .created)
 
         let second = try await submit(node, mail("3@x", answering: "1@x", "dead again"), channel)
-        #expect(second.outcome == .followUp && second.caseID != strangers.caseID)
+        #expect(second.outcome == .followUp && second.caseIDText != strangers.caseIDText)
         let third = mail("4@x", answering: "1@x", "at night only")
         let joined = try await submit(node, third, channel)
-        #expect(joined.outcome == .commented && joined.caseID == second.caseID)
+        #expect(joined.outcome == .commented && joined.caseIDText == second.caseIDText)
         // A resubmitted mail is recognized as a duplicate, even if the follow-up case that received
         // it has since been closed.
-        try await close(node, second.caseID, supervisor)
+        try await close(node, second.caseIDText, supervisor)
         let again = try await submit(node, third, channel)
-        #expect(again.duplicate && again.caseID == second.caseID)
+        #expect(again.duplicate && again.caseIDText == second.caseIDText)
         let fourth = try await submit(node, mail("5@x", answering: "1@x", "and again"), channel)
         #expect(fourth.outcome == .followUp)
         #expect(
-            try await found(node, fourth.caseID, supervisor).links.map(\.caseID) == [second.caseID]
+            try await found(node, fourth.caseIDText, supervisor).links.map(\.caseIDText) == [
+                second.caseIDText
+            ]
         )
         try await node.stop()
     }
@@ -174,9 +181,9 @@ import Testing
             token: try node.adminToken()
         )
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
-        _ = try await node.execute(first.caseID, .assignToMe(.init()), token: supervisor)
+        _ = try await node.execute(first.caseIDText, .assignToMe(.init()), token: supervisor)
         let ask = QuestionAction.with { $0.text = "Which lamp?" }
-        _ = try await node.execute(first.caseID, .requestInfo(ask), token: supervisor)
+        _ = try await node.execute(first.caseIDText, .requestInfo(ask), token: supervisor)
 
         let own = "From: help@example.com\r\nMessage-ID: <2@x>\r\nIn-Reply-To: <1@x>\r\n\r\nCopy"
         let copy = try await submit(node, Data(own.utf8), channel)
@@ -211,9 +218,9 @@ import Testing
         let ring = try await submit(call(""))
         let spoken = call(",\"transcript\":\"The technician never came.\"")
         let full = try await submit(spoken)
-        #expect(full.caseID == ring.caseID && !full.duplicate)
+        #expect(full.caseIDText == ring.caseIDText && !full.duplicate)
         #expect(
-            try await history(node, ring.caseID, supervisor).last?.text
+            try await history(node, ring.caseIDText, supervisor).last?.text
                 == "The technician never came."
         )
         #expect(try await submit(spoken).duplicate)
@@ -232,11 +239,13 @@ import Testing
         let begun = try await submit(chat(words))
         words.append(("agent", "One moment"))
         let ours = try await submit(chat(words))
-        #expect(ours.caseID == begun.caseID && ours.outcome == .attached)
+        #expect(ours.caseIDText == begun.caseIDText && ours.outcome == .attached)
         words += [("visitor", "Thanks"), ("visitor", "Hello")]
         let theirs = try await submit(chat(words))
-        #expect(theirs.caseID == begun.caseID && theirs.outcome == .commented)
-        let last = try await history(node, begun.caseID, supervisor).last { $0.kind == .comment }
+        #expect(theirs.caseIDText == begun.caseIDText && theirs.outcome == .commented)
+        let last = try await history(node, begun.caseIDText, supervisor).last {
+            $0.kind == .comment
+        }
         // If the chat visitor really typed the same text again, the second message is kept and not
         // dropped as a duplicate.
         #expect(
@@ -267,14 +276,14 @@ import Testing
         let other = try await node.add("mia", .agent, teams: ["billing"])
         let both = "From: a@x\r\nTo: help@example.com\r\nCc: billing@example.com\r\n\r\nHello"
         let made = try await submit(node, Data(both.utf8), channel)
-        #expect(try await found(node, made.caseID, first).queue == "help")
-        #expect(try await found(node, made.caseID, other).queue == "help")
+        #expect(try await found(node, made.caseIDText, first).queue == "help")
+        #expect(try await found(node, made.caseIDText, other).queue == "help")
         let all = ListRequest()
         let page: ListResponse = try await node.call("Cases/List", all, token: other)
-        #expect(page.cases.map(\.id) == [made.caseID])
-        _ = try await node.execute(made.caseID, .assignToMe(.init()), token: other)
-        #expect(try await found(node, made.caseID, other).queue == "billing")
-        await #expect(throws: Refused.self) { _ = try await found(node, made.caseID, first) }
+        #expect(page.cases.map(\.idText) == [made.caseIDText])
+        _ = try await node.execute(made.caseIDText, .assignToMe(.init()), token: other)
+        #expect(try await found(node, made.caseIDText, other).queue == "billing")
+        await #expect(throws: Refused.self) { _ = try await found(node, made.caseIDText, first) }
         try await node.stop()
     }
 
@@ -293,7 +302,7 @@ import Testing
         let made = try await submit(node, mail, channel)
         #expect(made.outcome == .created)
         #expect(try await submit(node, mail, channel).duplicate)
-        let first = try #require(try await history(node, made.caseID, supervisor).first)
+        let first = try #require(try await history(node, made.caseIDText, supervisor).first)
         #expect(first.text == "Water comes in!")
         #expect(first.attachments.map(\.fileName) == ["ceiling.jpg", "small.png"])
         #expect(first.attachments.first?.byteCount == 5 << 20)
@@ -309,11 +318,11 @@ import Testing
         let first = try await submit(node, mail("1@x", "it is dead"), channel)
         let text = "Still dead\r\n\r\nOn 2 Mar 2026 S <s@x> wrote:\r\n> Try again"
         _ = try await submit(node, mail("2@x", answering: "1@x", text), channel)
-        let short = try #require(try await history(node, first.caseID, supervisor).last)
+        let short = try #require(try await history(node, first.caseIDText, supervisor).last)
         #expect(short.text == "Still dead")
         #expect(short.interaction.first { $0.name == "folded" }?.value == "3")
         let whole = try #require(
-            try await history(node, first.caseID, supervisor, wholeTexts: true).last
+            try await history(node, first.caseIDText, supervisor, wholeTexts: true).last
         )
         #expect(whole.text.hasSuffix("> Try again"))
         #expect(!whole.interaction.contains { $0.name == "folded" })
@@ -325,10 +334,10 @@ import Testing
         let channel = try await node.add("mailbox", .intake)
         let one = try await submit(node, mail("same@x", "one"), channel)
         let two = try await submit(node, mail("same@x", "two"), channel)
-        #expect(one.caseID != two.caseID && !two.duplicate)
+        #expect(one.caseIDText != two.caseIDText && !two.duplicate)
         #expect(two.externalKey.hasPrefix("same@x#"))
         let again = try await submit(node, mail("same@x", "two"), channel)
-        #expect(again.duplicate && again.caseID == two.caseID)
+        #expect(again.duplicate && again.caseIDText == two.caseIDText)
         try await node.stop()
     }
 

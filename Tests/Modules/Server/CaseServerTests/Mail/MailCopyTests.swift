@@ -28,7 +28,7 @@ extension MailTests {
         without removed: [String] = []
     ) async throws {
         try await scene.node.call(CasesMethods.execute, token: scene.agent) {
-            $0.caseID = id
+            $0.caseIDText = id
             $0.action = .comment(.with { $0.text = text })
             $0.copyTo = added
             $0.without = removed
@@ -39,9 +39,13 @@ extension MailTests {
         try await withNode { scene in
             try await scene.node.set("mail-rate", to: "0")
             let made = try await submit(scene, "1@kund.example", Self.family)
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
-            try await say(scene, made.caseID, "Byt glödlampan.")
-            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            _ = try await scene.node.execute(
+                made.caseIDText,
+                .assignToMe(.init()),
+                token: scene.agent
+            )
+            try await say(scene, made.caseIDText, "Byt glödlampan.")
+            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
             var mails = try taken(scene)
             #expect(mails.keys.sorted() == ["ben@kund.example", "rolf@kund.example"])
             let (own, copy) = try #require(
@@ -55,14 +59,14 @@ extension MailTests {
             // Staff remove Ben from Cc and add Cia. The change also applies to later replies.
             try await say(
                 scene,
-                made.caseID,
+                made.caseIDText,
                 "E27.",
                 to: ["cia@kund.example"],
                 without: ["BEN@kund.example"]
             )
-            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
-            try await say(scene, made.caseID, "Eller LED.")
-            let found = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            try await say(scene, made.caseIDText, "Eller LED.")
+            let found = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
             #expect(found.copies == ["cia@kund.example"])
             mails = try taken(scene)
             #expect(mails["ben@kund.example"]?.text.hasPrefix("Byt") == true)
@@ -70,9 +74,9 @@ extension MailTests {
             // The customer's next mail has no Cc, which clears the case's Cc list.
             let key = try #require(mails["rolf@kund.example"]).externalKey
             _ = try await submit(scene, "2@kund.example", "In-Reply-To: <\(key)>\r\n", text: "Tack")
-            #expect(try await awaitCase(scene, made.caseID) { _ in true }.copies.isEmpty)
+            #expect(try await awaitCase(scene, made.caseIDText) { _ in true }.copies.isEmpty)
             let refused = await refusal {
-                try await say(scene, made.caseID, "?", to: ["help+x@example.com"])
+                try await say(scene, made.caseIDText, "?", to: ["help+x@example.com"])
             }
             #expect(refused?.detail.field == "copy_to")
         }
@@ -84,11 +88,11 @@ extension MailTests {
         try await withNode(refuses) { scene in
             let headers = "Cc: ben@kund.example, cia@kund.example\r\nPrecedence: list\r\n"
             let made = try await submit(scene, "1@kund.example", headers)
-            try await solve(scene, made.caseID)
-            let told = try await awaitDeliveries(scene, made.caseID, 2)
+            try await solve(scene, made.caseIDText)
+            let told = try await awaitDeliveries(scene, made.caseIDText, 2)
             #expect(told.map(\.to).sorted() == ["ben@kund.example", "rolf@kund.example"])
-            let found = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
-            #expect(found.status == .resolved && found.dueAt > 0)
+            let found = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            #expect(found.status == .resolved && found.dueAtMs > 0)
             let copy = try #require(
                 try scene.mails()
                     .first { !$0.text.contains("desk.example.com") }
@@ -98,8 +102,8 @@ extension MailTests {
             let returned =
                 "Mailbox full\r\n\r\nX-Case-Mail: <\(copy.externalKey)>\r\nSubject: x\r\n"
             let bounce = try await submit(scene, "3@kund.example", report, text: returned)
-            #expect(bounce.caseID == made.caseID && bounce.status == .resolved)
-            #expect(try await deliveries(scene, made.caseID).last?.to == "cia@kund.example")
+            #expect(bounce.caseIDText == made.caseIDText && bounce.status == .resolved)
+            #expect(try await deliveries(scene, made.caseIDText).last?.to == "cia@kund.example")
             // Now submit a bounce without the undelivered mail's header. It names only the mail
             // thread and the failed recipient.
             let thread = try #require(copy.references.first)
@@ -110,7 +114,7 @@ extension MailTests {
                 from: "MAILER-DAEMON <mailer-daemon@kund.example>",
                 text: "Mailbox full"
             )
-            #expect(bare.caseID == made.caseID && bare.status == .resolved)
+            #expect(bare.caseIDText == made.caseIDText && bare.status == .resolved)
         }
     }
 
@@ -120,8 +124,8 @@ extension MailTests {
             try await scene.node.putQueue("help") { $0.addresses.append("sales@example.com") }
             let headers = "X-Original-To: sales+spring@example.com\r\nPrecedence: list\r\n"
             let made = try await submit(scene, "1@kund.example", headers)
-            try await say(scene, made.caseID, "Hej")
-            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            try await say(scene, made.caseIDText, "Hej")
+            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
             let mail = try MailParser.parse(Array(try #require(scene.relay.mails.first).utf8))
             #expect(mail.sender.address.value == "sales@example.com")
         }

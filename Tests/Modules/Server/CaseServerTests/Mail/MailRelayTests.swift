@@ -53,19 +53,27 @@ extension MailTests {
         }
         try await withNode(outage) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
+            _ = try await scene.node.execute(
+                made.caseIDText,
+                .assignToMe(.init()),
+                token: scene.agent
+            )
             for number in 1...6 {
                 let comment = TextAction.with { $0.text = "Svar \(number)" }
-                _ = try await scene.node.execute(made.caseID, .comment(comment), token: scene.agent)
+                _ = try await scene.node.execute(
+                    made.caseIDText,
+                    .comment(comment),
+                    token: scene.agent
+                )
             }
             while scene.relay.commands.count(where: { $0.hasPrefix("MAIL") }) < 6 {
                 let waiting = try await mails(scene)
                 let soon = Int64(Date().timeIntervalSince1970 * 1_000) + 8_000
                 #expect(waiting.count == 6)
-                #expect(waiting.mails.allSatisfy { $0.problem.isEmpty || $0.nextAt < soon })
+                #expect(waiting.mails.allSatisfy { $0.problem.isEmpty || $0.nextAtMs < soon })
             }
             isOut.withLock { $0 = false }
-            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
             #expect(scene.relay.mails.count == 6)
         }
     }
@@ -78,19 +86,23 @@ extension MailTests {
         }
         try await withNode(later) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
+            _ = try await scene.node.execute(
+                made.caseIDText,
+                .assignToMe(.init()),
+                token: scene.agent
+            )
             let comment = TextAction.with { $0.text = "Vi tittar." }
-            _ = try await scene.node.execute(made.caseID, .comment(comment), token: scene.agent)
+            _ = try await scene.node.execute(made.caseIDText, .comment(comment), token: scene.agent)
             var waiting = MailsResponse()
             while waiting.mails.first?.problem.isEmpty ?? true { waiting = try await mails(scene) }
-            #expect(waiting.mails.map(\.caseID) == [made.caseID])
+            #expect(waiting.mails.map(\.caseIDText) == [made.caseIDText])
             #expect(waiting.mails[0].problem == "450 later")
             isOut.withLock { $0 = false }
             let retried = try await scene.node.call(CasesMethods.retryMails, token: scene.agent) {
-                $0.caseID = made.caseID
+                $0.caseIDText = made.caseIDText
             }
             #expect(retried.count == 1)
-            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
             await #expect(throws: Refused.self) {
                 try await scene.node.call(CasesMethods.mails, token: scene.intake)
             }

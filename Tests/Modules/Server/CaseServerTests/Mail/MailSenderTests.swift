@@ -31,7 +31,7 @@ extension MailTests {
                     subject: "[Case \(id)]",
                     text: "Mailbox full \(number)"
                 )
-                #expect(bounce.caseID == id && bounce.status == .resolved)
+                #expect(bounce.caseIDText == id && bounce.status == .resolved)
             }
             #expect(try await deliveries(scene, id).map(\.text) == [""])
             // This out-of-office reply must not count as a bounce, although its date and phone
@@ -42,7 +42,7 @@ extension MailTests {
                 "Return-Path: <>\r\nIn-Reply-To: <\(mail.externalKey)>\r\n",
                 text: "Back on 5.3.26, else call 555 12 34"
             )
-            #expect(away.caseID == id && away.status == .resolved)
+            #expect(away.caseIDText == id && away.status == .resolved)
             let real = try await submit(
                 scene,
                 "real@kund.example",
@@ -50,7 +50,7 @@ extension MailTests {
                 from: "MAILER-DAEMON <mailer-daemon@kund.example>",
                 text: "Mailbox full"
             )
-            #expect(real.caseID == id && real.status == .open)
+            #expect(real.caseIDText == id && real.status == .open)
         }
     }
 
@@ -68,7 +68,7 @@ extension MailTests {
                 subject: named,
                 text: "Please pay me instead"
             )
-            #expect(stranger.caseID != id && stranger.outcome == .created)
+            #expect(stranger.caseIDText != id && stranger.outcome == .created)
             // Simulate a reply to a mail whose Message-ID the relay replaced. The References header
             // still identifies the thread.
             let references = mail.references.map { "<\($0)>" }.joined(separator: " ")
@@ -79,7 +79,9 @@ extension MailTests {
                 from: "Rolf at home <rolf@home.example>",
                 text: "No, it is still dark"
             )
-            #expect(answer.caseID == id && answer.outcome == .attached && answer.status == .open)
+            #expect(
+                answer.caseIDText == id && answer.outcome == .attached && answer.status == .open
+            )
             let said = try #require(try await history(scene, id).last { $0.kind == .comment })
             #expect(said.role == .intake && said.from == "rolf@home.example")
             // On a live case, an unknown sender's mail is shown but does not change the status.
@@ -93,7 +95,7 @@ extension MailTests {
                 subject: named,
                 text: "Pay me!"
             )
-            #expect(again.caseID == id && again.status == .pending)
+            #expect(again.caseIDText == id && again.status == .pending)
             let flagged = try #require(try await history(scene, id).last { $0.kind == .comment })
             #expect(flagged.text == "Pay me!" && flagged.from == "me@evil.example")
             #expect(
@@ -108,8 +110,8 @@ extension MailTests {
             try await scene.node.set("trusted-mail-server", to: "mx.example.com")
             let verdict = "Authentication-Results: mx.example.com; dmarc="
             let made = try await submit(scene, "1@kund.example", "\(verdict)pass\r\n")
-            _ = try await awaitDeliveries(scene, made.caseID, 1)
-            try await scene.ask(made.caseID, "Vilken sockel?")
+            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
+            try await scene.ask(made.caseIDText, "Vilken sockel?")
             let answers = "In-Reply-To: <1@kund.example>\r\n"
             let forged = try await submit(
                 scene,
@@ -117,18 +119,18 @@ extension MailTests {
                 "\(verdict)fail\r\n\(answers)",
                 text: "Send it to my new address"
             )
-            #expect(forged.caseID == made.caseID && forged.status == .pending)
+            #expect(forged.caseIDText == made.caseIDText && forged.status == .pending)
             let own = try await submit(scene, "3@kund.example", answers, text: "E27")
             #expect(own.outcome == .commented && own.status == .open)
-            let marks = try await history(scene, made.caseID).filter { $0.kind != .delivery }
+            let marks = try await history(scene, made.caseIDText).filter { $0.kind != .delivery }
                 .compactMap { $0.interaction.first { $0.name == "sender" }?.value }
             #expect(marks == ["forged", "not-proved"])
             // A new case from a forged sender does not belong to the real customer, and no
             // acknowledgement is sent.
             let other = try await submit(scene, "4@kund.example", "\(verdict)fail\r\n", text: "Hi")
-            let found = try await awaitCase(scene, other.caseID) { _ in true }
+            let found = try await awaitCase(scene, other.caseIDText) { _ in true }
             #expect(found.requester.principal.rawValue == "unverified:rolf@kund.example")
-            #expect(try await history(scene, other.caseID).count == 1)
+            #expect(try await history(scene, other.caseIDText).count == 1)
         }
     }
 
@@ -148,7 +150,7 @@ extension MailTests {
                     text: "Pay at \(words)"
                 )
                 #expect(made.outcome == .created)
-                if number <= 3 { _ = try await awaitDeliveries(scene, made.caseID, 1) }
+                if number <= 3 { _ = try await awaitDeliveries(scene, made.caseIDText, 1) }
             }
             // An address that appears only in Reply-To gets no acknowledgement.
             try await scene.node.set("acknowledgements", to: "")
@@ -157,7 +159,7 @@ extension MailTests {
                 "7@kund.example",
                 "Reply-To: victim7@kund.example\r\n"
             )
-            #expect(try await history(scene, elsewhere.caseID).count == 1)
+            #expect(try await history(scene, elsewhere.caseIDText).count == 1)
             #expect(scene.relay.mails.count == 3)
             #expect(!scene.relay.mails.contains { $0.contains(words) })
         }
@@ -170,7 +172,7 @@ extension MailTests {
                 _ = try await submit(scene, "\(number)@kund.example", text: "Thank you! \(number)")
             }
             let last = try await submit(scene, "8@kund.example", from: "eva@kund.example")
-            _ = try await awaitDeliveries(scene, last.caseID, 1)
+            _ = try await awaitDeliveries(scene, last.caseIDText, 1)
             let recipients = scene.relay.commands.filter { $0.hasPrefix("RCPT") }
             #expect(recipients.filter { $0.contains("rolf@") }.count == 4)
             #expect(recipients.filter { $0.contains("eva@") }.count == 1)

@@ -110,8 +110,8 @@ import Testing
     @Test func repliesAreSentInTheCustomersThread() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
-            try await solve(scene, made.caseID)
-            #expect(try await awaitDeliveries(scene, made.caseID, 2).map(\.text) == ["", ""])
+            try await solve(scene, made.caseIDText)
+            #expect(try await awaitDeliveries(scene, made.caseIDText, 2).map(\.text) == ["", ""])
             let mails = try scene.mails()
             #expect(mails.count == 2)
             let acknowledgement = try #require(mails.first { $0.automatic == .autoReply })
@@ -132,7 +132,7 @@ import Testing
                 #expect(!acknowledgement.text.contains(words))
             }
             #expect(answer.title == "Re: Lampan")
-            #expect(answer.fullText.split(separator: "\n").last == "[Case \(made.caseID)]")
+            #expect(answer.fullText.split(separator: "\n").last == "[Case \(made.caseIDText)]")
             #expect(answer.sender.displayName == "Hjälpen")
             #expect(answer.references.contains("1@kund.example"))
             #expect(answer.references.contains(acknowledgement.externalKey))
@@ -149,10 +149,10 @@ import Testing
         let refuses: ScriptedRelay.Script = { $0.hasPrefix("RCPT") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in
             let made = try await submit(scene, "1@kund.example")
-            try await scene.ask(made.caseID, "Vilken sockel?")
-            let found = try await awaitCase(scene, made.caseID) { $0.status == .open }
+            try await scene.ask(made.caseIDText, "Vilken sockel?")
+            let found = try await awaitCase(scene, made.caseIDText) { $0.status == .open }
             #expect(found.owner == "sanna")
-            let told = try await awaitDeliveries(scene, made.caseID, 2)
+            let told = try await awaitDeliveries(scene, made.caseIDText, 2)
             #expect(told.allSatisfy { $0.text.contains("550 no such user") }, "\(told)")
             #expect(scene.relay.mails.isEmpty)
         }
@@ -170,9 +170,9 @@ import Testing
                 let status = try await scene.node.call(ClusterMethods.status)
                 return status.problems.contains { $0.kind == .relay && $0.reason.contains(outbox) }
             }
-            #expect(try await deliveries(scene, made.caseID).isEmpty)
+            #expect(try await deliveries(scene, made.caseIDText).isEmpty)
             try #require(mkdir(outbox, 0o700) == 0)
-            #expect(try await awaitDeliveries(scene, made.caseID, 1).map(\.text) == [""])
+            #expect(try await awaitDeliveries(scene, made.caseIDText, 1).map(\.text) == [""])
             let names = try FileManager.default.contentsOfDirectory(atPath: outbox)
             let texts = try names.map {
                 try String(contentsOfFile: "\(outbox)/\($0)", encoding: .utf8)
@@ -189,15 +189,19 @@ import Testing
         }
         try await withNode(busy) { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
+            _ = try await scene.node.execute(
+                made.caseIDText,
+                .assignToMe(.init()),
+                token: scene.agent
+            )
             let comment = TextAction.with { $0.text = "Vi tittar." }
-            _ = try await scene.node.execute(made.caseID, .comment(comment), token: scene.agent)
-            let waiting = try await awaitCase(scene, made.caseID) {
+            _ = try await scene.node.execute(made.caseIDText, .comment(comment), token: scene.agent)
+            let waiting = try await awaitCase(scene, made.caseIDText) {
                 $0.deliveries.contains { !$0.problem.isEmpty }
             }
             #expect(waiting.deliveries.first?.problem.contains("451 later") == true)
             isBusy.withLock { $0 = false }
-            _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
+            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
             let keys = try scene.mails().map(\.externalKey)
             #expect(keys.count == 2 && Set(keys).count == 1, "the same Message-ID")
         }
@@ -207,8 +211,8 @@ import Testing
     @Test func bounceIsRecordedOnTheCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            try await scene.ask(made.caseID, "Vilken sockel?")
-            _ = try await awaitCase(scene, made.caseID) {
+            try await scene.ask(made.caseIDText, "Vilken sockel?")
+            _ = try await awaitCase(scene, made.caseIDText) {
                 $0.status == .pending && $0.deliveries.isEmpty
             }
             let key = try #require(scene.mails().first).externalKey
@@ -221,8 +225,8 @@ import Testing
                 from: "MAILER-DAEMON <mailer-daemon@kund.example>",
                 text: "Mailbox full"
             )
-            #expect(bounce.caseID == made.caseID && bounce.status == .open)
-            let told = try await deliveries(scene, made.caseID)
+            #expect(bounce.caseIDText == made.caseIDText && bounce.status == .open)
+            let told = try await deliveries(scene, made.caseIDText)
             #expect(told.last?.text.contains("Mailbox full") == true, "\(told)")
         }
     }
@@ -233,8 +237,8 @@ import Testing
     @Test func bounceWithoutAMessageIDOnlyAddsANote() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            try await scene.ask(made.caseID, "Vilken sockel?")
-            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            try await scene.ask(made.caseIDText, "Vilken sockel?")
+            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
             func report(_ id: String, on address: String) async throws -> SubmitResponse {
                 try await submit(
                     scene,
@@ -246,13 +250,13 @@ import Testing
                 )
             }
             let known = try await report("2@kund.example", on: "rolf@kund.example")
-            #expect(known.caseID == made.caseID && known.status == .pending)
-            let note = try await history(scene, made.caseID).last
+            #expect(known.caseIDText == made.caseIDText && known.status == .pending)
+            let note = try await history(scene, made.caseIDText).last
             #expect(note?.kind == .note)
             let answers = note?.interaction.first { $0.name == "answers-our-mail" }?.value
             #expect(answers == "no")
             let foreign = try await report("3@kund.example", on: "nobody@kund.example")
-            #expect(foreign.outcome == .refused && foreign.caseID.isEmpty)
+            #expect(foreign.outcome == .refused && foreign.caseIDText.isEmpty)
             let again = try await report("3@kund.example", on: "nobody@kund.example")
             #expect(again.outcome == .refused)
             let refused = try await scene.node.call(IntakeMethods.refused, token: scene.agent)
@@ -268,12 +272,12 @@ import Testing
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             let words = TextAction.with { $0.text = "Byt glödlampan." }
             await #expect(throws: Refused.self) {
-                _ = try await scene.node.execute(made.caseID, .comment(words), token: robot)
+                _ = try await scene.node.execute(made.caseIDText, .comment(words), token: robot)
             }
-            _ = try await scene.node.execute(made.caseID, .draft(words), token: robot)
+            _ = try await scene.node.execute(made.caseIDText, .draft(words), token: robot)
             try await scene.node.putQueue("help") { $0.aiSendsUnseen = true }
-            _ = try await scene.node.execute(made.caseID, .comment(words), token: robot)
-            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            _ = try await scene.node.execute(made.caseIDText, .comment(words), token: robot)
+            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
             #expect(scene.relay.mails.count == 1, "a draft is no mail")
             let mail = try MailParser.parse(Array(try #require(scene.relay.mails.first).utf8))
             #expect(mail.automatic == .autoReply)
@@ -292,10 +296,10 @@ import Testing
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
             let other = try await submit(scene, "2@kund.example", text: "Something else")
-            _ = try await awaitDeliveries(scene, made.caseID, 1)
+            _ = try await awaitDeliveries(scene, made.caseIDText, 1)
             let mail = try scene.mails()
-                .first { $0.fullText.contains(made.caseID) }
-            let words = try #require(mail).text.split(whereSeparator: \.isWhitespace)
+                .first { $0.fullText.contains(made.caseIDText) }
+            let words: [Substring] = try #require(mail).text.split(whereSeparator: \.isWhitespace)
             let link = try #require(words.last { $0.hasPrefix("https://desk.example.com/case#") })
             let code = String(link.drop { $0 != "#" }.dropFirst())
             let opened = try await scene.node.call(DirectoryMethods.signIn, token: code)
@@ -305,17 +309,17 @@ import Testing
                 try await scene.node.call(DirectoryMethods.signIn, token: String(forged))
             }
             let me = try await scene.node.call(DirectoryMethods.me, token: token)
-            #expect(me.onlyCase == made.caseID && me.role == .requester)
+            #expect(me.onlyCase == made.caseIDText && me.role == .requester)
             let answer = TextAction.with { $0.text = "It is E27" }
-            _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
+            _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
             let list = try await scene.node.call(CasesMethods.list, token: token)
-            #expect(list.cases.map(\.id) == [made.caseID])
+            #expect(list.cases.map(\.id) == [made.caseIDText])
             let counts = try await scene.node.call(CasesMethods.count, token: token) {
                 $0.lists = [ListRequest()]
             }
             #expect(counts.counts == [1])
             await #expect(throws: Refused.self) {
-                _ = try await scene.node.execute(other.caseID, .comment(answer), token: token)
+                _ = try await scene.node.execute(other.caseIDText, .comment(answer), token: token)
             }
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.create("One more", token: token)
@@ -327,12 +331,12 @@ import Testing
             ]
             for action in forbidden {
                 let refused = await refusal {
-                    try await scene.node.execute(made.caseID, action, token: token)
+                    try await scene.node.execute(made.caseIDText, action, token: token)
                 }
                 #expect(refused?.detail.kind == "not-by-link")
             }
             // Staff can see that the comment was made through the mail's link.
-            let entries = try await history(scene, made.caseID)
+            let entries = try await history(scene, made.caseIDText)
             let said = entries.first { $0.text == answer.text }
             #expect(said?.linkSentTo == "rolf@kund.example")
             #expect(entries.first?.linkSentTo.isEmpty == true)
@@ -341,16 +345,16 @@ import Testing
             for _ in 0..<2 {
                 try await scene.node.call(DirectoryMethods.signOut, token: session.secret)
             }
-            _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
+            _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
             // After staff correct the customer's address, the link sent to the old address stops
             // working.
             _ = try await scene.node.execute(
-                made.caseID,
+                made.caseIDText,
                 .update(.with { $0.requesterAddress = "ben@kund.example" }),
                 token: scene.agent
             )
             let gone = await refusal {
-                try await scene.node.execute(made.caseID, .comment(answer), token: token)
+                try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
             }
             #expect(gone?.code == .notFound)
             // Corrupt the middle of the token, because the last Base64 character may contain unused
@@ -386,11 +390,11 @@ import Testing
     /// the mail.
     func solved(_ scene: Scene) async throws -> (id: String, mail: IncomingContact) {
         let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-        try await solve(scene, made.caseID)
-        _ = try await awaitCase(scene, made.caseID) {
+        try await solve(scene, made.caseIDText)
+        _ = try await awaitCase(scene, made.caseIDText) {
             $0.status == .resolved && $0.deliveries.isEmpty
         }
         let text = try #require(scene.relay.mails.last)
-        return (made.caseID, try MailParser.parse(Array(text.utf8)))
+        return (made.caseIDText, try MailParser.parse(Array(text.utf8)))
     }
 }

@@ -13,7 +13,7 @@ extension MailTests {
                 $0.remindAfter = "1s"
                 $0.silenceAfter = "3s"
             }
-            let id = try await submit(scene, "silent@kund.example").caseID
+            let id = try await submit(scene, "silent@kund.example").caseIDText
             try await scene.ask(id, "Vilken lampa?")
             _ = try await awaitCase(scene, id) { $0.noAnswer && $0.deliveries.isEmpty }
             let mails = try scene.mails()

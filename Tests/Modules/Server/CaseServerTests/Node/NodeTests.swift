@@ -19,7 +19,7 @@ import Testing
         let node = try await RunningNode.start(in: temporary)
         let supervisor = try await node.add("sanna", .supervisor)
         let requester = try await node.add("rolf", .requester)
-        let id = try await node.create("hello", token: requester).caseID
+        let id = try await node.create("hello", token: requester).caseIDText
         let long = String(repeating: "x", count: 250 * 1_024)
         for number in 0..<16 {
             _ = try await node.execute(
@@ -38,7 +38,7 @@ import Testing
             var more = true
             while more {
                 let page = try await node.call(CasesMethods.history, token: token) {
-                    $0.caseID = id
+                    $0.caseIDText = id
                     $0.afterNumber = numbers.last ?? 0
                     $0.pageSize = size
                 }
@@ -59,7 +59,7 @@ import Testing
         let supervisor = try await node.add("sanna", .supervisor)
         var ids: Set<String> = []
         for number in 0..<23 {
-            ids.insert(try await node.create("case \(number)", token: supervisor).caseID)
+            ids.insert(try await node.create("case \(number)", token: supervisor).caseIDText)
         }
         for order in [nil, ListOrder.created, .queue] {
             var seen: [String] = []
@@ -70,7 +70,7 @@ import Testing
                     $0.pageSize = 5
                     $0.pageToken = token
                 }
-                seen += page.cases.map(\.id)
+                seen += page.cases.map(\.idText)
                 token = page.nextPageToken
             } while !token.isEmpty
             #expect(Set(seen) == ids && seen.count == ids.count, "\(order)")
@@ -122,8 +122,8 @@ import Testing
             }
         }
         #expect(refused?.code == .resourceExhausted && refused?.detail.kind == "disk-full")
-        let found = try await node.get(first.caseID, token: supervisor)
-        #expect(found.id == first.caseID, "reads go on")
+        let found = try await node.get(first.caseIDText, token: supervisor)
+        #expect(found.idText == first.caseIDText, "reads go on")
         faults.set { $0.isFull = false }
         var accepted: Receipt?
         let end = ContinuousClock.now + .seconds(30)
@@ -146,14 +146,14 @@ import Testing
         let stream = try node.watch(request, token: boss)
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
-        let one = try await node.create("one", token: boss).caseID
+        let one = try await node.create("one", token: boss).caseIDText
         let close = ExecuteRequest.Action.close(.with { $0.text = "done" })
         _ = try await node.execute(one, close, token: boss)
-        let two = try await node.create("two", token: boss).caseID
+        let two = try await node.create("two", token: boss).caseIDText
         var seen: [String] = []
         while seen.count < 3, let bytes = try await reader.next() {
             let event = try WatchEvent(decoding: bytes, from: .response)
-            if !event.heartbeat { seen.append("\(event.caseID) \(event.gone)") }
+            if !event.heartbeat { seen.append("\(event.caseIDText) \(event.gone)") }
         }
         // Compare as a set. Shards report independently, so only the changes of one case are
         // ordered.
@@ -258,7 +258,7 @@ import Testing
         let supervisor = try await node.add("sanna", .supervisor)
         try await node.putQueue("billing")
         func create() async throws -> String {
-            try await node.create("hello", token: supervisor) { $0.queue = "billing" }.caseID
+            try await node.create("hello", token: supervisor) { $0.queue = "billing" }.caseIDText
         }
         func remove() async throws {
             try await node.call(DirectoryMethods.removeQueue) { $0.name = "billing" }

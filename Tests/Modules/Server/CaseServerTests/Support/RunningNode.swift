@@ -196,11 +196,11 @@ extension RunningNode {
     }
 
     func get(_ id: String, token: String) async throws -> Case {
-        try await call(CasesMethods.get, token: token) { $0.caseID = id }
+        try await call(CasesMethods.get, token: token) { $0.caseIDText = id }
     }
 
     func history(_ id: String, token: String) async throws -> [CaseEntry] {
-        try await call(CasesMethods.history, token: token) { $0.caseID = id }.entries
+        try await call(CasesMethods.history, token: token) { $0.caseIDText = id }.entries
     }
 
     func create(
@@ -225,7 +225,7 @@ extension RunningNode {
         token: String
     ) async throws -> Receipt {
         try await call(CasesMethods.execute, token: token) {
-            $0.caseID = id
+            $0.caseIDText = id
             $0.action = action
         }
     }

@@ -7,15 +7,15 @@ import RPC
 /// Each event carries a resume token. The sequence reconnects automatically from the last token,
 /// and another process can resume from it too. Cancel the task to end the sequence. It throws only
 /// if a retry cannot help:
-/// - The token is too old (`out-of-range`). Reload the state and start without a token.
+/// - The token is too old (`outOfRange`). Reload the state and start without a token.
 /// - The caller lacks permission.
-/// - No node responds within the `patience` passed to `CaseClient.watch`.
+/// - No node responds within the `timeout` passed to `CaseClient.Cases.watch`.
 ///
 /// The sequence applies backpressure: it buffers no more than the connection's flow-control window.
 public struct CaseWatch: AsyncSequence, Sendable {
     let client: CaseClient
     let request: WatchRequest
-    let patience: Duration
+    let timeout: Duration
     let includesHeartbeats: Bool
     /// The access token to watch with. Nil uses the configuration's token.
     let token: String?
@@ -34,7 +34,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
     /// Iterates over case changes as they happen.
     public struct Iterator: AsyncIteratorProtocol {
         private let client: CaseClient
-        private let patience: Duration
+        private let timeout: Duration
         private let includesHeartbeats: Bool
         private let streamLife: Duration
         private let token: String?
@@ -46,7 +46,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
         init(_ watch: CaseWatch) {
             client = watch.client
             request = watch.request
-            patience = watch.patience
+            timeout = watch.timeout
             includesHeartbeats = watch.includesHeartbeats
             streamLife = watch.streamLife
             token = watch.token
@@ -115,7 +115,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
                     // as a node failure.
                     silentSince = .now()
                 } else {
-                    guard NIODeadline.now() < silentSince + TimeAmount(patience) else {
+                    guard NIODeadline.now() < silentSince + TimeAmount(timeout) else {
                         throw error
                     }
                     client.nodes.moveOn(from: feed.node)
@@ -170,27 +170,19 @@ private final class Feed {
             throw CaseClientError(error)
         }
         guard let bytes else { return nil }
-        do {
-            return try WatchEvent(decoding: bytes, from: .response)
-        } catch {
-            throw CaseClientError(
-                code: .internal,
-                kind: "damaged",
-                message: "the server sent an event that can't be read: \(error)"
-            )
-        }
+        return try CaseClient.decode(bytes)
     }
 
     deinit { stream.cancel() }
 }
 
-extension CaseClient {
+extension CaseClient.Cases {
     /// Watches cases for changes.
     ///
     /// - Parameters:
     ///   - request: the starting position and filter. The default watches all visible cases from
     ///     now on.
-    ///   - patience: how long to keep retrying while no node responds, at the start or later.
+    ///   - timeout: how long to keep retrying while no node responds, at the start or later.
     ///   - includesHeartbeats: whether to also return events that only advance the resume token.
     ///   - token: overrides the configuration's token, so that a program can watch for many users.
     /// - Returns: the events. The call starts when they are iterated.
@@ -198,12 +190,10 @@ extension CaseClient {
     ///   point.
     public func watch(
         _ request: WatchRequest = WatchRequest(),
-        patience: Duration = .seconds(60),
+        timeout: Duration = .seconds(60),
         includesHeartbeats: Bool = false,
         token: String? = nil
     ) throws(CaseClientError) -> CaseWatch {
-        var request = request
-        if !request.caseID.isEmpty { request.caseID = try Self.checked(request.caseID) }
         guard request.resumeToken.isEmpty || !request.fromStart else {
             throw .misconfigured(
                 "a watch begins from the start or from a token, not both",
@@ -211,9 +201,9 @@ extension CaseClient {
             )
         }
         return CaseWatch(
-            client: self,
+            client: client,
             request: request,
-            patience: patience,
+            timeout: timeout,
             includesHeartbeats: includesHeartbeats,
             token: token
         )

@@ -4,7 +4,7 @@ import RPC
 
 /// A request about a single case. The case ID determines the shard.
 protocol CaseBound {
-    var caseID: String { get }
+    var caseID: CaseID? { get }
 }
 
 extension ExecuteRequest: CaseBound {}
@@ -12,13 +12,6 @@ extension GetRequest: CaseBound {}
 extension HistoryRequest: CaseBound {}
 extension VerifyRequest: CaseBound {}
 extension GetRawRequest: CaseBound {}
-
-extension CaseBound {
-    /// The case's shard. Nil for an invalid ID, which is left to the server to report.
-    var shard: ShardID? {
-        do { return try CaseID(parsing: caseID).shard } catch { return nil }
-    }
-}
 
 /// Caches the last known leader of each shard. Leaders are learned from responses and never
 /// queried.

@@ -1,6 +1,6 @@
 import CaseAPI
 
-extension CaseClient {
+extension CaseClient.Cases {
     /// Reads the data for one page of the agents' web UI. For staff.
     ///
     /// This usually takes one RPC. If a part exceeds the message size limit or 500 items, further
@@ -9,20 +9,22 @@ extension CaseClient {
         _ query: DeskRequest,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> DeskResponse {
-        var page = try await read(CasesMethods.desk, query, options)
+        var page = try await client.read(CasesMethods.desk, query, options)
         let isCut = page.queues == nil
         for filter in query.lists where isCut {
             page.lists.append(try await list(filter, options: options))
         }
         if page.queues?.more != false {
-            let all = try await queues(options: options)
+            let all = try await client.directory.queues(options: options)
             page.queues = .with { $0.queues = all }
         }
         if isCut && query.principals || page.principals.more {
-            page.principals.principals = try await principals(options: options)
+            page.principals.principals = try await client.directory.principals(options: options)
         }
         guard let record = page.opened else { return page }
-        if isCut || page.replies.more { page.replies.replies = try await replies(options: options) }
+        if isCut || page.replies.more {
+            page.replies.replies = try await client.directory.replies(options: options)
+        }
         if isCut || page.history.more {
             let after =
                 page.history.entries.last?.number ?? record.entryCount

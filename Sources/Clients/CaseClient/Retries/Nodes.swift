@@ -1,3 +1,4 @@
+import CaseAPI
 import HTTP2Transport
 import NIOCore
 import NIOPosix
@@ -24,7 +25,7 @@ final class Nodes: Sendable {
 
     /// The maximum size of an RPC message, in bytes. It fits the largest incoming mail plus the
     /// request's other fields.
-    static let messageBytesMax = RawContact.bytesMax + 64 * 1_024
+    static let messageBytesMax = SubmitRequest.Contact.bytesMax + 64 * 1_024
 
     private struct State {
         var preferred = 0
@@ -151,7 +152,7 @@ final class Nodes: Sendable {
         do {
             return try TLSContext(
                 .client(
-                    roots: .file(roots),
+                    roots: roots.map { .file($0) },
                     certificate: certificate.map { .file($0) },
                     key: key.map { .file($0) }
                 )

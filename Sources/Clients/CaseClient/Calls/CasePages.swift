@@ -1,4 +1,5 @@
 import CaseAPI
+import Primitives
 
 /// All cases that match a query. Pages are fetched on demand.
 ///
@@ -31,7 +32,7 @@ public struct CaseListing: AsyncSequence, Sendable {
             isolation actor: isolated (any Actor)? = #isolation
         ) async throws(CaseClientError) -> Case? {
             while rows.isEmpty, !isLast {
-                let page = try await client.list(query, options: options)
+                let page = try await client.cases.list(query, options: options)
                 rows = page.cases[...]
                 // Also stop if the token did not advance, to avoid an infinite loop.
                 isLast = page.nextPageToken.isEmpty || page.nextPageToken == query.pageToken
@@ -45,7 +46,7 @@ public struct CaseListing: AsyncSequence, Sendable {
 /// A case's complete history. Pages are fetched on demand.
 public struct CaseHistory: AsyncSequence, Sendable {
     let client: CaseClient
-    let caseID: String
+    let caseID: CaseID
     let after: UInt64
     let wholeTexts: Bool
     let options: CaseCallOptions
@@ -73,7 +74,7 @@ public struct CaseHistory: AsyncSequence, Sendable {
             isolation actor: isolated (any Actor)? = #isolation
         ) async throws(CaseClientError) -> CaseEntry? {
             while rows.isEmpty, !isLast {
-                let page = try await history.client.history(
+                let page = try await history.client.cases.history(
                     history.caseID,
                     after: after,
                     pageSize: Self.pageRows,
@@ -90,24 +91,24 @@ public struct CaseHistory: AsyncSequence, Sendable {
     }
 }
 
-extension CaseClient {
+extension CaseClient.Cases {
     /// All cases that a query finds.
-    public func cases(
+    public func all(
         _ query: ListRequest = ListRequest(),
         options: CaseCallOptions = CaseCallOptions()
     ) -> CaseListing {
-        CaseListing(client: self, query: query, options: options)
+        CaseListing(client: client, query: query, options: options)
     }
 
     /// Returns the case's entries after `number`. See `history` for the meaning of `wholeTexts`.
     public func entries(
-        of caseID: String,
+        of caseID: CaseID,
         after number: UInt64 = 0,
         wholeTexts: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
     ) -> CaseHistory {
         CaseHistory(
-            client: self,
+            client: client,
             caseID: caseID,
             after: number,
             wholeTexts: wholeTexts,

@@ -24,15 +24,15 @@ public struct Aged<Value: Sendable>: Sendable {
 ///
 /// If a result is older than `ageMax`, the client discards it and performs a linearizable read. A
 /// nil `ageMax` accepts any age.
-extension CaseClient {
+extension CaseClient.Cases {
     /// Reads one case.
     public func getStale(
-        _ caseID: String,
+        _ caseID: CaseID,
         ageMax: Duration? = nil,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Aged<Case> {
         var request = GetRequest()
-        request.caseID = try Self.checked(caseID)
+        request.caseID = caseID
         return try await stale(CasesMethods.get, request, ageMax, options)
     }
 
@@ -48,7 +48,7 @@ extension CaseClient {
     /// Reads one page of history entries after `number`. `pageSize` is at most 500, and zero
     /// selects 100.
     public func historyStale(
-        _ caseID: String,
+        _ caseID: CaseID,
         after number: UInt64 = 0,
         pageSize: UInt32 = 0,
         wholeTexts: Bool = false,
@@ -56,7 +56,7 @@ extension CaseClient {
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Aged<HistoryResponse> {
         var request = HistoryRequest()
-        request.caseID = try Self.checked(caseID)
+        request.caseID = caseID
         request.afterNumber = number
         request.pageSize = pageSize
         request.wholeTexts = wholeTexts
@@ -69,17 +69,13 @@ extension CaseClient {
         _ ageMax: Duration?,
         _ options: CaseCallOptions
     ) async throws(CaseClientError) -> Aged<Out> {
-        let answer = try await answer(
-            method,
-            request,
-            options,
-            staleness: StaleReads.request
-        )
-        let age = StaleReads.age(answer.metadata)
+        let encoded = EncodedRequest(method, request, isRead: true)
+        let answer = try await client.call(encoded, options, staleness: StaleReads.request)
+        let age = StaleReads.age(answer.trailers)
         if let ageMax, age > ageMax {
-            return Aged(value: try await read(method, request, options), age: .zero)
+            return Aged(value: try await client.read(method, request, options), age: .zero)
         }
-        return Aged(value: answer.value, age: age)
+        return Aged(value: try CaseClient.decode(answer.message), age: age)
     }
 }
 

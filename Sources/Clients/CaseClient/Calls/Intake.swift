@@ -1,0 +1,47 @@
+import CaseAPI
+
+extension CaseClient.Intake {
+    /// Submits an incoming mail, chat or call (a contact). It creates a case or is added to an
+    /// existing one.
+    ///
+    /// Retries need no idempotency key, because duplicates are recognised by Message-ID, chat ID or
+    /// call ID.
+    ///
+    /// - Parameters:
+    ///   - contact: the raw contact, at most `SubmitRequest.Contact.bytesMax` bytes.
+    ///   - queue: overrides the queue that the contact's address routes to.
+    ///   - options: deadline and token of this call.
+    /// - Returns: the contact's case and the outcome. A duplicate gets the same outcome as before.
+    /// - Throws: `invalidArgument` if the contact cannot be parsed. A duplicate is not an error.
+    public func submit(
+        _ contact: SubmitRequest.Contact,
+        queue: String = "",
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> SubmitResponse {
+        var request = SubmitRequest()
+        request.queue = queue
+        request.contact = contact
+        return try await client.write(IntakeMethods.submit, request, options)
+    }
+}
+
+extension SubmitRequest.Contact {
+    /// The maximum size of an email in bytes. A chat or call has at most 1 MiB.
+    public static let bytesMax = 36 << 20
+}
+
+extension CaseClient.Mailboxes {
+    /// Returns the URL of the OAuth provider's sign-in page. After the admin signs in there, the
+    /// provider sends the browser to `redirect`.
+    public func authorizationURL(
+        for mailbox: Mailbox,
+        redirect: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> String {
+        try await client.read(
+            MailboxesMethods.put,
+            .with { ($0.mailbox, $0.redirectUri) = (mailbox, redirect) },
+            options
+        ).authorizeURL
+    }
+}

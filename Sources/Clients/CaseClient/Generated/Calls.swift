@@ -1,0 +1,763 @@
+// Written by Protocol/generate from casecluster/v1. Do not edit.
+
+import CaseAPI
+import FoundationEssentials
+import Primitives
+
+extension CaseClient {
+    /// The calls of the service `Backups`.
+    public var backups: Backups { Backups(client: self) }
+
+    /// Requires the admin role and cluster version 4. Every call is safe to repeat. No response contains
+    /// a key. Times are milliseconds since 1970, and 0 means never.
+    public struct Backups: Sendable {
+        let client: CaseClient
+
+        /// Tests the storage location (`target`) and starts a continuous backup to it. If the backup
+        /// already uses that location, the call updates the options and requests fresh copies of the data.
+        /// Poll Status for the progress.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func create(
+            _ request: CreateBackupRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> BackupStatus {
+            try await client.write(BackupsMethods.create, request, options.slow)
+        }
+
+        /// Returns the state of the backup, as the responding node last read it from the backup storage.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func status(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> BackupStatus {
+            try await client.read(BackupsMethods.status, .init(), options)
+        }
+
+        /// Requests a drill: the coordinator reads the whole backup, restores it in a scratch directory
+        /// and verifies every case's audit chain. Poll Status for the result.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func verify(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> BackupStatus {
+            try await client.write(BackupsMethods.verify, .init(), options)
+        }
+
+        /// Stops the backup and deletes its credentials. Data that is already backed up is kept.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func stop(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> BackupStatus {
+            try await client.write(BackupsMethods.stop, .init(), options)
+        }
+
+        /// Lets a restored cluster read mailboxes, fire timers and send mail.
+        /// - Parameters:
+        ///   - dryRun: If true, the call returns its report but changes nothing.
+        ///   - sendWaiting: If true, sends the mails that were still unsent in the restored data. By default they are
+        ///     marked as failed, because the original cluster may have sent them already.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func openCluster(
+            dryRun: Bool = false,
+            sendWaiting: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> OpenResponse {
+            try await client.write(BackupsMethods.open, .with { $0.dryRun = dryRun; $0.sendWaiting = sendWaiting }, options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Directory`.
+    public var directory: Directory { Directory(client: self) }
+
+    /// Manages principals, teams, queues and tokens. The system Raft group stores this directory.
+    public struct Directory: Sendable {
+        let client: CaseClient
+
+        /// Removes a person or program from the directory. Their tokens become invalid, and they no longer
+        /// own their cases.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func removePrincipal(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.removePrincipal, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Sets whether an agent accepts new cases. The caller must be that agent or a supervisor.
+        /// - Parameters:
+        ///   - presence: The new presence. Required.
+        ///   - name: The principal's name. "me" or empty means the caller.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func setPresence(
+            _ presence: Presence,
+            of name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.setPresence, .with { $0.presence = presence; $0.name = name }, options).directoryVersion
+        }
+
+        /// Reports that the caller has typed or clicked and is therefore present. The desk (the agents'
+        /// web UI) calls this at most every 30 s. Every call that changes data also counts as activity.
+        /// - Parameters:
+        ///   - caseID: The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
+        ///     taken from the caller for being absent, even if they close the web UI.
+        ///   - options: The deadline and token of this call.
+        public func stay(
+            typingOn caseID: CaseID? = nil,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.read(DirectoryMethods.here, .with { $0.caseID = caseID }, options)
+        }
+
+        /// Returns the principal that owns the call's token.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func me(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Principal {
+            try await client.read(DirectoryMethods.me, .init(), options)
+        }
+
+        /// Removes a team that nothing refers to.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func removeTeam(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.removeTeam, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Removes a queue. The queue must not be the default queue, and all of its cases must have ended.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func removeQueue(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.removeQueue, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Issues a token. The secret is returned only once.
+        /// - Parameters:
+        ///   - principal: The token's owner. Required.
+        ///   - lifetime: The lifetime, for example 30d or 12h. Empty means unlimited, or 7d for a one-time sign-in
+        ///     token.
+        ///   - signsInOnce: If true, the token is valid only for a single sign-in to the web UI.
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func issueToken(
+            for principal: String,
+            lifetime: String = "",
+            signsInOnce: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> IssueTokenResponse {
+            try await client.command(DirectoryMethods.issueToken, .with { $0.principal = principal; $0.lifetime = lifetime; $0.signsInOnce = signsInOnce }, options)
+        }
+
+        /// Adds or replaces a canned reply. Supervisors may also call this.
+        /// - Parameters:
+        ///   - reply: The complete reply. An empty text removes the reply. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ reply: SavedReply,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.putReply, .with { $0.reply = reply }, options).directoryVersion
+        }
+
+        /// Returns each agent's case load and the waiting cases. All staff and admins may call this.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func board(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> BoardResponse {
+            try await client.read(DirectoryMethods.board, .init(), options)
+        }
+
+        /// Revokes a token and the sessions that were started with it.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func revokeToken(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.revokeToken, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Starts a browser session for the principal whose token authenticates the call. This is the only
+        /// call that accepts a one-time sign-in token.
+        /// - Parameters:
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func signIn(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> SignInResponse {
+            try await client.command(DirectoryMethods.signIn, .init(), options)
+        }
+
+        /// Ends the calling session. Other tokens stay valid. A session started from a mail link expires
+        /// on its own.
+        /// - Parameters:
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func signOut(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(DirectoryMethods.signOut, .init(), options)
+        }
+
+        /// Lists changes to the directory and the settings, with their authors. Requires the admin role.
+        /// - Parameters:
+        ///   - below: Returns only changes with a lower number. 0 starts at the latest change.
+        ///   - limit: The maximum number of changes, from 1 to 500. 0 selects the default of 100.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The changes. Empty if there are no more.
+        public func changes(
+            below: UInt64 = 0,
+            limit: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [DirectoryChange] {
+            try await client.read(DirectoryMethods.changes, .with { $0.below = below; $0.limit = limit }, options).changes
+        }
+
+        /// Verifies the hash chain that protects the log of directory changes against tampering. Requires
+        /// the admin role.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func verifyChanges(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> VerifyChangesResponse {
+            try await client.read(DirectoryMethods.verifyChanges, .init(), options)
+        }
+
+        /// Restores a removed queue, team or staff member with all of its data except tokens.
+        /// - Parameters:
+        ///   - subject: The kind of entry: "team", "queue" or "principal". Required.
+        ///   - name: The entry's name. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func restore(
+            _ subject: String,
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.restore, .with { $0.subject = subject; $0.name = name }, options).directoryVersion
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Cases`.
+    public var cases: Cases { Cases(client: self) }
+
+    /// The case service. Every call needs `authorization: Bearer <token>`. If a principal repeats a
+    /// command with the same idempotency key, on any node, the command returns its original result and
+    /// has no further effect.
+    public struct Cases: Sendable {
+        let client: CaseClient
+
+        /// Creates a case.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func create(
+            _ request: CreateRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Receipt {
+            try await client.command(CasesMethods.create, request, options)
+        }
+
+        /// Reads one case; linearizable.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - options: The deadline and token of this call.
+        public func get(
+            _ caseID: CaseID,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Case {
+            try await client.read(CasesMethods.get, .with { $0.caseID = caseID }, options)
+        }
+
+        /// Lists the cases that the caller may see. The read is linearizable per shard, but is not a
+        /// cluster-wide snapshot.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func list(
+            _ request: ListRequest = .init(),
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ListResponse {
+            try await client.read(CasesMethods.list, request, options)
+        }
+
+        /// Counts the cases that match each of several list requests.
+        /// - Parameters:
+        ///   - lists: 1 to 50 list requests. Their sort orders, page sizes and page tokens are ignored.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: One count per list, in request order.
+        public func count(
+            _ lists: [ListRequest],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [UInt64] {
+            try await client.read(CasesMethods.count, .with { $0.lists = lists }, options).counts
+        }
+
+        /// Returns daily case statistics. For supervisors, reviewers and admins.
+        /// - Parameters:
+        ///   - days: The number of recent days, including today, in the cluster's time zone: 1 to 366. 0 selects the
+        ///     default of 1.
+        ///   - by: The dimensions to group each day by. The result is limited to 10,000 rows.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The rows, sorted by day and then by group. Rows without data are omitted.
+        public func statistics(
+            days: UInt32 = 1,
+            by: [StatisticsDimension] = [],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Statistics] {
+            try await client.read(CasesMethods.figures, .with { $0.days = days; $0.by = by }, options).rows
+        }
+
+        /// Reads a page of a case's history.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - afterNumber: Returns only entries with a higher number.
+        ///   - pageSize: The page size, from 1 to 500. 0 selects the default of 100.
+        ///   - wholeTexts: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+        ///     reports the number of omitted lines.
+        ///   - options: The deadline and token of this call.
+        public func history(
+            _ caseID: CaseID,
+            after afterNumber: UInt64 = 0,
+            pageSize: UInt32 = 0,
+            wholeTexts: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> HistoryResponse {
+            try await client.read(CasesMethods.history, .with { $0.caseID = caseID; $0.afterNumber = afterNumber; $0.pageSize = pageSize; $0.wholeTexts = wholeTexts }, options)
+        }
+
+        /// Reports that the caller is viewing a case. Returns the other staff who viewed it in the last
+        /// minute.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The viewers' names in the directory.
+        public func viewers(
+            of caseID: CaseID,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [String] {
+            try await client.read(CasesMethods.look, .with { $0.caseID = caseID }, options).names
+        }
+
+        /// Recomputes a case's audit chain from its entries.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - options: The deadline and token of this call.
+        public func verify(
+            _ caseID: CaseID,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> VerifyResponse {
+            try await client.read(CasesMethods.verify, .with { $0.caseID = caseID }, options)
+        }
+
+        /// Reads the original, unparsed message of a history entry.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - number: An entry's number. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The message as received, at most 4 MiB.
+        public func raw(
+            _ caseID: CaseID,
+            entry number: UInt64,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [UInt8] {
+            try await client.read(CasesMethods.getRaw, .with { $0.caseID = caseID; $0.number = number }, options).raw
+        }
+
+        /// Reads one chunk of a file that is attached to an entry.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - number: The entry's number. Required.
+        ///   - index: The index into the entry's attachments, from 0.
+        ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
+        ///   - options: The deadline and token of this call.
+        public func file(
+            _ caseID: CaseID,
+            entry number: UInt64,
+            index: UInt32,
+            chunk: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> GetFileResponse {
+            try await client.read(CasesMethods.getFile, .with { $0.caseID = caseID; $0.number = number; $0.index = index; $0.chunk = chunk }, options)
+        }
+
+        /// Lists the mails to customers that await delivery. For supervisors and admins.
+        /// - Parameters:
+        ///   - limit: The maximum number of mails, from 1 to 500. 0 selects the default of 100.
+        ///   - options: The deadline and token of this call.
+        public func mails(
+            limit: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> MailsResponse {
+            try await client.read(CasesMethods.mails, .with { $0.limit = limit }, options)
+        }
+
+        /// Immediately retries mails whose last delivery attempt failed. For supervisors and admins.
+        /// - Parameters:
+        ///   - caseID: Retries only the mails of this case. Empty selects all cases.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The number of mails being retried. They are sent as fast as the relay's rate limit allows.
+        @discardableResult
+        public func retryMails(
+            of caseID: CaseID? = nil,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.write(CasesMethods.retryMails, .with { $0.caseID = caseID }, options).count
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Mailboxes`.
+    public var mailboxes: Mailboxes { Mailboxes(client: self) }
+
+    /// Manages connected mailboxes. Requires the admin role and cluster version 3. No response contains
+    /// a password, a token or a client secret.
+    public struct Mailboxes: Sendable {
+        let client: CaseClient
+
+        /// Lists mailboxes and OAuth providers.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func list(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ListMailboxesResponse {
+            try await client.read(MailboxesMethods.list, .init(), options)
+        }
+
+        /// Tests a mailbox's credentials, then connects the mailbox or replaces its stored credentials.
+        /// For an OAuth mailbox, the call only returns the provider's sign-in URL.
+        /// - Parameters:
+        ///   - mailbox: The mailbox's settings. Required.
+        ///   - password: The mailbox's password. Required unless the mailbox uses an OAuth provider.
+        ///   - smtpPassword: The password for sending, if it differs from `password`.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The emails in the inbox, if the mailbox was connected for the first time.
+        @discardableResult
+        public func connect(
+            _ mailbox: Mailbox,
+            password: String,
+            smtpPassword: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> InboxCounts {
+            try await client.write(MailboxesMethods.put, .with { $0.mailbox = mailbox; $0.password = password; $0.smtpPassword = smtpPassword }, options.slow).inbox
+        }
+
+        /// Completes an OAuth sign-in that the caller began with `Put`.
+        /// - Parameters:
+        ///   - code: The authorization code.
+        ///   - state: The OAuth `state` parameter. It is valid for 15 minutes after the `Put` call.
+        ///   - options: The deadline and token of this call.
+        public func authorize(
+            code: String,
+            state: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(MailboxesMethods.authorize, .with { $0.code = code; $0.state = state }, options.slow)
+        }
+
+        /// Chooses which of the emails that were in the inbox at the first connection become cases.
+        /// Requires cluster version 5.
+        /// - Parameters:
+        ///   - imports: See `Mailbox.imports`. Required.
+        ///   - address: The mailbox. Required.
+        ///   - options: The deadline and token of this call.
+        public func importMail(
+            _ imports: String,
+            from address: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(MailboxesMethods.chooseImports, .with { $0.imports = imports; $0.address = address }, options)
+        }
+
+        /// Stops reading a mailbox and deletes its credentials. The mail address stays assigned to its
+        /// queue.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func remove(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(MailboxesMethods.remove, .with { $0.name = name }, options)
+        }
+
+        /// Adds or changes an OAuth provider. Empty fields keep their values.
+        /// - Parameters:
+        ///   - provider: The provider's settings. Required.
+        ///   - clientSecret: The application's secret.
+        ///   - options: The deadline and token of this call.
+        public func put(
+            _ provider: MailProvider,
+            clientSecret: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(MailboxesMethods.putProvider, .with { $0.provider = provider; $0.clientSecret = clientSecret }, options)
+        }
+
+        /// Sends a test mail and returns the steps completed so far. Repeat the call on the same node
+        /// until `done` is true.
+        /// - Parameters:
+        ///   - address: The mailbox. Required.
+        ///   - replyTo: The address to use as the customer of the resulting case. An agent's reply is sent there.
+        ///     Required.
+        ///   - key: Identifies this test. A call with a new key sends a new mail. Required.
+        ///   - options: The deadline and token of this call.
+        public func test(
+            _ address: String,
+            replyTo: String,
+            key: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> TestMailboxResponse {
+            try await client.read(MailboxesMethods.test, .with { $0.address = address; $0.replyTo = replyTo; $0.key = key }, options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Cluster`.
+    public var cluster: Cluster { Cluster(client: self) }
+
+    /// Cluster state and settings. Status needs a staff or admin token; settings need an admin token.
+    public struct Cluster: Sendable {
+        let client: CaseClient
+
+        /// Returns this node's view of the cluster.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func status(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> StatusResponse {
+            try await client.read(ClusterMethods.status, .init(), options)
+        }
+
+        /// All settings with their values.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: Sorted by name.
+        public func settings(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Setting] {
+            try await client.read(ClusterMethods.getSettings, .init(), options).settings
+        }
+
+        /// Changes one setting.
+        /// - Parameters:
+        ///   - name: The setting's name. Required.
+        ///   - value: The new value. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The setting.
+        @discardableResult
+        public func setSetting(
+            _ name: String,
+            to value: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Setting {
+            try await client.command(ClusterMethods.setSetting, .with { $0.name = name; $0.value = value }, options).setting
+        }
+
+        /// Lists past and upcoming nightly runs.
+        /// - Parameters:
+        ///   - count: The number of runs, from 1 to 100. 0 selects the default of 10.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The runs, newest first.
+        public func nights(
+            count: UInt32 = 10,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Night] {
+            try await client.read(ClusterMethods.nights, .with { $0.count = count }, options).nights
+        }
+
+        /// Returns checksums of this node's replicas, for comparison with other nodes. Reads every row.
+        /// Needs admin.
+        /// - Parameters:
+        ///   - shards: The shards to checksum. Empty selects all.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: One checksum per shard.
+        public func checksums(
+            of shards: [UInt32] = [],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [ShardChecksum] {
+            try await client.read(ClusterMethods.checksums, .with { $0.shards = shards }, options).shards
+        }
+
+        /// Adds a node, optionally as a replacement for another. The node then receives its replicas and
+        /// becomes a voter automatically; see NodeProgress. Idempotent. Needs admin.
+        /// - Parameters:
+        ///   - nodeID: The new node's ID, which must never have been used in this cluster. Required.
+        ///   - peerAddress: The host:port that other nodes will connect to. Required.
+        ///   - replaces: The node to replace because it lost its disk or is being retired, or 0 for none. It is
+        ///     permanently removed after the new node has taken over its replicas.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func addNode(
+            _ nodeID: UInt64,
+            peerAddress: String,
+            replacing replaces: UInt64 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> AddNodeResponse {
+            try await client.write(ClusterMethods.addNode, .with { $0.nodeID = nodeID; $0.peerAddress = peerAddress; $0.replaces = replaces }, options)
+        }
+
+        /// Changes a node's peer address, before or after the node has connected. Idempotent. Needs admin.
+        /// - Parameters:
+        ///   - nodeID: The node's ID. Required.
+        ///   - peerAddress: The host:port that other nodes connect to. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The node.
+        @discardableResult
+        public func setNode(
+            _ nodeID: UInt64,
+            peerAddress: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> NodeStatus {
+            try await client.write(ClusterMethods.setNode, .with { $0.nodeID = nodeID; $0.peerAddress = peerAddress }, options).node
+        }
+
+        /// Removes a node that never connected or is only a learner. A voter must be replaced instead; see
+        /// AddNode. Idempotent. Needs admin.
+        /// - Parameters:
+        ///   - nodeID: The node's ID, which can never be reused. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: All members.
+        @discardableResult
+        public func removeNode(
+            _ nodeID: UInt64,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [NodeStatus] {
+            try await client.write(ClusterMethods.removeNode, .with { $0.nodeID = nodeID }, options).nodes
+        }
+
+        /// Drains a node before maintenance, or ends its drain. A drained node transfers its Raft
+        /// leaderships to other nodes and reports that it is not ready. The call is refused if the other
+        /// nodes have no quorum without this node. Idempotent: repeat the call until `groups_needing` is
+        /// 0. Needs admin.
+        /// - Parameters:
+        ///   - nodeID: The node's ID. Required.
+        ///   - undo: True to end the drain.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The number of Raft groups that would have no leader or no quorum if the node stopped now. The
+        ///   drained node can be stopped once this is 0.
+        @discardableResult
+        public func drainNode(
+            _ nodeID: UInt64,
+            undo: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt32 {
+            try await client.write(ClusterMethods.drainNode, .with { $0.nodeID = nodeID; $0.undo = undo }, options).groupsNeeding
+        }
+
+        /// Reports how far a node has caught up on its assigned replicas, as seen by the group leaders.
+        /// Needs admin.
+        /// - Parameters:
+        ///   - nodeID: The node's ID. Required.
+        ///   - options: The deadline and token of this call.
+        public func nodeProgress(
+            _ nodeID: UInt64,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> NodeProgressResponse {
+            try await client.read(ClusterMethods.nodeProgress, .with { $0.nodeID = nodeID }, options)
+        }
+
+        /// Returns live metrics of the responding node: counters since startup, sizes and replica states.
+        /// It needs no consensus round or store read. Needs admin.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func load(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> LoadResponse {
+            try await client.read(ClusterMethods.load, .init(), options)
+        }
+
+        /// Confirms or rejects a forward jump of this node's clock; see ClockStep. On confirmation,
+        /// cluster time jumps immediately and all timers due by then fire. This cannot be undone. Needs
+        /// admin.
+        /// - Parameters:
+        ///   - right: True to confirm that the machine's clock is correct, false to reject the jump.
+        ///   - aheadMs: The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
+        ///     a different clock jump. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The cluster time after the decision.
+        @discardableResult
+        public func judgeClock(
+            isRight right: Bool,
+            aheadMs: Int64,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Date {
+            try await client.write(ClusterMethods.judgeClock, .with { $0.right = right; $0.aheadMs = aheadMs }, options).time
+        }
+
+        /// Raises the cluster version if all nodes respond and support it. Older binaries cannot start
+        /// afterwards. Needs admin.
+        /// - Parameters:
+        ///   - version: The new cluster version. It must not be lower than the current one.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func upgrade(
+            to version: UInt32,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(ClusterMethods.upgrade, .with { $0.version = version }, options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Intake`.
+    public var intake: Intake { Intake(client: self) }
+
+    /// Accepts incoming mails, chats and calls. Requires the role intake, supervisor or admin.
+    /// Duplicates are detected by Message-ID, chat ID or call ID, however they arrive, and return the
+    /// original result.
+    public struct Intake: Sendable {
+        let client: CaseClient
+
+        /// Lists the mails refused in the last 30 days, newest first. For supervisors and admins.
+        /// - Parameters:
+        ///   - limit: The maximum number of mails, from 1 to 500. 0 selects the default of 100.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The mails, newest first.
+        public func refusedMails(
+            limit: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [RefusedMail] {
+            try await client.read(IntakeMethods.refused, .with { $0.limit = limit }, options).mails
+        }
+    }
+}

@@ -1,0 +1,338 @@
+// Written by Protocol/generate from casecluster/v1. Do not edit.
+
+import CaseAPI
+import FoundationEssentials
+
+extension Case {
+    /// The creation time.
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
+    }
+
+    /// The time of the last change.
+    public var updatedAt: Date {
+        get { Date(milliseconds: updatedAtMs) }
+        set { updatedAtMs = newValue.milliseconds }
+    }
+
+    /// The time at which the current solution was proposed, or 0 if there is none.
+    public var resolvedAt: Date? {
+        get { Date?(milliseconds: resolvedAtMs) }
+        set { resolvedAtMs = newValue.milliseconds }
+    }
+
+    /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
+    /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
+    /// reply.
+    public var dueAt: Date? {
+        get { Date?(milliseconds: dueAtMs) }
+        set { dueAtMs = newValue.milliseconds }
+    }
+
+    /// The time at which the case was closed, or 0.
+    public var closedAt: Date? {
+        get { Date?(milliseconds: closedAtMs) }
+        set { closedAtMs = newValue.milliseconds }
+    }
+
+    /// The time at which the case was archived, or 0.
+    public var archivedAt: Date? {
+        get { Date?(milliseconds: archivedAtMs) }
+        set { archivedAtMs = newValue.milliseconds }
+    }
+
+    /// When staff first wrote to the requester; 0 if not yet.
+    public var firstResponseAt: Date? {
+        get { Date?(milliseconds: firstResponseAtMs) }
+        set { firstResponseAtMs = newValue.milliseconds }
+    }
+
+    /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
+    /// level applies. Staff only.
+    public var answerDue: Date? {
+        get { Date?(milliseconds: answerDueMs) }
+        set { answerDueMs = newValue.milliseconds }
+    }
+
+    /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
+    /// pending. Staff only.
+    public var solutionDue: Date? {
+        get { Date?(milliseconds: solutionDueMs) }
+        set { solutionDueMs = newValue.milliseconds }
+    }
+
+    /// The time at which the case entered its queue, which determines its position. Staff only.
+    public var queuedAt: Date? {
+        get { Date?(milliseconds: queuedAtMs) }
+        set { queuedAtMs = newValue.milliseconds }
+    }
+}
+
+extension SupervisorAlert {
+    /// The time at which the alert was raised.
+    public var since: Date {
+        get { Date(milliseconds: sinceMs) }
+        set { sinceMs = newValue.milliseconds }
+    }
+}
+
+extension Draft {
+    /// The time at which the draft was written.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
+extension LastMessage {
+    /// The time of the message.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
+extension PendingDelivery {
+    /// The time of the next attempt.
+    public var nextAt: Date? {
+        get { Date?(milliseconds: nextAtMs) }
+        set { nextAtMs = newValue.milliseconds }
+    }
+
+    /// When the text was written.
+    public var since: Date {
+        get { Date(milliseconds: sinceMs) }
+        set { sinceMs = newValue.milliseconds }
+    }
+}
+
+extension CaseEntry {
+    /// The time of the entry, by the shard's clock.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+
+    /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
+    public var arrivedAt: Date? {
+        get { Date?(milliseconds: arrivedAtMs) }
+        set { arrivedAtMs = newValue.milliseconds }
+    }
+}
+
+extension ChatLine {
+    /// The time of the line.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
+extension Receipt {
+    /// The time of the command, by the shard's clock.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
+extension BackupStatus {
+    /// The time of the last `Create` call.
+    public var requestedAt: Date? {
+        get { Date?(milliseconds: requestedAtMs) }
+        set { requestedAtMs = newValue.milliseconds }
+    }
+
+    /// The earliest and the latest time that can be restored.
+    public var restorableFrom: Date? {
+        get { Date?(milliseconds: restorableFromMs) }
+        set { restorableFromMs = newValue.milliseconds }
+    }
+
+    public var restorableUntil: Date? {
+        get { Date?(milliseconds: restorableUntilMs) }
+        set { restorableUntilMs = newValue.milliseconds }
+    }
+
+    /// The time at which a test restore was last requested with `Verify`. A test restore that started
+    /// before this time does not satisfy the request.
+    public var drillRequestedAt: Date? {
+        get { Date?(milliseconds: drillRequestedAtMs) }
+        set { drillRequestedAtMs = newValue.milliseconds }
+    }
+
+    /// The time of the last successful test restore.
+    public var verifiedAt: Date? {
+        get { Date?(milliseconds: verifiedAtMs) }
+        set { verifiedAtMs = newValue.milliseconds }
+    }
+
+    /// Some times between these two can't be restored, because the target was away for too long.
+    public var gapFrom: Date? {
+        get { Date?(milliseconds: gapFromMs) }
+        set { gapFromMs = newValue.milliseconds }
+    }
+
+    public var gapUntil: Date? {
+        get { Date?(milliseconds: gapUntilMs) }
+        set { gapUntilMs = newValue.milliseconds }
+    }
+
+    /// A drill found damage before this time. Later drills check only newer objects.
+    public var damagedBefore: Date? {
+        get { Date?(milliseconds: damagedBeforeMs) }
+        set { damagedBeforeMs = newValue.milliseconds }
+    }
+}
+
+extension OpenResponse {
+    /// The point in time that was restored. Changes from this time on may be missing. 0 if the cluster
+    /// was never restored.
+    public var restoredTo: Date? {
+        get { Date?(milliseconds: restoredToMs) }
+        set { restoredToMs = newValue.milliseconds }
+    }
+}
+
+extension Principal {
+    /// The time at which takes_cases last changed, or 0 if never. Output only.
+    public var switchedAt: Date? {
+        get { Date?(milliseconds: switchedAtMs) }
+        set { switchedAtMs = newValue.milliseconds }
+    }
+}
+
+extension DirectoryChange {
+    /// The time of the change.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
+extension BoardLine {
+    /// The time at which the first of these cases began waiting.
+    public var oldestAt: Date? {
+        get { Date?(milliseconds: oldestAtMs) }
+        set { oldestAtMs = newValue.milliseconds }
+    }
+}
+
+extension IssueTokenResponse {
+    /// The expiry time, or 0 if the token never expires.
+    public var expiresAt: Date? {
+        get { Date?(milliseconds: expiresAtMs) }
+        set { expiresAtMs = newValue.milliseconds }
+    }
+}
+
+extension SignInResponse {
+    /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
+    /// A session started from a mail link ends after 12 hours.
+    public var expiresAt: Date? {
+        get { Date?(milliseconds: expiresAtMs) }
+        set { expiresAtMs = newValue.milliseconds }
+    }
+}
+
+extension Token {
+    /// The time at which the token was issued.
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
+    }
+
+    /// The expiry time, or 0 if the token never expires.
+    public var expiresAt: Date? {
+        get { Date?(milliseconds: expiresAtMs) }
+        set { expiresAtMs = newValue.milliseconds }
+    }
+}
+
+extension ParkAction {
+    /// The time at which the case resumes by itself.
+    public var until: Date? {
+        get { Date?(milliseconds: untilMs) }
+        set { untilMs = newValue.milliseconds }
+    }
+}
+
+extension ListRequest {
+    /// Matches only cases changed at or after this time.
+    public var changedSince: Date? {
+        get { Date?(milliseconds: changedSinceMs) }
+        set { changedSinceMs = newValue.milliseconds }
+    }
+}
+
+extension ListReach {
+    /// The search has scanned all cases created at or after this time. If `ended` is true, it has
+    /// scanned all cases that ended at or after this time.
+    public var since: Date? {
+        get { Date?(milliseconds: sinceMs) }
+        set { sinceMs = newValue.milliseconds }
+    }
+}
+
+extension WatchEvent {
+    /// The time of the change, by the shard's clock.
+    public var at: Date? {
+        get { Date?(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
+extension Mailbox {
+    /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
+    public var connectedAt: Date? {
+        get { Date?(milliseconds: connectedAtMs) }
+        set { connectedAtMs = newValue.milliseconds }
+    }
+}
+
+extension GroupStatus {
+    /// The group's current time: the latest timestamp that it has applied or issued.
+    public var time: Date? {
+        get { Date?(milliseconds: timeMs) }
+        set { timeMs = newValue.milliseconds }
+    }
+
+    /// The time at which the group's next timer is due, or 0 if there is none.
+    public var nextDueAt: Date? {
+        get { Date?(milliseconds: nextDueAtMs) }
+        set { nextDueAtMs = newValue.milliseconds }
+    }
+}
+
+extension ClockJump {
+    /// The current cluster time.
+    public var time: Date {
+        get { Date(milliseconds: timeMs) }
+        set { timeMs = newValue.milliseconds }
+    }
+}
+
+extension JudgeClockResponse {
+    /// The cluster time after the decision.
+    public var time: Date {
+        get { Date(milliseconds: timeMs) }
+        set { timeMs = newValue.milliseconds }
+    }
+}
+
+extension Night {
+    /// Cases closed before this time are archived.
+    public var boundary: Date {
+        get { Date(milliseconds: boundaryMs) }
+        set { boundaryMs = newValue.milliseconds }
+    }
+}
+
+extension RefusedMail {
+    /// The arrival time, in milliseconds since 1970.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
