@@ -34,7 +34,8 @@ func admin() async throws {
     try await client.cases.execute(.assignToMe, on: id, options: kim)
     do {
         try await client.cases.execute(.close(notes: "Fixed"), on: id, expecting: version, options: kim)
-    } catch where error.kind == .staleVersion {
+    } catch {
+        guard error.kind == .staleVersion else { throw error }
         print("changed meanwhile: now at version", error.currentVersion ?? 0)
     }
 

@@ -299,7 +299,7 @@ import Testing
             _ = try await awaitDeliveries(scene, made.caseIDText, 1)
             let mail = try scene.mails()
                 .first { $0.fullText.contains(made.caseIDText) }
-            let words: [Substring] = try #require(mail).text.split(whereSeparator: \.isWhitespace)
+            let words = try #require(mail).text.split(whereSeparator: \.isWhitespace)
             let link = try #require(words.last { $0.hasPrefix("https://desk.example.com/case#") })
             let code = String(link.drop { $0 != "#" }.dropFirst())
             let opened = try await scene.node.call(DirectoryMethods.signIn, token: code)
@@ -313,7 +313,7 @@ import Testing
             let answer = TextAction.with { $0.text = "It is E27" }
             _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
             let list = try await scene.node.call(CasesMethods.list, token: token)
-            #expect(list.cases.map(\.id) == [made.caseIDText])
+            #expect(list.cases.map(\.idText) == [made.caseIDText])
             let counts = try await scene.node.call(CasesMethods.count, token: token) {
                 $0.lists = [ListRequest()]
             }
