@@ -43,15 +43,16 @@ struct Casectl: AsyncParsableCommand {
             CommandGroup(
                 name: "Case",
                 subcommands: [
-                    CaseCommand.self, WatchCommand.self, BoardCommand.self, StatsCommand.self,
-                    ExportCommand.self, IntakeCommand.self, MailCommand.self, MailboxCommand.self,
+                    CaseCommand.self, WatchCommand.self, DashboardCommand.self, StatsCommand.self,
+                    ExportCommand.self, IntakeCommand.self, EmailCommand.self, MailboxCommand.self,
                 ]
             ),
             CommandGroup(
                 name: "Directory",
                 subcommands: [
                     AgentCommand.self, RequesterCommand.self, TeamCommand.self, QueueCommand.self,
-                    ReplyCommand.self, TokenCommand.self, SettingsCommand.self, AuditCommand.self,
+                    SavedReplyCommand.self, TokenCommand.self, SettingsCommand.self,
+                    AuditCommand.self,
                 ]
             ),
             CommandGroup(

@@ -227,9 +227,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
         ///
         /// The email is kept as an internal note. Replies come back into the case; the customer sees neither.
         case forward(ForwardAction)
-        /// As the customer, rate a case that has ended. Works once.
+        /// As the customer, rate a closed case. Works once.
         case submitSurvey(Survey)
-        /// Offer a waiting case to an agent.
+        /// Offer an unassigned case to an agent.
         case assign(AgentAction)
         /// Start work on a case that was offered to you.
         case accept(EmptyAction)
@@ -1949,7 +1949,7 @@ public struct QueueCount: Hashable, Sendable, CallMessage {
 
 /// A mail to a third party.
 public struct ForwardAction: Hashable, Sendable, CallMessage {
-    /// The third party's mail address. Required.
+    /// The third party's email address. Required.
     public var to: String = ""
     /// Your own text, above the forwarded message. Required.
     public var text: String = ""

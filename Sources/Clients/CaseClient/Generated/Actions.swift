@@ -60,12 +60,12 @@ extension CaseOperation {
         }))
     }
 
-    /// As the customer, rate a case that has ended. Works once.
+    /// As the customer, rate a closed case. Works once.
     public static func submitSurvey(rating: UInt8, text: String = "") -> CaseOperation {
         CaseOperation(.submitSurvey(.init(rating: rating, text: text)))
     }
 
-    /// Offer a waiting case to an agent.
+    /// Offer an unassigned case to an agent.
     public static func assign(to agent: String, reason: String = "") -> CaseOperation {
         CaseOperation(.assign(.with {
             $0.agent = agent

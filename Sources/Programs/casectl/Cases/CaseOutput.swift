@@ -117,6 +117,6 @@ extension Case: JSONConvertible {
 
     var fieldsByName: JSONValue { .object(fields.map { .init($0.name, .string($0.value)) }) }
 
-    /// The earlier of the promised reply and solution deadlines, or 0 if the case has neither.
-    var promisedAt: Int64 { [answerDueMs, solutionDueMs].filter { $0 > 0 }.min() ?? 0 }
+    /// The earlier of the SLA targets for a response and a resolution, or 0 if the case has neither.
+    var slaTargetAt: Int64 { [answerDueMs, solutionDueMs].filter { $0 > 0 }.min() ?? 0 }
 }

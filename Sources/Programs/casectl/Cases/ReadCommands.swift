@@ -195,7 +195,7 @@ struct ListCommand: SessionCommand {
             return try Terminal.write(record.json.aged(age).text + "\n")
         }
         let time =
-            order == .due ? Times.distance(to: record.promisedAt) : Times.text(record.updatedAtMs)
+            order == .due ? Times.distance(to: record.slaTargetAt) : Times.text(record.updatedAtMs)
         let (status, priority) = (
             session.label(record.statusIfKnown), session.label(record.priority)
         )

@@ -29,9 +29,9 @@ struct ClusterCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func validate() throws { _ = try patience() }
+        func validate() throws { _ = try waitLimit() }
 
-        private func patience() throws -> Duration {
+        private func waitLimit() throws -> Duration {
             guard let wait else { return .zero }
             guard let span = TimeSpan(wait), span.milliseconds > 0 else {
                 throw ValidationError("--wait: '\(wait)' is not a time: write 30s or 2m")
@@ -45,7 +45,7 @@ struct ClusterCommand: AsyncParsableCommand {
         /// Waits until the cluster responds. Each attempt reloads the certificate and token files,
         /// because a node that is starting for the first time may not have written them yet.
         private func awaitAnswer() async throws {
-            let end = ContinuousClock.now + (try patience())
+            let end = ContinuousClock.now + (try waitLimit())
             while ContinuousClock.now < end {
                 do {
                     let client = try CaseClient(

@@ -39,7 +39,7 @@ struct OpenCommand: AsyncParsableCommand {
                 }
             }
             let unread = now.mailboxes.map {
-                "\($0) can't be read: see casectl mailbox list. Its lost mail follows once it can\n"
+                "\($0) can't be read: see casectl mailbox list. Its lost email follows once it can\n"
             }
             try session.show(
                 [
@@ -65,8 +65,8 @@ struct OpenCommand: AsyncParsableCommand {
                 Changes since \(Times.text(held.restoredToMs)) may be missing. Opening does this, in order:
                   1. Mailboxes to read again, without acknowledgements: \(mailboxes).
                   2. Timers run. Overdue closings, reminders and erasures, which wait one more day: \(held.heldTimers).
-                  3. Mails written since the restore, which leave: \(held.newMails).
-                     Mails that were waiting before, and may have arrived: \(held.waitingMails).\(held.waitingMails > 0 ? "\n     \(waiting)" : "")
+                  3. Emails written since the restore, which leave: \(held.newMails).
+                     Emails that were waiting before, and may have arrived: \(held.waitingMails).\(held.waitingMails > 0 ? "\n     \(waiting)" : "")
 
                 """,
                 keepLines: true

@@ -16,7 +16,7 @@ struct AgentCommand: AsyncParsableCommand {
             """,
         subcommands: AgentOptions.commands + [
             PresenceCommand.self, Relieve.self,
-            BringBackCommand<Self>.self,
+            RestoreEntry<Self>.self,
         ]
     )
 

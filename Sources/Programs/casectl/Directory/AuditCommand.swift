@@ -107,7 +107,7 @@ extension QueueCommand: RestorableEntry { static let subject = "queue" }
 extension AgentCommand: RestorableEntry { static let subject = "principal" }
 
 /// Implements `team restore`, `queue restore` and `agent restore`.
-struct BringBackCommand<Entry: RestorableEntry>: AsyncParsableCommand {
+struct RestoreEntry<Entry: RestorableEntry>: AsyncParsableCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(
             commandName: "restore",

@@ -12,7 +12,7 @@ struct QueueCommand: AsyncParsableCommand {
               casectl queue set billing --hours "mon-fri 08:00-17:00" --holiday 2026-12-25
             """,
         subcommands: QueueOptions.commands + [
-            BringBackCommand<Self>.self
+            RestoreEntry<Self>.self
         ]
     )
 

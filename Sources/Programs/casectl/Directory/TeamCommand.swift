@@ -6,7 +6,7 @@ struct TeamCommand: AsyncParsableCommand {
         commandName: "team",
         abstract: "Teams in the directory.",
         subcommands: TeamOptions.commands + [
-            BringBackCommand<Self>.self
+            RestoreEntry<Self>.self
         ]
     )
 

@@ -134,7 +134,7 @@ struct ForwardVerb: CaseVerb, TextCommand {
     )
     static let textHelp = "Your own text, above the forwarded message."
     static let isTextRequired = true
-    @Option(name: .customLong("to"), help: .init("The third party's mail address.", valueName: "to"))
+    @Option(name: .customLong("to"), help: .init("The third party's email address.", valueName: "to"))
     var to: String
     @Option(name: .customLong("entry"), help: .init("The number of the message to forward; 0 sends only your text. Internal notes are refused.", valueName: "entry"))
     var entry: UInt64 = 0
@@ -150,7 +150,7 @@ struct ForwardVerb: CaseVerb, TextCommand {
 struct SubmitSurveyVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "survey",
-        abstract: "As the customer, rate a case that has ended. Works once."
+        abstract: "As the customer, rate a closed case. Works once."
     )
     static let textHelp = "An optional comment."
     static let isTextRequired = false
@@ -166,7 +166,7 @@ struct SubmitSurveyVerb: CaseVerb, TextCommand {
 struct AssignVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "assign",
-        abstract: "Offer a waiting case to an agent."
+        abstract: "Offer an unassigned case to an agent."
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false

@@ -111,7 +111,7 @@ struct IntakeOptions: ParsableArguments {
 
     /// The command stops after this many consecutive submissions get no response. It does not stop
     /// at the first, because one bad message must not block the rest.
-    private static let silencesMax = 3
+    private static let unansweredMax = 3
 
     /// Whether the input comes from standard input, as when a mail server pipes in a mail. The exit
     /// code then matters: the server retries after EX_TEMPFAIL, but bounces the mail after any
@@ -123,7 +123,7 @@ struct IntakeOptions: ParsableArguments {
         _ contact: @escaping @Sendable ([UInt8]) -> SubmitRequest.Contact
     ) async throws {
         do {
-            try await handIn(isMbox: isMbox, contact)
+            try await submit(isMbox: isMbox, contact)
         } catch var failure as Failure where isPiped && failure.status != .someFailed {
             failure.status = .tryAgain
             throw failure
@@ -132,14 +132,14 @@ struct IntakeOptions: ParsableArguments {
 
     /// Submits the contacts sequentially, so that a reply can't overtake the message that it
     /// replies to.
-    private func handIn(
+    private func submit(
         isMbox: Bool,
         _ contact: @escaping @Sendable ([UInt8]) -> SubmitRequest.Contact
     ) async throws {
-        try await Session.run(global, isPatient: true) { session in
+        try await Session.run(global, waitsForNodes: true) { session in
             var source = try ContactSource(paths, isMbox: isMbox)
             var tally = IntakeTally()
-            var silences = 0
+            var unanswered = 0
             var meter = ProgressMeter(isShown: progress || Terminal.isWatched)
             while let pending = source.next() {
                 switch pending.content {
@@ -151,11 +151,12 @@ struct IntakeOptions: ParsableArguments {
                             contact(bytes),
                             queue: queue
                         )
-                        silences = 0
+                        unanswered = 0
                         try tally.take(pending.name, receipt, session)
                     } catch let error as CaseClientError {
-                        silences = error.isSilence ? silences + 1 : 0
-                        guard !error.isForAll, silences < (isPiped ? 1 : Self.silencesMax) else {
+                        unanswered = error.isUnanswered ? unanswered + 1 : 0
+                        guard !error.isUnauthorized, unanswered < (isPiped ? 1 : Self.unansweredMax)
+                        else {
                             meter.end(tally.line)
                             Terminal.note("casectl: stopped at \(pending.name); \(tally.line)")
                             Terminal.note(
@@ -181,10 +182,10 @@ struct IntakeOptions: ParsableArguments {
 extension CaseClientError {
     /// Whether this error would recur for every submission, because the token is invalid or lacks
     /// permission.
-    var isForAll: Bool { code == .unauthenticated || code == .permissionDenied }
+    var isUnauthorized: Bool { code == .unauthenticated || code == .permissionDenied }
 
     /// Whether the cluster did not respond or had no capacity.
-    var isSilence: Bool {
+    var isUnanswered: Bool {
         switch code {
         case .unavailable, .deadlineExceeded, .cancelled: true
         case .resourceExhausted: [.overloaded, .diskFull, .tooManyCalls].contains(kind)

@@ -219,7 +219,7 @@ private struct NodeFollower {
     func run() async throws {
         var shown = ""
         while true {
-            if let progress = try await look() {
+            if let progress = try await poll() {
                 let text =
                     session.format == .json
                     ? (["node_id": node] + progress.json).text : progress.text(node)
@@ -233,7 +233,7 @@ private struct NodeFollower {
 
     /// Fetches the node's progress. Returns nil if the cluster is temporarily unavailable, for
     /// example during a leader change.
-    private func look() async throws -> NodeProgressResponse? {
+    private func poll() async throws -> NodeProgressResponse? {
         do throws(CaseClientError) {
             return try await session.client.cluster.nodeProgress(node)
         } catch {

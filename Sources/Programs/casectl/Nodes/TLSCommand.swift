@@ -158,12 +158,13 @@ struct TLSCommand: ParsableCommand {
         @Argument(help: "A PEM file.", completion: .file())
         var file: String
 
-        @OptionGroup var format: OutputOption
+        @Option(name: .shortAndLong, help: OutputFormat.help)
+        var output: OutputFormat = .table
 
         func run() throws {
             let summaries = try CertificateSummary.read(file)
             for (index, summary) in summaries.enumerated() {
-                switch format.output {
+                switch output {
                 case .json: try Terminal.write(summary.json.text + "\n")
                 case .table: try Terminal.write((index > 0 ? "\n" : "") + summary.text)
                 }

@@ -67,28 +67,28 @@ struct TopCommand: SessionCommand {
     /// can be computed.
     private func printSamples(_ watcher: TopWatcher, _ session: Session) async throws {
         let samples = once ? 1 : count ?? 1
-        var before = try await watcher.look()
+        var before = try await watcher.poll()
         for number in 0..<samples {
             try await Task.sleep(for: try pause())
-            let now = try await watcher.look()
-            let figures = TopFigures(now, after: before)
+            let now = try await watcher.poll()
+            let metrics = TopMetrics(now, after: before)
             if number > 0, session.format == .table { try Terminal.write("\n") }
-            try session.show(figures.json, figures.text)
+            try session.show(metrics.json, metrics.text)
             before = now
         }
     }
 
     private func live(_ watcher: TopWatcher) async throws {
-        let before = Mutex(try await watcher.look())
+        let before = Mutex(try await watcher.poll())
         let title = "every \(interval)   q quits"
         try await Screen.follow(every: try pause(), count: count) {
-            let now = try await watcher.look()
+            let now = try await watcher.poll()
             let last = before.withLock { before in
                 defer { before = now }
                 return before
             }
             return "casectl cluster top   \(Times.now)   \(title)\n"
-                + TopFigures(now, after: last).text
+                + TopMetrics(now, after: last).text
         }
     }
 }

@@ -25,7 +25,7 @@ actor TopWatcher {
     }
 
     /// Takes one sample.
-    func look() async throws -> TopSample {
+    func poll() async throws -> TopSample {
         let status = try await client.cluster.status()
         var asked: [(UInt64, CaseClient)] = []
         for node in status.nodes where !node.address.isEmpty {

@@ -1,5 +1,5 @@
 /// The text and JSON output of `cluster top`.
-extension TopFigures {
+extension TopMetrics {
     /// The whole screen as text. Each line ends with a newline.
     var text: String {
         let silent = nodes.count { $0.load == nil }

@@ -3,7 +3,8 @@ import Primitives
 
 /// The options of all commands that call the cluster. `Connection` fills in what they leave out.
 struct GlobalOptions: ParsableArguments {
-    @OptionGroup var format: OutputOption
+    @Option(name: .shortAndLong, help: OutputFormat.help)
+    var output: OutputFormat = .table
 
     @Option(help: "A saved sign-in; see casectl profile --help. [env: CASECTL_PROFILE]")
     var profile: String?
@@ -68,15 +69,11 @@ struct GlobalOptions: ParsableArguments {
     }
 }
 
-/// The `--output` option.
-struct OutputOption: ParsableArguments {
-    @Option(name: .shortAndLong, help: "A table for people, or JSON for programs.")
-    var output: OutputFormat = .table
-}
-
 enum OutputFormat: String, ExpressibleByArgument, CaseIterable {
     case table
     case json
+
+    static let help: ArgumentHelp = "A table for people, or JSON for programs."
 }
 
 /// The language of the labels in table output.

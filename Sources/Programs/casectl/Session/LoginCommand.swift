@@ -141,7 +141,8 @@ struct ProfileCommand: ParsableCommand {
     struct List: ParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List the saved profiles.")
 
-        @OptionGroup var format: OutputOption
+        @Option(name: .shortAndLong, help: OutputFormat.help)
+        var output: OutputFormat = .table
 
         func run() throws {
             let profiles = try Profiles.load()
@@ -149,7 +150,7 @@ struct ProfileCommand: ParsableCommand {
                 ["name": $0.key, "server": $0.value.server, "current": $0.key == profiles.current]
                     as JSONValue
             }
-            try format.output.show(rows, columns: ["name", "server", "current"])
+            try output.show(rows, columns: ["name", "server", "current"])
         }
     }
 

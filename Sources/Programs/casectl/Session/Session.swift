@@ -19,23 +19,23 @@ struct Session: Sendable {
 
     /// Runs `body` with a client, and turns a failed call into a `Failure` with hints.
     ///
-    /// If `isPatient` is true, the client waits the full `--timeout` for an unreachable node
+    /// If `waitsForNodes` is true, the client waits the full `--timeout` for an unreachable node
     /// instead of failing quickly. Use it for commands that are run by programs, such as a mail
     /// server.
     static func run(
         _ options: GlobalOptions,
         key: String? = nil,
-        isPatient: Bool = false,
+        waitsForNodes: Bool = false,
         _ body: (Session) async throws -> Void
     ) async throws {
         let connection = try Connection(options)
         do {
             var configuration = try connection.clientConfiguration(deadline: options.deadline())
-            if !isPatient { configuration.unreachableDeadline = unreachableDeadline }
+            if !waitsForNodes { configuration.unreachableDeadline = unreachableDeadline }
             let session = Session(
                 client: try CaseClient(configuration),
                 connection: connection,
-                format: options.format.output,
+                format: options.output,
                 language: options.language,
                 deadline: configuration.deadline,
                 key: key

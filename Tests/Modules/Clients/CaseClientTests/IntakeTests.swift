@@ -149,19 +149,22 @@ import Testing
         func error(_ code: CaseClientError.Code) -> CaseClientError {
             CaseClientError(code: code, kind: "", message: "")
         }
-        #expect(error(.unauthenticated).isForAll)
-        #expect(error(.unavailable).isSilence)
-        // These errors must count as temporary (`isSilence`), so that the mail server retries and
+        #expect(error(.unauthenticated).isUnauthorized)
+        #expect(error(.unavailable).isUnanswered)
+        // These errors must count as temporary (`isUnanswered`), so that the mail server retries and
         // does not bounce the customer's mail.
         for kind in ["overloaded", "disk-full", "too-many-calls"] {
             var failure = error(.resourceExhausted)
             failure.kindName = kind
-            #expect(failure.isSilence, "\(kind)")
+            #expect(failure.isUnanswered, "\(kind)")
         }
         for code in [CaseClientError.Code.invalidArgument, .internal, .resourceExhausted] {
             var failure = error(code)
             failure.outcomeUnknown = true
-            #expect(!failure.isForAll && !failure.isSilence, "\(code): the contact's own fault")
+            #expect(
+                !failure.isUnauthorized && !failure.isUnanswered,
+                "\(code): the contact's own fault"
+            )
         }
     }
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import Primitives
 
-struct BoardCommand: SessionCommand {
+struct DashboardCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "dashboard",
         abstract: "Show each agent's load and the unassigned cases.",

@@ -34,7 +34,7 @@ extension Session {
     }
 }
 
-struct FileCommand: SessionCommand {
+struct AttachmentCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "attachment",
         abstract: "Write an entry's attachment to standard output.",

@@ -1,7 +1,7 @@
 import CaseClient
 
 /// The metrics derived from two samples: the rates between them and the state in the later sample.
-struct TopFigures: Sendable {
+struct TopMetrics: Sendable {
     struct Node: Sendable {
         let id: UInt64
         let address: String
@@ -106,7 +106,7 @@ struct TopFigures: Sendable {
     }
 }
 
-extension TopFigures.Group {
+extension TopMetrics.Group {
     fileprivate init(_ known: GroupStatus, _ replicas: [GroupLoad], _ pace: Double?) {
         let leading = replicas.filter(\.leads).max { $0.term < $1.term }
         let newest = leading ?? replicas.max { $0.term < $1.term }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 
 /// Commands that manage saved replies.
-struct ReplyCommand: AsyncParsableCommand {
+struct SavedReplyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "saved-reply",
         abstract: "Manage saved replies, which staff can choose from at the desk.",

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 
 /// Commands for customer mails that are waiting to be sent.
-struct MailCommand: AsyncParsableCommand {
+struct EmailCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "email",
         abstract: "List and retry unsent emails to customers.",
