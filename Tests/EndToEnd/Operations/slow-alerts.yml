@@ -1,5 +1,5 @@
 # Tests for "promtool test rules", of the alerts that are meant to take longer than Tests/EndToEnd/Operations/test_alerts.py waits.
-rule_files: [../../Deploy/Monitoring/alerts.yml]
+rule_files: [../../../Deploy/Monitoring/alerts.yml]
 evaluation_interval: 10m
 tests:
   - interval: 10m
