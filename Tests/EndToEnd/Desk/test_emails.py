@@ -42,8 +42,8 @@ def thread(node, name):
     return submit(node, f"{name}-2", "This one." + QUOTE, answers=name, files=[("a.txt", name.encode())])
 
 
-def fetch(node, screen, path, body=None):
-    cookie = "; ".join(f"{cookie['name']}={cookie['value']}" for cookie in screen.context.cookies())
+def fetch(node, cookies, path, body=None):
+    cookie = "; ".join(f"{cookie['name']}={cookie['value']}" for cookie in cookies)
     request = urllib.request.Request(node.address + path, body, {"Cookie": cookie, "Sec-Fetch-Site": "same-origin"})
     try:
         return urllib.request.urlopen(request, timeout=60).read()
@@ -51,11 +51,11 @@ def fetch(node, screen, path, body=None):
         return error.code
 
 
-def assert_readable(node, screen, sara, case, name):
+def assert_readable(node, cookies, sara, case, name):
     number = next(entry["number"] for entry in node.ctl("case", "history", case, token=sara) if entry.get("text") == "This one.")
     with concurrent.futures.ThreadPoolExecutor(6) as pool:
-        assert set(pool.map(lambda path: fetch(node, screen, path), [f"/cases/{case}/entries/{number}/files/0"] * 6)) == {name.encode()}
-    assert fetch(node, screen, f"/cases/{case}/entries/{number}/text").endswith(b"> Which one? https://desk.example/case#[removed]")
+        assert set(pool.map(lambda path: fetch(node, cookies, path), [f"/cases/{case}/entries/{number}/files/0"] * 6)) == {name.encode()}
+    assert fetch(node, cookies, f"/cases/{case}/entries/{number}/text").endswith(b"> Which one? https://desk.example/case#[removed]")
 
 
 @pytest.fixture
@@ -93,10 +93,11 @@ def test_long_text_of_mixed_directions_is_split_into_blocks(node, screen):
 
 def test_hostile_forms_are_decoded_in_time(node, screen):
     """A decoder that is quadratic in any of these does not answer before the request's timeout."""
+    cookies = screen.context.cookies()
     for text in ("a" + "\u0301\u0316" * 200_000, "\U0001F1F8" * 200_000):
-        assert fetch(node, screen, "/here", f"text={text}".encode()) == b""
-        assert fetch(node, screen, "/here", f"{text}=1".encode()) == 400
-    assert fetch(node, screen, "/here", b"".join(b"f%d=1&" % number for number in range(3_000))) == 400
+        assert fetch(node, cookies, "/here", f"text={text}".encode()) == b""
+        assert fetch(node, cookies, "/here", f"{text}=1".encode()) == 400
+    assert fetch(node, cookies, "/here", b"".join(b"f%d=1&" % number for number in range(3_000))) == 400
 
 
 def test_email_is_read_without_being_parsed_again(cluster, browser):
@@ -120,6 +121,6 @@ def test_email_is_read_without_being_parsed_again(cluster, browser):
     with contextlib.closing(sqlite3.connect(next(cluster.work.glob("data-1/store/shard-????.sqlite")))) as file, file:
         assert file.execute("UPDATE raw SET message = x'00' WHERE instr(message, CAST('newer' AS BLOB))").rowcount == 2
     node.start()
-    screen = Screen(browser, node.link("sara"))
-    assert_readable(node, screen, sara, older, "older")
-    assert_readable(node, screen, sara, newer, "newer")
+    cookies = Screen(browser, node.link("sara")).context.cookies()
+    assert_readable(node, cookies, sara, older, "older")
+    assert_readable(node, cookies, sara, newer, "newer")
