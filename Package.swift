@@ -436,4 +436,4 @@ func system(_ name: String, pkgConfig: String, apt: String) -> Target {
     } ?? .byName(name: name)
 }
 
-func folder(_ path: String) -> String { String(path.split(separator: "/").last!) }
+func folder(_ path: String) -> String { String(path.split(separator: "/").last ?? "") }
