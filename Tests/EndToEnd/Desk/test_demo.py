@@ -1,0 +1,36 @@
+"""Deploy/demo at a terminal, as a newcomer meets it."""
+import os
+import pathlib
+import pty
+import re
+import subprocess
+
+import pytest
+
+from cluster import BIN, ROOT, are_free
+from stage import Screen
+
+
+@pytest.mark.long
+def test_the_demos_link_signs_in_and_ctrl_c_cleans_up(cluster, browser, pictures):
+    keyboard, terminal = pty.openpty()
+    environment = os.environ | {"CASECLUSTER_BIN": BIN, "CASECLUSTER_DEMO_PORT": str(cluster.port)}
+    demo = subprocess.Popen(["setsid", "--ctty", ROOT / "Deploy/demo"], env=environment, stdin=terminal, stdout=terminal, stderr=terminal)
+    os.close(terminal)
+    output = b""
+    try:
+        while b"Ctrl-C" not in output:
+            output += os.read(keyboard, 4096)  # Raises OSError if the demo has ended.
+        outbox = pathlib.Path(re.search(r"Replies go to: +(\S+)", output.decode())[1])
+        eva = Screen(browser, re.search(r"http\S+/signin#\S+", output.decode())[0])
+        eva.page.locator("#cases li a", has_text="Warranty").click()
+        eva.see("router")
+        pictures(eva, "demo")
+        assert outbox.is_dir()
+        os.write(keyboard, b"\x03")
+        assert demo.wait() == 0
+    finally:
+        print(output.decode(errors="replace"))
+        os.close(keyboard)  # The hang-up ends a demo that still runs.
+        demo.wait()
+    assert not outbox.parent.exists() and are_free(range(cluster.port, cluster.port + 99))
