@@ -1,4 +1,4 @@
-"""The README's first case, by the words that it puts in quotes."""
+"""The guide's first case, by the words that it puts in quotes."""
 
 import re
 
@@ -10,8 +10,8 @@ from stage import Screen
 
 
 @pytest.mark.long
-def test_the_readmes_first_case_works_as_written(node, browser, pictures):
-    section = (ROOT / "README.md").read_text().split("## The first case")[1].split("\n\n")[1]
+def test_the_guides_first_case_works_as_written(node, browser, pictures):
+    section = (ROOT / "Deploy/Guide/install.md").read_text().split("## The first case")[1].split("\n\n")[1]
     samples, available, send, resolve = re.findall(r'"([^"]+)"', " ".join(section.split()))
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
     admin.page.get_by_role("button", name=samples).click()
