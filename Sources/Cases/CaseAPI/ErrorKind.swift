@@ -1,4 +1,4 @@
-// The cases are documented in one table, in Protocol/Specs/wire.md.
+// The errors of nodes are documented in one table, in Protocol/Specs/wire.md.
 // swift-format-ignore-file: AllPublicDeclarationsHaveDocumentation
 
 /// The stable identifier of an error. Later versions add kinds, so a `switch` needs a default.
@@ -65,7 +65,10 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case watchReplaced = "watch-replaced"
 
     // Errors that the client finds by itself.
+
+    /// The response can't be decoded. The node has executed the call.
     case damaged
+    /// The configuration or an argument is wrong. No request was sent.
     case misconfigured
 }
 
