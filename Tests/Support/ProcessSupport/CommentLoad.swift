@@ -57,14 +57,18 @@ package final class CommentLoad: Sendable {
         self.observer = observer
         padding = String(repeating: "x", count: textBytes)
         while workers.count < count {
-            let caseID = try await client.cases.create(.entered("a worker's case", asOwner: true))
-                .caseID
-            let shard = Int(caseID.shard.rawValue)
-            // The cluster chooses each new case's shard. To spread the load evenly, skip this case
-            // if its shard already has enough workers.
-            guard workers.count(where: { $0.shard == shard }) * shards < count else { continue }
-            let worker = Worker(number: workers.count, caseID: caseID, shard: shard)
-            state.withLock { $0.workers.append(worker) }
+            let creations = (workers.count..<count).map { _ in
+                Task { try await client.cases.create(.entered("a worker's case", asOwner: true)) }
+            }
+            for creation in creations {
+                let caseID = try await creation.value.caseID
+                let shard = Int(caseID.shard.rawValue)
+                // The cluster chooses each new case's shard. To spread the load evenly, skip this
+                // case if its shard already has enough workers.
+                guard workers.count(where: { $0.shard == shard }) * shards < count else { continue }
+                let worker = Worker(number: workers.count, caseID: caseID, shard: shard)
+                state.withLock { $0.workers.append(worker) }
+            }
         }
         let tasks = workers.map { worker in Task { await self.work(worker) } }
         state.withLock { $0.tasks = tasks }

@@ -58,7 +58,8 @@ package struct ChaosRun: Sendable {
     ) async throws -> ChaosReport {
         try await cluster.found()
         let faults = options.namedPlan?.summary ?? "\(plan.faults.count) faults planned"
-        progress("\(options.nodes) nodes on \(cluster.site.summary); \(faults)")
+        let nodes = options.nodes == 1 ? "1 node" : "\(options.nodes) nodes"
+        progress("\(nodes) on \(cluster.site.summary); \(faults)")
         let tokens = try await People.invite(cluster)
         let stage = Stage(cluster, journal, seed: options.seed, tokens: tokens)
         var workloads = options.workloads.map { ($0.rawValue, $0.make()) }

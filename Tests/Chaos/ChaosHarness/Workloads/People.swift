@@ -36,7 +36,10 @@ enum People {
             "reopen-window",
             to: "\(Timing.reopenWindowMilliseconds / 1_000)s"
         )
-        try await admin.cluster.setSetting("night", to: "every 5s")
+        // A named plan has no timers, and measures the cluster without the nightly job.
+        if cluster.options.namedPlan == nil {
+            try await admin.cluster.setSetting("night", to: "every 5s")
+        }
         await admin.shutdown()
         for name in agents {
             let client = try cluster.client(token: tokens[name] ?? "") {
