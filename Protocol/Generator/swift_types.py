@@ -23,6 +23,14 @@ SWIFT_NAMES = {
     "Channel": "CaseChannel", "ClockStep": "ClockJump", "Delivery": "PendingDelivery", "Entry": "CaseEntry",
     "FigurePart": "StatisticsDimension", "Figures": "Statistics", "HelpCall": "SupervisorAlert", "Reply": "SavedReply",
 }
+# The same for the nodes' types and fields.
+NODE_NAMES = {
+    "CaseFigures": "CaseStatistics", "DispatchPlace": "DispatchCursor", "FigureGroup": "StatisticsGroup", "FigureQuery": "StatisticsQuery",
+    "FigureRow": "StatisticsRow", "HelpCall": "SupervisorAlertRecord", "ReadFigures": "ReadStatistics", "Room": "Capacity",
+    "ServicePromise": "SLATarget", "Silence": "NoReplyWait", "SilenceRule": "NoReplyRule",
+    "AssignmentFacts.room": "capacity", "CaseRecord.help_calls": "alerts", "CaseRecord.silence": "noReply",
+    "QueueMove.silence": "noReply", "QueueService.silence": "noReply", "ServiceLevel.promise": "target",
+}
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {
     PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),
@@ -84,8 +92,8 @@ def listed(head, items, end=")"):
 
 
 class Field:
-    def __init__(self, described, doc):
-        self.described, self.doc, self.number, self.name = described, doc, described.number, camel(described.name)
+    def __init__(self, described, doc, name):
+        self.described, self.doc, self.number, self.name = described, doc, described.number, name or camel(described.name)
         self.shape = "repeated" if described.label == PB.LABEL_REPEATED else "optional" if described.proto3_optional else "plain"
         self.wrapper, self.since = option(described, "swift"), option(described, "since")
         self.is_member = described.HasField("oneof_index") and not described.proto3_optional
@@ -184,7 +192,7 @@ class Type:
         if self.is_clients:
             return SWIFT_NAMES.get(name, name)
         twin = TYPES.get(f".casecluster.v1.{name}")
-        return name + "Record" * bool(twin and twin.name == name)
+        return NODE_NAMES.get(name) or name + "Record" * bool(twin and twin.name == name)
 
     @property
     def swift(self):
@@ -219,7 +227,8 @@ class Message(Type):
 
     def __init__(self, described, file, parent, path, docs):
         super().__init__(described, file, parent, path, docs)
-        self.fields = [Field(field, docs(path + (2, i))) for i, field in enumerate(described.field)]
+        names = {} if self.is_clients else NODE_NAMES
+        self.fields = [Field(field, docs(path + (2, i)), names.get(f"{described.name}.{field.name}")) for i, field in enumerate(described.field)]
         self.ascending = sorted(self.fields, key=lambda field: field.number)
         self.nested = [Enumeration(e, file, self, path + (4, i), docs) for i, e in enumerate(described.enum_type)]
         self.nested += [message(m, file, self, path + (3, i), docs) for i, m in enumerate(described.nested_type)]

@@ -76,7 +76,7 @@ package enum CoordinatorEffect: Hashable, Sendable {
     case send(ShardID, ShardCommand, AttemptID)
     /// Read the next page of cases from the shard, starting after the given cursor. The read must
     /// be linearizable. Respond with `.shardRead`.
-    case read(ShardID, DispatchPlace, AttemptID)
+    case read(ShardID, DispatchCursor, AttemptID)
     /// Propose a command to the system group on behalf of the cluster itself, not a user. Respond
     /// with `.proposalAnswered`.
     case propose(SystemCommand, AttemptID)

@@ -107,7 +107,7 @@ package struct Coordinator: Sendable {
 
     /// Reserves an agent's capacity for one more case. Returns nil if the coordinator does not know
     /// yet how many cases the agent has. The `.reservationUsed` event releases the reservation.
-    package mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Room? {
+    package mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Capacity? {
         isStopped ? nil : dispatcher.reserve(for: agent, caseID)
     }
 

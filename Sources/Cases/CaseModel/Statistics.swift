@@ -34,11 +34,11 @@ extension DurationSketch {
         count += other.count
         sum += other.sum
         for item in other.classes {
-            let place = classes.firstIndex { $0.number >= item.number } ?? classes.count
-            if place < classes.count, classes[place].number == item.number {
-                classes[place].count += item.count
+            let index = classes.firstIndex { $0.number >= item.number } ?? classes.count
+            if index < classes.count, classes[index].number == item.number {
+                classes[index].count += item.count
             } else {
-                classes.insert(item, at: place)
+                classes.insert(item, at: index)
             }
         }
     }
@@ -81,8 +81,8 @@ extension Backlog {
     }
 }
 
-extension CaseFigures {
-    package mutating func add(_ other: CaseFigures) {
+extension CaseStatistics {
+    package mutating func add(_ other: CaseStatistics) {
         created += other.created
         resolved += other.resolved
         closed += other.closed
@@ -100,7 +100,7 @@ extension CaseFigures {
 }
 
 /// The key of a statistics row: time interval, queue, team, agent and channel.
-package struct FigureKey: Hashable, Comparable, Sendable {
+package struct StatisticsKey: Hashable, Comparable, Sendable {
     /// The length of one interval, 15 minutes. Midnight in every time zone falls on such a
     /// boundary.
     package static let quarterMilliseconds: Int64 = 900_000
@@ -120,7 +120,7 @@ package struct FigureKey: Hashable, Comparable, Sendable {
     package var channel: CaseChannel
 }
 
-extension FigureKey {
+extension StatisticsKey {
     init(_ record: CaseRecord, agent: PrincipalID?, at: Timestamp) {
         self.init(
             quarter: at.rawValue / Self.quarterMilliseconds,
@@ -132,7 +132,7 @@ extension FigureKey {
     }
 
     /// Orders by time interval, then by queue, team and agent (compared as bytes), then by channel.
-    package static func < (left: FigureKey, right: FigureKey) -> Bool {
+    package static func < (left: StatisticsKey, right: StatisticsKey) -> Bool {
         guard left.quarter == right.quarter else { return left.quarter < right.quarter }
         for (one, other) in zip(left.names, right.names) where !one.hasSameBytes(as: other) {
             return one.precedesByBytes(other)
@@ -145,7 +145,10 @@ extension FigureKey {
 
 extension CaseStep {
     /// Returns how this command changes the statistics. `before` is the case before the command.
-    package func figures(after before: CaseRecord?, by actor: Actor) -> [FigureKey: CaseFigures] {
+    package func statistics(
+        after before: CaseRecord?,
+        by actor: Actor
+    ) -> [StatisticsKey: CaseStatistics] {
         // Fast path for the most common command, which changes no statistics: a plain comment on an
         // already answered case with no running deadline.
         if audit.action == .comment, audit.before == nil, events.count == 1, record.answers != 1,
@@ -153,10 +156,10 @@ extension CaseStep {
         {
             return [:]
         }
-        var found: [FigureKey: CaseFigures] = [:]
-        func count(_ agent: PrincipalID?, _ change: (inout CaseFigures) -> Void) {
-            let key = FigureKey(record, agent: agent, at: record.updatedAt)
-            change(&found[key, default: CaseFigures()])
+        var found: [StatisticsKey: CaseStatistics] = [:]
+        func count(_ agent: PrincipalID?, _ change: (inout CaseStatistics) -> Void) {
+            let key = StatisticsKey(record, agent: agent, at: record.updatedAt)
+            change(&found[key, default: CaseStatistics()])
         }
         let age = DurationSketch(record.updatedAt - record.createdAt)
         if before == nil { count(nil) { $0.created += 1 } }
@@ -167,7 +170,7 @@ extension CaseStep {
         if isThanks { count(actor.id) { $0.thanks += 1 } }
         // Use the status before deletion, so that a restored case is not counted as solved or
         // closed again.
-        let status = before?.standing
+        let status = before?.statusOutsideTrash
         let isEnd = record.status == .resolved || record.status == .closed
         // Avoid counting a solution twice. If a customer's reply reopened the case and staff
         // resolve it again without answering, it is still the same solution.
@@ -183,8 +186,8 @@ extension CaseStep {
         if isThanks, record.status == .closed {
             // This follow-up case was only a customer's thank-you, so subtract it from the number
             // of created cases.
-            let began = FigureKey(record, agent: nil, at: record.createdAt)
-            found[began, default: CaseFigures()].created -= 1
+            let began = StatisticsKey(record, agent: nil, at: record.createdAt)
+            found[began, default: CaseStatistics()].created -= 1
         } else if record.status == .closed, status != .closed {
             count(record.owner) {
                 $0.closed += 1
@@ -218,10 +221,10 @@ extension CaseStep {
         if !record.isInSameBacklog(as: before) {
             for (record, change) in [(before, Int64(-1)), (record, 1)] {
                 guard let record, record.status.isLive else { continue }
-                var key = FigureKey(record, agent: record.owner, at: self.record.updatedAt)
-                for quarter in [key.quarter, FigureKey.now] {
+                var key = StatisticsKey(record, agent: record.owner, at: self.record.updatedAt)
+                for quarter in [key.quarter, StatisticsKey.now] {
                     key.quarter = quarter
-                    found[key, default: CaseFigures()].backlog.add(
+                    found[key, default: CaseStatistics()].backlog.add(
                         Backlog(record.status, count: change)
                     )
                 }

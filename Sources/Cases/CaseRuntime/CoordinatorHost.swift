@@ -43,7 +43,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
     package typealias Reading =
         @Sendable (
             _ shard: ShardID,
-            _ cursor: DispatchPlace,
+            _ cursor: DispatchCursor,
             _ reply: @escaping @Sendable (DispatchPage?) -> Void
         ) -> Void
 
@@ -186,7 +186,10 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
                 guard let room = state.value.coordinator?.reserve(for: agent, id) else {
                     return reply(.failure(isNobody))
                 }
-                let answer = AssignmentFacts(room: room, owner: owner.map { facts(of: $0, on: id) })
+                let answer = AssignmentFacts(
+                    capacity: room,
+                    owner: owner.map { facts(of: $0, on: id) }
+                )
                 reply(.success(answer.encodedBytes))
             case .used(let reservation, let wasAccepted):
                 step(.reservationUsed(reservation, wasAccepted: wasAccepted))

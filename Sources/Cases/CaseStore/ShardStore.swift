@@ -153,7 +153,7 @@ package final class ShardStore: Sendable {
         } _: { _ throws(StoreError) -> ShardWriter.Memory? in
             guard let open = writer.writer else { throw .stopped }
             guard let before = writer.before else { return nil }
-            try open.writeKeptBack(since: before)
+            try open.flush(since: before)
             return open.memory
         }
         guard let memory else { return false }

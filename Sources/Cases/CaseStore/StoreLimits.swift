@@ -10,7 +10,7 @@ package enum StoreLimits {
     /// under about 5 MB.
     package static let readPageMax = 1_000
     /// How long statistics are kept. It is over a year, to allow year-on-year comparisons.
-    package static let figuresLifetime = TimeSpan.days(400)
+    package static let statisticsLifetime = TimeSpan.days(400)
     /// The size limit of one page of case history, in bytes. It is enough for two texts of the
     /// maximum length.
     package static let readPageBytesMax = 8 * 1_024 * 1_024
@@ -53,7 +53,7 @@ package enum StoreLimits {
     package static let copyDelay = TimeSpan.seconds(1)
     /// How long delivery is retried before a failure is recorded on the case. Mail servers use a
     /// similar period.
-    package static let deliveryPatience = TimeSpan.days(2)
+    package static let deliveryTimeout = TimeSpan.days(2)
     /// After a case is erased, the database file is vacuumed only if it has at most this many
     /// bytes. At this size, VACUUM blocks the shard for half a second.
     static let rewriteBytesMax: Int64 = 32 * 1_024 * 1_024

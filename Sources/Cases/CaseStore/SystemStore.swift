@@ -97,7 +97,7 @@ package final class SystemStore: Sendable {
                 guard entry.index == state.appliedIndex.next else {
                     throw .gap(expected: state.appliedIndex.next, got: entry.index)
                 }
-                for mutation in mutations { try Self.carryOut(mutation, SQLConnection(db)) }
+                for mutation in mutations { try Self.execute(mutation, SQLConnection(db)) }
                 state.appliedIndex = entry.index
                 state.appliedTerm = entry.term
                 if let configuration = entry.configuration { state.configuration = configuration }
@@ -108,8 +108,7 @@ package final class SystemStore: Sendable {
         published.withLock { $0 = state }
     }
 
-    private static func carryOut(_ change: SystemMutation, _ sql: SQLConnection) throws(StoreError)
-    {
+    private static func execute(_ change: SystemMutation, _ sql: SQLConnection) throws(StoreError) {
         let (kind, key) = (change.key.kind, change.key.key)
         guard let value = change.value else {
             return try sql.run("DELETE FROM records WHERE kind = ? AND key = ?", kind, key)

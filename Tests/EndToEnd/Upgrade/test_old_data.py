@@ -12,10 +12,11 @@ import time
 import pytest
 from google.protobuf import symbol_database
 
-from cluster import CASENODE, PEER, ROOT, Cluster, until
+from cluster import CASENODE, PEER, ROOT, Cluster, Refused, until
 
 HERE = pathlib.Path(__file__).resolve().parent
 PORT = 7860  # The saved data directories refer to this port.
+OLDEST_SUPPORTED = 4
 OPTIONS = ["--shards", "1", "--log-segment-bytes", "65536"]
 MAIL = "From: Ann <ann@example.net>\nTo: help@example.com\nCc: ben@example.net\nSubject: Mörkt\nMessage-ID: <1@example.net>\n\nIt is dark.\n"
 CREATE = ["case", "create", "--message", "No light.", "--requester-name", "Åsa", "--tag", "lamp", "--field", "order=7", "--as-owner"]
@@ -137,6 +138,15 @@ def test_old_data_is_read_as_it_was_and_carried_on(cluster, protocol, version):
         assert cluster.ctl("sara", "case", "verify", id)[0]["valid"]
         cluster.await_equal_replicas(followed)
 
+    if version < OLDEST_SUPPORTED:
+        cluster.start([1], *OPTIONS, program=[*then, *program(OLDEST_SUPPORTED)])
+        assert all(cluster.ctl("sara", "case", "verify", id)[0]["valid"] for id in made["ids"])
+        if version < 3:
+            with pytest.raises(Refused, match="casectl cluster upgrade"):
+                cluster.ctl("sara", "intake", "mail", "-", text=MAIL.replace("<1@", "<2@"))
+        until("the node has reported", lambda: cluster.versions()[1] == [OLDEST_SUPPORTED])
+        version = cluster.ctl("admin", "cluster", "upgrade")[0]["version"]
+        cluster.stop(1)
     cluster.start([1], *OPTIONS, program=new)
     assert_kept(made["answers"], answers(cluster, made["ids"]))
     write(version)

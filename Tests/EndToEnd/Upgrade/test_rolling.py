@@ -1,6 +1,6 @@
 """Takes three nodes under load to a new program, back again, and forward for good. No client may see an error.
 
-CASECLUSTER_OLD_CASENODE names the old program. Without it, the old program is the new one, told to know only the first version
+CASECLUSTER_OLD_CASENODE names the old program. Without it, the old program is the new one, told to know only version 4
 """
 import concurrent.futures
 import contextlib
@@ -13,7 +13,7 @@ from cluster import CASENODE, NODES, PATIENCE_SECONDS, Refused, until
 
 NEW = CASENODE
 GIVEN = os.environ.get("CASECLUSTER_OLD_CASENODE")
-OLD = [GIVEN] if GIVEN else [*NEW, "--cluster-version-max", "1"]
+OLD = [GIVEN] if GIVEN else [*NEW, "--cluster-version-max", "4"]
 EXIT_CONFIGURATION = 78
 
 

@@ -194,9 +194,9 @@ package struct CaseHistoryModel: SequentialModel {
             target: id,
             action: action,
             salt: [UInt8](repeating: 0, count: CaseLimits.saltBytes),
-            mail: record.silence.flatMap { silence in
-                silence.mailDomain.isEmpty
-                    ? nil : MailFacts(domain: silence.mailDomain, incarnation: 1)
+            mail: record.noReply.flatMap { noReply in
+                noReply.mailDomain.isEmpty
+                    ? nil : MailFacts(domain: noReply.mailDomain, incarnation: 1)
             },
             assignment: AssignmentFacts(offerTime: .seconds(1))
         )
@@ -255,17 +255,17 @@ package struct CaseHistoryModel: SequentialModel {
         record.queuedAt = Self.now
         if record.resolvedAt != nil { record.resolvedAt = Self.now }
         if record.dueAt != nil { record.dueAt = Self.now }
-        record.silence?.since = Self.now
-        if record.silence?.remindAt != nil { record.silence?.remindAt = Self.now }
+        record.noReply?.since = Self.now
+        if record.noReply?.remindAt != nil { record.noReply?.remindAt = Self.now }
         record.answeredSolution?.at = Self.now
         if record.closesNotBefore != nil { record.closesNotBefore = Self.now }
         record.deletion?.at = Self.now
-        for position in record.helpCalls.indices { record.helpCalls[position].since = Self.now }
+        for position in record.alerts.indices { record.alerts[position].since = Self.now }
         record.moved?.at = Self.now
         record.moved?.queuedAt = Self.now
         if record.moved?.dueAt != nil { record.moved?.dueAt = Self.now }
-        record.moved?.silence?.since = Self.now
-        if record.moved?.silence?.remindAt != nil { record.moved?.silence?.remindAt = Self.now }
+        record.moved?.noReply?.since = Self.now
+        if record.moved?.noReply?.remindAt != nil { record.moved?.noReply?.remindAt = Self.now }
         if record.lastWordAt != nil { record.lastWordAt = Self.now }
         if record.closedAt != nil { record.closedAt = Self.now }
         if record.archivedAt != nil { record.archivedAt = Self.now }

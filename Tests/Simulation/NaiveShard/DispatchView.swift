@@ -37,14 +37,14 @@ struct DispatchView {
     /// Discards the feed's items, as the store eventually does.
     mutating func trim() { floor = feed.count }
 
-    func page(from cursor: DispatchPlace, limit: Int) -> DispatchPage {
+    func page(from cursor: DispatchCursor, limit: Int) -> DispatchPage {
         switch cursor {
         case .start: return rows(after: nil, feed: UInt64(feed.count), limit)
         case .cases(let id, let position): return rows(after: id, feed: position, limit)
         case .feed(let position):
             guard position >= floor else { return DispatchPage(next: .start) }
             let items = feed[Int(position)...].prefix(limit)
-            let next = DispatchPlace.feed(through: UInt64(items.endIndex))
+            let next = DispatchCursor.feed(through: UInt64(items.endIndex))
             return DispatchPage(
                 cases: items.compactMap { $0 },
                 next: next,

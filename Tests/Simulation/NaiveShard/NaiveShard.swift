@@ -12,7 +12,7 @@ struct NaiveShard {
         var keyPageMax = Int.max
         var timerPause = TimeSpan.seconds(0)
         var copyDelay = TimeSpan.seconds(0)
-        var deliveryPatience = TimeSpan.seconds(0)
+        var deliveryTimeout = TimeSpan.seconds(0)
     }
 
     typealias Delivery = (
@@ -194,7 +194,7 @@ struct NaiveShard {
         var count: UInt32 = 0
         for timer in due.prefix(Int(limit)) {
             timers.removeAll { $0 == timer }
-            if [.answer, .solution, .remind, .silence].contains(timer.kind) {
+            if [.answer, .solution, .remind, .noReply].contains(timer.kind) {
                 renewTimes(of: timer.id)
             }
             guard let record = self[timer.id] else { continue }
@@ -209,7 +209,7 @@ struct NaiveShard {
                 case .forget, .settle, .resume: .resume
                 case .close: .closeByTimer(asOf: asOf)
                 case .remind: .remind
-                case .silence: .noAnswer
+                case .noReply: .noAnswer
                 case .decline: .decline(reason: "")
                 case .answer: .serviceLevel(.answer)
                 case .solution: .serviceLevel(.solution)
@@ -263,7 +263,7 @@ struct NaiveShard {
             guard known.tries == result.attempt else { return false }
             switch result.outcome {
             case .postponed(let problem, let pause)
-            where now + pause < known.since + limits.deliveryPatience:
+            where now + pause < known.since + limits.deliveryTimeout:
                 deliveries[position].nextAt = now + pause
                 deliveries[position].problem = problem
                 return true
@@ -331,7 +331,7 @@ struct NaiveShard {
                 assignment: assignment
             )
             if [.remind, .noAnswer].contains(action.name),
-                let domain = record.silence?.mailDomain, !domain.isEmpty
+                let domain = record.noReply?.mailDomain, !domain.isEmpty
             {
                 command.mail = MailFacts(domain: domain, incarnation: epoch.incarnation)
             }
@@ -394,7 +394,7 @@ struct NaiveShard {
             return known.scope.requestHash == scope.requestHash
                 ? known.result : .refused(.keyReused)
         }
-        if case .reserved(let reservation) = command.assignment?.room,
+        if case .reserved(let reservation) = command.assignment?.capacity,
             reservation.epoch != epoch || reservation.number <= reservationsEnded
         {
             return .refused(.staleEpoch)

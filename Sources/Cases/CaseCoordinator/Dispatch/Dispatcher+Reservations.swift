@@ -8,7 +8,7 @@ extension Dispatcher {
     /// times out. Returns nil if the agent's case count is not known yet; the caller should retry.
     ///
     /// Repeated reservations for the same case, for example after a lost response, count once.
-    mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Room? {
+    mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Capacity? {
         guard knowsAll, Int(caseID.shard.rawValue) < shards.count,
             let entry = state.principal(agent)
         else { return nil }

@@ -28,7 +28,7 @@ struct Dispatcher: Sendable {
         var ending: UInt64? = 0
         /// The shard was last told to cancel all reservations up to this number.
         var endingSent: UInt64 = 0
-        var cursor: DispatchPlace?
+        var cursor: DispatchCursor?
         /// True if the shard may have changes that the dispatcher has not read yet.
         var needsRead = true
         /// True once the shard has been read completely.

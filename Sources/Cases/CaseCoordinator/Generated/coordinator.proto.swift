@@ -452,7 +452,7 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
 }
 
 /// How far the dispatcher has read a shard.
-package enum DispatchPlace: Hashable, Sendable, ProtoMessage {
+package enum DispatchCursor: Hashable, Sendable, ProtoMessage {
     /// Reading starts from the beginning. Any data read earlier is discarded.
     case start
     /// The initial scan has read the cases up to ID `through`. When the scan ends, the dispatcher
@@ -516,13 +516,13 @@ package struct DispatchPage: Hashable, Sendable, ProtoMessage {
     /// The cases, in the order in which they changed.
     package var cases: [DispatchCase]
     /// The position at which the next read continues.
-    package var next: DispatchPlace
+    package var next: DispatchCursor
     /// True if the shard had no more data at the time of the read.
     package var isLast: Bool
 
     package init(
         cases: [DispatchCase] = [],
-        next: DispatchPlace,
+        next: DispatchCursor,
         isLast: Bool = false
     ) {
         self.cases = cases

@@ -43,7 +43,7 @@ extension WorkQueue: DirectoryItem {
             max: SystemLimits.serviceLevelsMax,
             field: "queue.service_levels"
         )
-        let (rule, bytesMax) = (service.silence, SystemLimits.silenceWordsBytesMax)
+        let (rule, bytesMax) = (service.noReply, SystemLimits.silenceWordsBytesMax)
         try Validation.size(rule.reminder.utf8, max: bytesMax, field: "queue.reminder")
         try Validation.size(rule.farewell.utf8, max: bytesMax, field: "queue.silence_message")
         try check(rule.remindsAfter ?? rule.endsAfter, field: "queue.remind_after")

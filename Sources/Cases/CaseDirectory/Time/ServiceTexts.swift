@@ -10,15 +10,15 @@ extension ServiceLevel {
         var words = text.split(separator: " ").map(String.init)
         let priority = words.count == 3 ? Priority(label: words.removeFirst()) : nil
         guard words.count == 2, (priority == nil) == (text.split(separator: " ").count == 2),
-            let promise = ServicePromise(label: words[0]), let within = TimeSpan(words[1]),
+            let target = SLATarget(label: words[0]), let within = TimeSpan(words[1]),
             SystemLimits.promiseBounds.contains(within)
         else { return nil }
-        self.init(promise, priority, within: within)
+        self.init(target, priority, within: within)
     }
 
     /// The service level in the format that `init` parses.
     package var text: String {
-        ([priority?.label, promise.label, "\(within)"] as [String?]).compactMap { $0 }
+        ([priority?.label, target.label, "\(within)"] as [String?]).compactMap { $0 }
             .joined(separator: " ")
     }
 }

@@ -26,7 +26,7 @@ package enum AuditVerdict: Hashable, Sendable {
     /// verified, which excludes erased entries.
     case intact(head: SHA256Digest, checkedContents: Int)
     /// The chain is invalid, starting at the entry with this version.
-    case broken(version: UInt64, fault: AuditError)
+    case broken(version: UInt64, error: AuditError)
 }
 
 /// Checks chains of audit entries.
@@ -55,9 +55,9 @@ package enum AuditChain {
         var checked = 0
         for (position, entry) in entries.enumerated() {
             let expected = UInt64(position) + 1
-            guard let entry else { return .broken(version: expected, fault: .brokenLink) }
+            guard let entry else { return .broken(version: expected, error: .brokenLink) }
             guard entry.version == expected else {
-                return .broken(version: expected, fault: .wrongVersion(found: entry.version))
+                return .broken(version: expected, error: .wrongVersion(found: entry.version))
             }
             let ownLink = SHA256Digest(hashing: heads[position])
             guard entry.previous == link else {
@@ -65,15 +65,15 @@ package enum AuditChain {
                 let earlierChanged = position > 0 && recorded == ownLink
                 return .broken(
                     version: earlierChanged ? expected - 1 : expected,
-                    fault: .brokenLink
+                    error: .brokenLink
                 )
             }
-            if let last, let fault = fault(in: entry, after: last) {
-                return .broken(version: expected, fault: fault)
+            if let last, let error = error(in: entry, after: last) {
+                return .broken(version: expected, error: error)
             }
             if let row = try row(entry) {
                 guard row.fits(entry) else {
-                    return .broken(version: expected, fault: .changedContent)
+                    return .broken(version: expected, error: .changedContent)
                 }
                 checked += 1
             }
@@ -81,7 +81,7 @@ package enum AuditChain {
             last = entry
         }
         guard head == nil || head == link else {
-            return .broken(version: UInt64(entries.count), fault: .wrongHead)
+            return .broken(version: UInt64(entries.count), error: .wrongHead)
         }
         return .intact(head: link, checkedContents: checked)
     }
@@ -94,7 +94,7 @@ package enum AuditChain {
 
     /// Checks that an entry's case, status and time are consistent with the previous entry. This
     /// can reveal tampering even if the hashes were recomputed.
-    private static func fault(in entry: AuditEntry, after last: AuditEntry) -> AuditError? {
+    private static func error(in entry: AuditEntry, after last: AuditEntry) -> AuditError? {
         guard entry.caseID == last.caseID else { return .foreignEntry }
         guard entry.from == last.to else { return .brokenStatus }
         guard entry.at >= last.at else { return .timeRunsBack }

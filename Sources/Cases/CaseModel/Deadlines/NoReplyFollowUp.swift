@@ -6,22 +6,22 @@ extension CaseRecord {
     /// Both times are measured from the delivery of the last staff message. If there is no such
     /// message, they are measured from the start of the wait. They are recomputed whenever the case
     /// changes, so new settings take effect at its next change.
-    mutating func setSilenceTimes(_ service: QueueService?) {
-        guard let silence, status != .deleted else { return }
+    mutating func setNoReplyTimes(_ service: QueueService?) {
+        guard let noReply, status != .deleted else { return }
         let isAsked = pendingReason == .requester
         guard !isAsked || undelivered == 0 else {
             dueAt = nil
-            self.silence?.remindAt = nil
+            self.noReply?.remindAt = nil
             return
         }
-        let rule = service?.silence ?? SilenceRule()
+        let rule = service?.noReply ?? NoReplyRule()
         let hours = service?.hours ?? OpeningHours()
-        let since = isAsked ? max(silence.since, lastWordAt ?? silence.since) : silence.since
+        let since = isAsked ? max(noReply.since, lastWordAt ?? noReply.since) : noReply.since
         dueAt = hours.addingDays(of: rule.endsAfter, to: since)
-        let isByMail = !silence.mailDomain.isEmpty && mailAddress != nil
+        let isByMail = !noReply.mailDomain.isEmpty && mailAddress != nil
         let remindAt = rule.remindsAfter.map { hours.addingDays(of: $0, to: since) }
         let isInTime = remindAt ?? .distantFuture < dueAt ?? .zero
-        self.silence?.remindAt =
-            isAsked && isByMail && !silence.isReminded && isInTime ? remindAt : nil
+        self.noReply?.remindAt =
+            isAsked && isByMail && !noReply.isReminded && isInTime ? remindAt : nil
     }
 }

@@ -2,8 +2,8 @@ import Primitives
 
 extension QueueService {
     /// Returns the service level's time limit for a priority, or nil if none is configured.
-    package func time(for promise: ServicePromise, _ priority: Priority) -> TimeSpan? {
-        let fitting = levels.filter { $0.promise == promise }
+    package func time(for target: SLATarget, _ priority: Priority) -> TimeSpan? {
+        let fitting = levels.filter { $0.target == target }
         let level =
             fitting.first { $0.priority == priority } ?? fitting.first { $0.priority == nil }
         return level?.within
@@ -40,15 +40,15 @@ extension CaseRecord {
 
     /// Returns the service-level deadline for `goal`. Nil while the countdown is paused or the case
     /// is deleted.
-    package func promisedAt(_ goal: ServiceGoal) -> Timestamp? {
+    package func slaDueAt(_ goal: ServiceGoal) -> Timestamp? {
         guard status != .deleted else { return nil }
         return clock(goal).flatMap { $0.dueAt == .distantFuture ? nil : $0.dueAt }
     }
 
     /// The earliest service-level deadline.
-    package var promisedAt: Timestamp? {
-        guard let answer = promisedAt(.answer) else { return promisedAt(.solution) }
-        return min(answer, promisedAt(.solution) ?? answer)
+    package var slaDueAt: Timestamp? {
+        guard let answer = slaDueAt(.answer) else { return slaDueAt(.solution) }
+        return min(answer, slaDueAt(.solution) ?? answer)
     }
 
     /// Advances the service-level deadline for `goal` by one stage: first to near, then to missed.
@@ -64,7 +64,7 @@ extension CaseRecord {
     package func renewed(_ service: QueueService?, at: Timestamp) -> CaseRecord {
         var record = self
         record.setClocks(service, at: at)
-        record.setSilenceTimes(service)
+        record.setNoReplyTimes(service)
         return record
     }
 
@@ -82,7 +82,7 @@ extension CaseRecord {
             workTime = TimeSpan(milliseconds: workTime.milliseconds + time.milliseconds)
             workedOnSince = nil
         }
-        let answer: ServicePromise = firstResponseAt == nil ? .firstAnswer : .nextAnswer
+        let answer: SLATarget = firstResponseAt == nil ? .firstAnswer : .nextAnswer
         answerClock = clock(answer, since: waitsSince, service, before: answerClock, at: at)
         solutionClock = clock(
             .solution,
@@ -95,16 +95,16 @@ extension CaseRecord {
     }
 
     private func clock(
-        _ promise: ServicePromise,
+        _ target: SLATarget,
         since: Timestamp?,
         used: TimeSpan = .seconds(0),
         _ service: QueueService?,
         before: ServiceClock?,
         at: Timestamp
     ) -> ServiceClock? {
-        guard let service, let within = service.time(for: promise, priority) else { return nil }
+        guard let service, let within = service.time(for: target, priority) else { return nil }
         guard let since else {
-            guard promise == .solution, let before else { return nil }
+            guard target == .solution, let before else { return nil }
             let never = Timestamp.distantFuture
             return ServiceClock(nearAt: never, dueAt: never, stage: before.stage)
         }

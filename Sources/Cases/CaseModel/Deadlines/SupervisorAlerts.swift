@@ -12,29 +12,31 @@ extension HelpReason {
 
 extension CaseRecord {
     /// The case's alerts to supervisors that have not been handled yet, oldest first.
-    package var openHelpCalls: [HelpCall] { status.isLive ? helpCalls.filter { !$0.isOver } : [] }
+    package var openAlerts: [SupervisorAlertRecord] {
+        status.isLive ? alerts.filter { !$0.isOver } : []
+    }
 
     /// The time of the oldest unhandled alert to supervisors, or nil if there is none.
-    package var needsHelpSince: Timestamp? { openHelpCalls.map(\.since).min() }
+    package var needsHelpSince: Timestamp? { openAlerts.map(\.since).min() }
 
     /// Ends the supervisor alerts that have the given reason, or all of them if `reason` is nil.
-    mutating func endHelpCalls(_ reason: HelpReason? = nil) {
-        for place in helpCalls.indices where reason == nil || helpCalls[place].reason == reason {
-            helpCalls[place].isOver = true
+    mutating func endAlerts(_ reason: HelpReason? = nil) {
+        for index in alerts.indices where reason == nil || alerts[index].reason == reason {
+            alerts[index].isOver = true
         }
     }
 
     /// Removes supervisor alerts that no longer apply, because the overdue work is done or the case
     /// is no longer urgent.
-    mutating func dropHelpCalls(under rules: ClusterVersion) {
-        guard !helpCalls.isEmpty, status != .deleted else { return }
+    mutating func dropAlerts(under rules: ClusterVersion) {
+        guard !alerts.isEmpty, status != .deleted else { return }
         // When an urgent case is resolved, mark its supervisor alert as ended instead of removing
         // it. The ended alert prevents a second alert if the customer reopens the case just to say
         // thanks. Rejecting the solution still causes a new alert. Version 1 did not, and its logs
         // must replay unchanged.
         let remembers = rules >= 2 && status == .resolved && priority == .urgent
-        if remembers { endHelpCalls(.urgent) }
-        helpCalls.removeAll { [status, priority, answerClock, solutionClock] call in
+        if remembers { endAlerts(.urgent) }
+        alerts.removeAll { [status, priority, answerClock, solutionClock] call in
             switch call.reason {
             case .urgent where remembers: false
             case _ where !status.isLive: true

@@ -23,7 +23,7 @@ package struct CaseTimer: Hashable, Sendable {
         /// Reminds a customer who has not replied.
         case remind = 9
         /// Stops waiting for a customer who has not replied.
-        case silence = 10
+        case noReply = 10
         /// Ends the period in which a move to another queue can be undone.
         case settle = 11
 
@@ -31,7 +31,7 @@ package struct CaseTimer: Hashable, Sendable {
         /// fires.
         package var isByQueue: Bool {
             switch self {
-            case .answer, .solution, .remind, .silence: true
+            case .answer, .solution, .remind, .noReply: true
             case .close, .resume, .decline, .urgent, .erase, .forget, .settle: false
             }
         }
@@ -59,7 +59,7 @@ package struct CaseTimer: Hashable, Sendable {
         case .erase: .erase(reason: "It has been in the bin for 30 days.")
         case .forget, .settle: nil
         case .remind: .remind
-        case .silence: .noAnswer
+        case .noReply: .noAnswer
         }
     }
 }
@@ -71,21 +71,21 @@ extension CaseRecord {
             // An erased case never changes again, so `updatedAt` is the time of the erasure.
             return [
                 eraseAt.map { CaseTimer(at: $0, kind: .erase) }
-                    ?? CaseTimer(at: updatedAt + CaseLimits.farewellTime, kind: .forget)
+                    ?? CaseTimer(at: updatedAt + CaseLimits.erasureNoticeTime, kind: .forget)
             ]
         }
         let kind: CaseTimer.Kind =
             switch status {
-            case .open, .parked, .pending: silence == nil ? .resume : .silence
+            case .open, .parked, .pending: noReply == nil ? .resume : .noReply
             case .assigned: .decline
             default: .close
             }
         let isUrgent =
             status.isLive && priority == .urgent
-            && !helpCalls.contains { $0.reason == .urgent }
+            && !alerts.contains { $0.reason == .urgent }
         let times = [
             (dueAt, kind), (answerClock?.nextAt, .answer), (solutionClock?.nextAt, .solution),
-            (isUrgent ? queuedAt : nil, .urgent), (silence?.remindAt, .remind),
+            (isUrgent ? queuedAt : nil, .urgent), (noReply?.remindAt, .remind),
             (moved?.standsAt, .settle),
         ]
         return times.compactMap { at, kind in at.map { CaseTimer(at: $0, kind: kind) } }

@@ -21,7 +21,7 @@ package enum ServiceGoal: UInt8, ProtoEnumeration {
 }
 
 /// A kind of service-level target that a queue can promise its customers.
-package enum ServicePromise: UInt8, ProtoEnumeration {
+package enum SLATarget: UInt8, ProtoEnumeration {
     package typealias RawValue = UInt8
 
     /// The first staff reply.
@@ -91,7 +91,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isRejected: Bool
         internal var closesNotBefore: Timestamp?
         internal var lastMessage: LastMessageRecord?
-        internal var silence: Silence?
+        internal var noReply: NoReplyWait?
         internal var isForged: Bool
         internal var isUnanswered: Bool
         internal var dueAt: Timestamp?
@@ -119,7 +119,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isWithdrawn: Bool
         internal var copies: [String]
         internal var isUnread: Bool
-        internal var helpCalls: [HelpCall]
+        internal var alerts: [SupervisorAlertRecord]
         internal var moved: QueueMove?
         internal var senders: [Sender]
         internal var review: Review?
@@ -164,7 +164,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isRejected: Bool = false,
             closesNotBefore: Timestamp? = nil,
             lastMessage: LastMessageRecord? = nil,
-            silence: Silence? = nil,
+            noReply: NoReplyWait? = nil,
             isForged: Bool = false,
             isUnanswered: Bool = false,
             dueAt: Timestamp? = nil,
@@ -192,7 +192,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isWithdrawn: Bool = false,
             copies: [String] = [],
             isUnread: Bool = false,
-            helpCalls: [HelpCall] = [],
+            alerts: [SupervisorAlertRecord] = [],
             moved: QueueMove? = nil,
             senders: [Sender] = [],
             review: Review? = nil,
@@ -236,7 +236,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isRejected = isRejected
             self.closesNotBefore = closesNotBefore
             self.lastMessage = lastMessage
-            self.silence = silence
+            self.noReply = noReply
             self.isForged = isForged
             self.isUnanswered = isUnanswered
             self.dueAt = dueAt
@@ -264,7 +264,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isWithdrawn = isWithdrawn
             self.copies = copies
             self.isUnread = isUnread
-            self.helpCalls = helpCalls
+            self.alerts = alerts
             self.moved = moved
             self.senders = senders
             self.review = review
@@ -280,7 +280,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(68, self.review)
             writer.repeated(67, self.senders)
             writer.optional(66, self.moved)
-            writer.repeated(65, self.helpCalls)
+            writer.repeated(65, self.alerts)
             writer.plain(64, self.isUnread)
             writer.repeated(63, self.copies)
             writer.plain(62, self.isWithdrawn)
@@ -308,7 +308,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(40, self.dueAt)
             writer.plain(39, self.isUnanswered)
             writer.plain(38, self.isForged)
-            writer.optional(37, self.silence)
+            writer.optional(37, self.noReply)
             writer.optional(36, self.lastMessage)
             writer.optional(35, self.closesNotBefore)
             writer.plain(34, self.isRejected)
@@ -384,7 +384,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isRejected = try reader.plain(34)
             self.closesNotBefore = try reader.optional(35)
             self.lastMessage = try reader.optional(36)
-            self.silence = try reader.optional(37)
+            self.noReply = try reader.optional(37)
             self.isForged = try reader.plain(38)
             self.isUnanswered = try reader.plain(39)
             self.dueAt = try reader.optional(40)
@@ -412,7 +412,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isWithdrawn = try reader.plain(62)
             self.copies = try reader.repeated(63)
             self.isUnread = try reader.plain(64)
-            self.helpCalls = try reader.repeated(65)
+            self.alerts = try reader.repeated(65)
             self.moved = try reader.optional(66)
             self.senders = try reader.repeated(67)
             self.review = try reader.optional(68)
@@ -458,7 +458,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isRejected == right.isRejected else { return false }
             guard left.closesNotBefore == right.closesNotBefore else { return false }
             guard left.lastMessage == right.lastMessage else { return false }
-            guard left.silence == right.silence else { return false }
+            guard left.noReply == right.noReply else { return false }
             guard left.isForged == right.isForged else { return false }
             guard left.isUnanswered == right.isUnanswered else { return false }
             guard left.dueAt == right.dueAt else { return false }
@@ -486,7 +486,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isWithdrawn == right.isWithdrawn else { return false }
             guard left.copies.hasSameBytes(as: right.copies) else { return false }
             guard left.isUnread == right.isUnread else { return false }
-            guard left.helpCalls == right.helpCalls else { return false }
+            guard left.alerts == right.alerts else { return false }
             guard left.moved == right.moved else { return false }
             guard left.senders == right.senders else { return false }
             guard left.review == right.review else { return false }
@@ -700,9 +700,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     }
     /// The state of a wait that has no fixed end. Set only while the case is pending, parked without
     /// an end time, or open after an AI agent's answer.
-    package var silence: Silence? {
-        get { box.value.silence }
-        _modify { Box.makeUnique(&box); yield &box.value.silence }
+    package var noReply: NoReplyWait? {
+        get { box.value.noReply }
+        _modify { Box.makeUnique(&box); yield &box.value.noReply }
     }
     /// True if the mail server flagged the last mail from the customer's address as forged. No
     /// automatic mail is then sent to that address.
@@ -848,9 +848,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     }
     /// The alerts to supervisors that this case needs help. Each alert is kept for as long as its
     /// cause exists.
-    package var helpCalls: [HelpCall] {
-        get { box.value.helpCalls }
-        _modify { Box.makeUnique(&box); yield &box.value.helpCalls }
+    package var alerts: [SupervisorAlertRecord] {
+        get { box.value.alerts }
+        _modify { Box.makeUnique(&box); yield &box.value.alerts }
     }
     /// The state needed to undo a move to another queue. Kept until an agent starts work on the case
     /// there.
@@ -924,7 +924,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isRejected: Bool = false,
         closesNotBefore: Timestamp? = nil,
         lastMessage: LastMessageRecord? = nil,
-        silence: Silence? = nil,
+        noReply: NoReplyWait? = nil,
         isForged: Bool = false,
         isUnanswered: Bool = false,
         dueAt: Timestamp? = nil,
@@ -952,7 +952,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isWithdrawn: Bool = false,
         copies: [String] = [],
         isUnread: Bool = false,
-        helpCalls: [HelpCall] = [],
+        alerts: [SupervisorAlertRecord] = [],
         moved: QueueMove? = nil,
         senders: [Sender] = [],
         review: Review? = nil,
@@ -960,7 +960,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isTitleInternal: Bool = false,
         hasChatEnded: Bool = false
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, silence: silence, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, helpCalls: helpCalls, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1219,7 +1219,7 @@ package struct AnsweredSolution: Hashable, Sendable, ProtoMessage {
 }
 
 /// An open-ended wait: the case waits for a reply, or is parked without an end time.
-package struct Silence: Hashable, Sendable, ProtoMessage {
+package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
     /// The start of the wait.
     package var since: Timestamp
     /// If set, the case is resolved when the wait times out, and the value is how long the customer
@@ -1276,7 +1276,7 @@ package struct Silence: Hashable, Sendable, ProtoMessage {
 
 /// An alert that a rule raises when a case needs a supervisor's help. Supervisors are notified, and
 /// the case is served before others of the same priority. The owner keeps the case.
-package struct HelpCall: Hashable, Sendable, ProtoMessage {
+package struct SupervisorAlertRecord: Hashable, Sendable, ProtoMessage {
     package var reason: HelpReason
     package var since: Timestamp
     /// True if the alert is no longer active, because a supervisor dismissed it or the urgent case was
@@ -1325,7 +1325,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var assignedFrom: CaseStatus?
         internal var parkedReason: String?
         internal var pendingReason: PendingReason?
-        internal var silence: Silence?
+        internal var noReply: NoReplyWait?
         internal var dueAt: Timestamp?
         internal var wasHandedOn: Bool
 
@@ -1343,7 +1343,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             assignedFrom: CaseStatus? = nil,
             parkedReason: String? = nil,
             pendingReason: PendingReason? = nil,
-            silence: Silence? = nil,
+            noReply: NoReplyWait? = nil,
             dueAt: Timestamp? = nil,
             wasHandedOn: Bool = false
         ) {
@@ -1360,7 +1360,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assignedFrom = assignedFrom
             self.parkedReason = parkedReason
             self.pendingReason = pendingReason
-            self.silence = silence
+            self.noReply = noReply
             self.dueAt = dueAt
             self.wasHandedOn = wasHandedOn
         }
@@ -1368,7 +1368,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(16, self.wasHandedOn)
             writer.optional(15, self.dueAt)
-            writer.optional(14, self.silence)
+            writer.optional(14, self.noReply)
             writer.optional(13, self.pendingReason)
             writer.optional(12, self.parkedReason)
             writer.optional(11, self.assignedFrom)
@@ -1398,7 +1398,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assignedFrom = try reader.optional(11)
             self.parkedReason = try reader.optional(12)
             self.pendingReason = try reader.optional(13)
-            self.silence = try reader.optional(14)
+            self.noReply = try reader.optional(14)
             self.dueAt = try reader.optional(15)
             self.wasHandedOn = try reader.plain(16)
         }
@@ -1417,7 +1417,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.assignedFrom == right.assignedFrom else { return false }
             guard left.parkedReason.hasSameBytes(as: right.parkedReason) else { return false }
             guard left.pendingReason == right.pendingReason else { return false }
-            guard left.silence == right.silence else { return false }
+            guard left.noReply == right.noReply else { return false }
             guard left.dueAt == right.dueAt else { return false }
             guard left.wasHandedOn == right.wasHandedOn else { return false }
             return true
@@ -1479,9 +1479,9 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.pendingReason }
         _modify { Box.makeUnique(&box); yield &box.value.pendingReason }
     }
-    package var silence: Silence? {
-        get { box.value.silence }
-        _modify { Box.makeUnique(&box); yield &box.value.silence }
+    package var noReply: NoReplyWait? {
+        get { box.value.noReply }
+        _modify { Box.makeUnique(&box); yield &box.value.noReply }
     }
     package var dueAt: Timestamp? {
         get { box.value.dueAt }
@@ -1507,11 +1507,11 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
         assignedFrom: CaseStatus? = nil,
         parkedReason: String? = nil,
         pendingReason: PendingReason? = nil,
-        silence: Silence? = nil,
+        noReply: NoReplyWait? = nil,
         dueAt: Timestamp? = nil,
         wasHandedOn: Bool = false
     ) {
-        box = Box(Fields(by: by, at: at, status: status, owner: owner, ownerRole: ownerRole, queue: queue, queuedAt: queuedAt, returnedFrom: returnedFrom, alsoFor: alsoFor, escalation: escalation, assignedFrom: assignedFrom, parkedReason: parkedReason, pendingReason: pendingReason, silence: silence, dueAt: dueAt, wasHandedOn: wasHandedOn))
+        box = Box(Fields(by: by, at: at, status: status, owner: owner, ownerRole: ownerRole, queue: queue, queuedAt: queuedAt, returnedFrom: returnedFrom, alsoFor: alsoFor, escalation: escalation, assignedFrom: assignedFrom, parkedReason: parkedReason, pendingReason: pendingReason, noReply: noReply, dueAt: dueAt, wasHandedOn: wasHandedOn))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1574,7 +1574,7 @@ package struct ServiceClock: Hashable, Sendable, ProtoMessage {
 
 /// A service-level target and its time limit.
 package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
-    package var promise: ServicePromise
+    package var target: SLATarget
     /// The priority that this level applies to. Nil applies to all priorities without a level of their
     /// own.
     package var priority: Priority?
@@ -1582,11 +1582,11 @@ package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     package var within: TimeSpan
 
     package init(
-        _ promise: ServicePromise,
+        _ target: SLATarget,
         _ priority: Priority? = nil,
         within: TimeSpan
     ) {
-        self.promise = promise
+        self.target = target
         self.priority = priority
         self.within = within
     }
@@ -1594,11 +1594,11 @@ package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.within)
         writer.optional(2, self.priority)
-        writer.plain(1, self.promise)
+        writer.plain(1, self.target)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.promise = try reader.plain(1)
+        self.target = try reader.plain(1)
         self.priority = try reader.optional(2)
         self.within = try reader.plain(3)
     }
@@ -1613,7 +1613,7 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     /// If true, supervisors are alerted when a case misses a deadline.
     package var callsForHelp: Bool
     /// The rule for customers who do not reply.
-    package var silence: SilenceRule
+    package var noReply: NoReplyRule
     /// The queue's team. It is set only in the copy of these rules that a shard stores. When the team
     /// changes, the queue's cases move to the new team.
     package var team: TeamID?
@@ -1622,19 +1622,19 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         levels: [ServiceLevel] = [],
         hours: OpeningHours = OpeningHours(),
         callsForHelp: Bool = false,
-        silence: SilenceRule = SilenceRule(),
+        noReply: NoReplyRule = NoReplyRule(),
         team: TeamID? = nil
     ) {
         self.levels = levels
         self.hours = hours
         self.callsForHelp = callsForHelp
-        self.silence = silence
+        self.noReply = noReply
         self.team = team
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.optional(5, self.team)
-        writer.plain(4, self.silence)
+        writer.plain(4, self.noReply)
         writer.plain(3, self.callsForHelp)
         writer.plain(2, self.hours)
         writer.repeated(1, self.levels)
@@ -1644,13 +1644,13 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         self.levels = try reader.repeated(1)
         self.hours = try reader.plain(2)
         self.callsForHelp = try reader.plain(3)
-        self.silence = try reader.plain(4)
+        self.noReply = try reader.plain(4)
         self.team = try reader.optional(5)
     }
 }
 
 /// A queue's rule for customers who do not reply to a question.
-package struct SilenceRule: Hashable, Sendable, ProtoMessage {
+package struct NoReplyRule: Hashable, Sendable, ProtoMessage {
     /// The delay between asking the customer a question and sending the only reminder. Nil disables
     /// the reminder. The delay counts working time: for example, 26 hours means one working day plus
     /// two opening hours.

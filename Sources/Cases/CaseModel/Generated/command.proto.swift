@@ -1731,18 +1731,18 @@ package struct OwnerFacts: Hashable, Sendable, ProtoMessage {
 /// Data from the coordinator and the directory for a command that gives a case an owner.
 package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
     /// Whether the new owner has capacity for another case. Nil if capacity does not matter.
-    package var room: Room?
+    package var capacity: Capacity?
     /// The owner from whom the case is taken over.
     package var owner: OwnerFacts?
     /// How long the new owner has to accept a call or chat. Nil means no limit.
     package var offerTime: TimeSpan?
 
     package init(
-        room: Room? = nil,
+        capacity: Capacity? = nil,
         owner: OwnerFacts? = nil,
         offerTime: TimeSpan? = nil
     ) {
-        self.room = room
+        self.capacity = capacity
         self.owner = owner
         self.offerTime = offerTime
     }
@@ -1750,18 +1750,18 @@ package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
     package func writeFields(to writer: inout ProtoWriter) {
         writer.optional(3, self.offerTime)
         writer.optional(2, self.owner)
-        writer.optional(1, self.room)
+        writer.optional(1, self.capacity)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.room = try reader.optional(1)
+        self.capacity = try reader.optional(1)
         self.owner = try reader.optional(2)
         self.offerTime = try reader.optional(3)
     }
 }
 
 /// Whether the prospective owner has capacity for another case.
-package enum Room: Hashable, Sendable, ProtoMessage {
+package enum Capacity: Hashable, Sendable, ProtoMessage {
     /// Capacity for one more case is reserved with the agent until the command is applied or
     /// refused.
     case reserved(Reservation)

@@ -862,7 +862,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
 }
 
 /// Case statistics. They can be summed across shards and periods in any order.
-package struct CaseFigures: Hashable, Sendable, ProtoMessage {
+package struct CaseStatistics: Hashable, Sendable, ProtoMessage {
     /// The number of cases created, minus those that turned out to be only a thank-you message. It can
     /// be negative: a case may be counted in one queue, moved, and then subtracted in another queue.
     package var created: Int64
@@ -891,7 +891,7 @@ package struct CaseFigures: Hashable, Sendable, ProtoMessage {
     /// The time from case creation to each solution.
     package var solution: DurationSketch
     /// The change in the number of unresolved cases during the period. In the special row
-    /// `FigureKey.now`, this is the current number instead.
+    /// `StatisticsKey.now`, this is the current number instead.
     package var backlog: Backlog
 
     package init(

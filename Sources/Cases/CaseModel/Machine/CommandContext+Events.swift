@@ -95,7 +95,7 @@ extension CommandContext {
     /// deletion. However, a pending or resolved case becomes open if its last mail bounced in the
     /// meantime.
     private var asBefore: CaseStatus {
-        var status = record.standing
+        var status = record.statusOutsideTrash
         if let deletion = record.deletion, let waitsSince = record.waitsSince,
             waitsSince >= deletion.at, status == .pending || status == .resolved
         {
@@ -134,11 +134,11 @@ extension CommandContext {
         // The queue's reminder may be empty. A default text is then filled in when the mail is
         // sent.
         case .remind:
-            return [comment(silenceRule.reminder)]
+            return [comment(noReplyRule.reminder)]
         case .noAnswer:
             let isSaid =
-                !silenceRule.farewell.isBlank || command.mail != nil && record.mailAddress != nil
-            return isSaid && holds(.silenceSolves) ? [comment(silenceRule.farewell)] : []
+                !noReplyRule.farewell.isBlank || command.mail != nil && record.mailAddress != nil
+            return isSaid && holds(.silenceSolves) ? [comment(noReplyRule.farewell)] : []
         // The customer's text is a public comment, like their other messages.
         case .rejectSolution(let words), .acceptSolution(let words):
             return words.isBlank ? [] : [comment(words)]
@@ -364,12 +364,12 @@ extension CommandContext {
         case (.pending, _):
             var keepsOpen = !actor.role.isPerson || facts.version >= 5
             if case .requestInfo(_, true) = command.action { keepsOpen = true }
-            let solvedFor = silenceRule.solves && !keepsOpen ? command.reopenWindow : nil
+            let solvedFor = noReplyRule.solves && !keepsOpen ? command.reopenWindow : nil
             events.append(.waiting(.requester, solvedFor: solvedFor))
         case (.resolved, .thanks) where facts.version < 5:
             break
         case (.resolved, _):
-            let window = record.silence?.solvedFor ?? command.reopenWindow
+            let window = record.noReply?.solvedFor ?? command.reopenWindow
             events.append(.resolved(at: at, dueAt: at + window))
         default:
             break
@@ -377,7 +377,7 @@ extension CommandContext {
         return events
     }
 
-    private var silenceRule: SilenceRule { facts.service[record.queue]?.silence ?? SilenceRule() }
+    private var noReplyRule: NoReplyRule { facts.service[record.queue]?.noReply ?? NoReplyRule() }
 
     private func escalation(_ reason: String, to target: EscalationTarget) -> CaseEvent {
         .escalated(Escalation(by: actor.id, reason: reason, target: target))

@@ -21,7 +21,7 @@ struct CommandContext {
             } else {
                 false
             }
-        case .silenceSolves: facts.version < 5 && record.silence?.solvedFor != nil
+        case .silenceSolves: facts.version < 5 && record.noReply?.solvedFor != nil
         case .aiAgentOwns: record.ownerRole == .aiAgent
         case .solutionStands: record.answeredSolution != nil
         case .isUnansweredFollowUp:
@@ -50,7 +50,7 @@ struct CommandContext {
         case .agentForOffer, .agentForTransfer, .anyAgent:
             try checkAgent(rule)
         case .hasCapacity:
-            guard case .full(let maximum) = command.assignment?.room else { return }
+            guard case .full(let maximum) = command.assignment?.capacity else { return }
             throw .overLimit(agent: command.candidate, maximum: maximum)
         case .ownerIsAbsent:
             try checkOwner()
@@ -89,7 +89,7 @@ struct CommandContext {
             guard record.isUnread else { throw .alreadyDone(action: command.action.name) }
         case .notAlertedYet:
             guard case .callForHelp(let reason) = command.action else { return }
-            guard !record.helpCalls.contains(where: { $0.reason == reason }) else {
+            guard !record.alerts.contains(where: { $0.reason == reason }) else {
                 throw .alreadyDone(action: .callForHelp)
             }
         case .hasOpenAlert:
@@ -175,9 +175,9 @@ struct CommandContext {
                 throw .notDue(dueAt: record.closedAt ?? .distantFuture)
             }
             try demand(boundary, by: at)
-        case (_, .remind): try demand(record.silence?.remindAt, by: at)
-        case (_, .noAnswer): try demand(record.silence == nil ? nil : record.dueAt, by: at)
-        case (_, .resume): try demand(record.silence == nil ? record.dueAt : nil, by: at)
+        case (_, .remind): try demand(record.noReply?.remindAt, by: at)
+        case (_, .noAnswer): try demand(record.noReply == nil ? nil : record.dueAt, by: at)
+        case (_, .resume): try demand(record.noReply == nil ? record.dueAt : nil, by: at)
         case (_, .serviceLevel(let goal)):
             try demand(record.clock(goal)?.nextAt, by: at)
         default:
@@ -226,7 +226,7 @@ extension CaseCommand {
     /// Whether the coordinator must first reserve capacity, so that the new owner stays within
     /// their case limit. False when a case returns to its former owner or a supervisor reassigns
     /// it, because those actions may exceed the limit.
-    package var needsRoom: Bool {
+    package var needsCapacity: Bool {
         switch action {
         case .assign, .assignToMe, .transferToAgent: true
         case .reopen: actor.role == .agent

@@ -142,7 +142,7 @@ package struct Transition: Hashable, Sendable {
         case noNotes
         /// The case has not been erased.
         case notErased
-        /// The case has been in the recycle bin for at least `CaseLimits.binTime`.
+        /// The case has been in the recycle bin for at least `CaseLimits.trashTime`.
         case trashTimeOver
     }
 

@@ -36,16 +36,16 @@ extension LastMessageRecord {
         var text = text
         return text.withUTF8 { bytes in
             String(unsafeUninitializedCapacity: textBytesMax) { line in
-                var (place, count, isGap) = (0, 0, false)
-                while place < bytes.count {
-                    let first = bytes[place]
+                var (index, count, isGap) = (0, 0, false)
+                while index < bytes.count {
+                    let first = bytes[index]
                     if (0x21..<0x7F).contains(first), !isGap, count < textBytesMax {
                         line[count] = first
-                        (place, count) = (place + 1, count + 1)
+                        (index, count) = (index + 1, count + 1)
                         continue
                     }
-                    let scalar = bytes[place..<place + max(1, (~first).leadingZeroBitCount)]
-                    place = scalar.endIndex
+                    let scalar = bytes[index..<index + max(1, (~first).leadingZeroBitCount)]
+                    index = scalar.endIndex
                     switch scalar.reduce(UInt32(0), { $0 << 8 | UInt32($1) }) {
                     // Controls, space, and the UTF-8 of U+0085, U+00A0, U+2028 and U+2029.
                     case 0...0x20, 0x7F, 0xC285, 0xC2A0, 0xE280A8, 0xE280A9: isGap = count > 0
@@ -81,7 +81,7 @@ extension CaseRecord {
 
     /// The case's status. For a deleted case that can still be restored, this is the status before
     /// the deletion, which the record's other fields still reflect.
-    var standing: CaseStatus { deletion?.from ?? status }
+    var statusOutsideTrash: CaseStatus { deletion?.from ?? status }
 
     /// True if the customer has received a reply, in writing or by phone.
     package var isAnswered: Bool { firstResponseAt != nil || hasSpoken }
@@ -141,5 +141,5 @@ extension CaseRecord {
     package var isRinging: Bool { status == .assigned && dueAt != nil }
 
     /// The time at which a deleted case is erased permanently.
-    package var eraseAt: Timestamp? { deletion.map { $0.at + CaseLimits.binTime } }
+    package var eraseAt: Timestamp? { deletion.map { $0.at + CaseLimits.trashTime } }
 }

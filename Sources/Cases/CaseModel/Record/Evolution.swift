@@ -34,16 +34,16 @@ extension CaseRecord {
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
         if next.status != status || !action.isMark { next.changeVersion = next.version }
-        if next.silence != nil, !next.isForged, action != .forward,
+        if next.noReply != nil, !next.isForged, action != .forward,
             let sent = events.compactMap(\.outgoingMail).last?.mail
         {
-            next.silence?.mailDomain = String(sent.externalKey.drop { $0 != "@" }.dropFirst())
+            next.noReply?.mailDomain = String(sent.externalKey.drop { $0 != "@" }.dropFirst())
         }
         next.setCloseTime()
-        next.setSilenceTimes(service[next.queue])
+        next.setNoReplyTimes(service[next.queue])
         if action == .transferToQueue { next.moved = QueueMove(of: self, by: actor.id, at: at) }
         next.setClocks(service[next.queue], at: at)
-        next.dropHelpCalls(under: rules)
+        next.dropAlerts(under: rules)
         next.updatedAt = at
         next.entryCount += UInt64(events.count)
         next.assertInvariants()
@@ -74,7 +74,7 @@ extension CaseRecord {
         case .statusChanged(let from, let to, _, _):
             if action == .rejectSolution {
                 isRejected = true
-                if from == .resolved { helpCalls = [] }
+                if from == .resolved { alerts = [] }
                 waitsSince = waitsSince ?? at
             }
             enter(to, from: from, by: action, at: at)
@@ -134,10 +134,10 @@ extension CaseRecord {
         case .parked(let reason, let until):
             parkedReason = reason
             dueAt = until
-            if until == nil { silence = Silence(since: at) }
+            if until == nil { noReply = NoReplyWait(since: at) }
         case .waiting(let reason, let solvedFor):
             pendingReason = reason
-            silence = Silence(since: at, solvedFor: solvedFor)
+            noReply = NoReplyWait(since: at, solvedFor: solvedFor)
         case .assignedFrom(let status, let until):
             assignedFrom = status
             dueAt = until
@@ -167,8 +167,9 @@ extension CaseRecord {
         case .erased:
             erase()
         case .serviceLevel(let goal, _): mark(goal)
-        case .calledForHelp(let reason): helpCalls.append(HelpCall(reason: reason, since: at))
-        case .helped: endHelpCalls()
+        case .calledForHelp(let reason):
+            alerts.append(SupervisorAlertRecord(reason: reason, since: at))
+        case .helped: endAlerts()
         case .deliveryEnded(let report):
             if report.isAnswer, !report.failure.isEmpty {
                 waitsSince = waitsSince ?? at
@@ -222,9 +223,9 @@ extension CaseRecord {
     private mutating func awaitReplyToAIAgent(at: Timestamp) {
         guard status == .open else { return }
         if ownerRole == .aiAgent, waitsSince == nil {
-            silence = silence ?? Silence(since: at)
+            noReply = noReply ?? NoReplyWait(since: at)
         } else {
-            (silence, dueAt) = (nil, nil)
+            (noReply, dueAt) = (nil, nil)
         }
     }
 
@@ -240,11 +241,11 @@ extension CaseRecord {
             if firstResponseAt == nil { firstResponseAt = at }
             if role.isPerson {
                 answers += 1
-                endHelpCalls(.urgent)
+                endAlerts(.urgent)
             }
             waitsSince = nil
         } else if action == .remind {
-            silence?.isReminded = true
+            noReply?.isReminded = true
         }
         guard role.isStaff || action == .noAnswer else { return }
         if message.interaction?.sentTo.isEmpty ?? true {
@@ -278,7 +279,7 @@ extension CaseRecord {
     /// starts when the last message reaches them, so the case has no close time while a mail is
     /// undelivered.
     private mutating func setCloseTime() {
-        guard standing == .resolved, let resolvedAt, let reopenWindow else { return }
+        guard statusOutsideTrash == .resolved, let resolvedAt, let reopenWindow else { return }
         let end = max(resolvedAt, lastWordAt ?? resolvedAt) + reopenWindow
         dueAt = undelivered > 0 ? nil : max(end, closesNotBefore ?? end)
     }
@@ -328,7 +329,7 @@ extension CaseRecord {
         parkedReason = nil
         pendingReason = nil
         dueAt = nil
-        silence = nil
+        noReply = nil
         isUnanswered = action == .noAnswer && to.isLive
         if to != .assigned { assignedFrom = nil }
         if to != .new { alsoFor = [] }
@@ -421,11 +422,11 @@ extension CaseRecord {
         isUnread = false
         deletion = nil
         answeredSolution = nil
-        helpCalls = []
+        alerts = []
         moved = nil
         assignedFrom = nil
         dueAt = nil
-        silence = nil
+        noReply = nil
         isUnanswered = false
         waitsSince = nil
         workedOnSince = nil
@@ -435,7 +436,7 @@ extension CaseRecord {
 
     private func assertInvariants() {
         guard !isErased else { return assert(title.isEmpty && dueAt == nil, "nothing is left") }
-        let status = standing
+        let status = statusOutsideTrash
         assert(status.hasOwner ? owner != nil : true, "\(status) has an owner")
         assert(status == .new || status == .escalated ? owner == nil : true, "\(status) has none")
         assert((owner == nil) == (ownerRole == nil), "an owner has a role")
@@ -447,7 +448,7 @@ extension CaseRecord {
         assert(draftEntry == 0 || status.isLive, "after the end nobody answers")
         assert(alsoFor.isEmpty || status == .new, "others may take what nobody has begun")
         assert(
-            dueAt == nil || silence != nil
+            dueAt == nil || noReply != nil
                 || [.resolved, .parked, .pending, .assigned].contains(status),
             "nothing else is due"
         )

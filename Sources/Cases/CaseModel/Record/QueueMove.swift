@@ -16,7 +16,7 @@ extension QueueMove {
             assignedFrom: record.assignedFrom,
             parkedReason: record.parkedReason,
             pendingReason: record.pendingReason,
-            silence: record.silence,
+            noReply: record.noReply,
             dueAt: record.dueAt,
             wasHandedOn: record.wasHandedOn
         )
@@ -33,7 +33,7 @@ extension QueueMove {
         status = .open
         parkedReason = nil
         pendingReason = nil
-        silence = nil
+        noReply = nil
         dueAt = nil
     }
 }
@@ -62,7 +62,7 @@ extension CaseRecord {
         assignedFrom = move.assignedFrom
         parkedReason = move.parkedReason
         pendingReason = move.pendingReason
-        silence = move.silence
+        noReply = move.noReply
         dueAt = move.dueAt
     }
 }

@@ -59,7 +59,7 @@ package enum CaseLimits {
     /// The size of the salt for content digests.
     package static let saltBytes = 16
     /// How long a case stays in the bin before it is erased. A month is enough to notice a mistake.
-    package static let binTime = TimeSpan.days(30)
+    package static let trashTime = TimeSpan.days(30)
     /// How long a case stays resolved, at minimum, after the customer's thank-you message. It does
     /// not close sooner, because the customer may have more to add. From cluster version 5 on, the
     /// whole reopen window starts again instead.
@@ -69,7 +69,7 @@ package enum CaseLimits {
     package static let takeBackTime = TimeSpan.seconds(600)
     /// How long the requester's ID stays in the change feed after a case is erased. The ID is
     /// needed to notify the requester's connected clients that the case is gone.
-    package static let farewellTime = TimeSpan.seconds(10)
+    package static let erasureNoticeTime = TimeSpan.seconds(10)
 }
 
 extension PrincipalID {

@@ -576,7 +576,7 @@ package enum FeedPage: Hashable, Sendable, ProtoMessage {
 }
 
 /// Selects statistics and the dimensions to group them by.
-package struct FigureQuery: Hashable, Sendable, ProtoMessage {
+package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
     /// A dimension that statistics are grouped by, in addition to time.
     package enum Part: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
@@ -603,11 +603,11 @@ package struct FigureQuery: Hashable, Sendable, ProtoMessage {
     /// The start of each period in ascending order, followed by the end of the last period. The unit
     /// is quarter hours since 1970.
     package var bounds: [Int64]
-    package var parts: [FigureQuery.Part]
+    package var parts: [StatisticsQuery.Part]
 
     package init(
         bounds: [Int64] = [],
-        parts: [FigureQuery.Part] = []
+        parts: [StatisticsQuery.Part] = []
     ) {
         self.bounds = bounds
         self.parts = parts
@@ -625,7 +625,7 @@ package struct FigureQuery: Hashable, Sendable, ProtoMessage {
 }
 
 /// Identifies a row of statistics: one period, and one value for each dimension of the query.
-package struct FigureGroup: Hashable, Sendable, ProtoMessage {
+package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
     /// The zero-based index of the period in the query. One extra index, after the last period,
     /// identifies the row with the current backlog.
     package var period: Int

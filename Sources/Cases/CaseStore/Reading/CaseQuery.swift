@@ -11,7 +11,7 @@ extension CaseSortKey: Comparable {
         case .createdDescending: parts = [-id]
         case .updated: parts = [updatedAt, id]
         case .updatedDescending: parts = [-updatedAt, -id]
-        case .due: parts = [record.promisedAt?.rawValue ?? .max, id]
+        case .due: parts = [record.slaDueAt?.rawValue ?? .max, id]
         case .liveFirst: self = CaseSortKey(endedAt: record.closedAt, record.id)
         case .queue:
             parts = [

@@ -88,10 +88,10 @@ enum TextFold {
     static func fold(_ text: [UInt8]) -> [UInt8] {
         var folded = text
         var isASCII = true
-        for place in folded.indices {
-            let byte = folded[place]
+        for index in folded.indices {
+            let byte = folded[index]
             if (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) {
-                folded[place] = byte | 0x20
+                folded[index] = byte | 0x20
             }
             if byte >= 0x80 { isASCII = false }
         }

@@ -11,8 +11,8 @@ extension ShardReader {
     private static let dispatchPageMax = 500
 
     /// Returns the page after the given cursor.
-    package func dispatch(from place: DispatchPlace) throws(StoreError) -> DispatchPage {
-        switch place {
+    package func dispatch(from cursor: DispatchCursor) throws(StoreError) -> DispatchPage {
+        switch cursor {
         case .start: try dispatch(after: nil, feed: try state().feedPosition)
         case .cases(let id, let position): try dispatch(after: id, feed: position)
         case .feed(let position): try dispatch(afterItem: position)
@@ -28,7 +28,7 @@ extension ShardReader {
             let isLast = try state().feedPosition == feed
             return DispatchPage(cases: cases, next: .feed(through: feed), isLast: isLast)
         }
-        let next = DispatchPlace.cases(through: last.id, feed: feed)
+        let next = DispatchCursor.cases(through: last.id, feed: feed)
         return DispatchPage(cases: cases, next: next, isLast: false)
     }
 

@@ -119,7 +119,7 @@ extension ShardReader {
         guard case .intact = verdict, let version = try firstChangedRaw(of: id) else {
             return verdict
         }
-        return .broken(version: version, fault: .changedContent)
+        return .broken(version: version, error: .changedContent)
     }
 
     /// Returns the first version of a case whose raw message is missing or does not match its

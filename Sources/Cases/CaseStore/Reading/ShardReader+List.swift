@@ -48,22 +48,22 @@ extension ShardReader {
     package func counts(_ queries: [CaseQuery]) throws(StoreError) -> [UInt64] {
         var counts = [UInt64](repeating: 0, count: queries.count)
         var groups: [CaseQuery: [Int]] = [:]
-        for (place, query) in queries.enumerated() {
+        for (index, query) in queries.enumerated() {
             var group = query
             group.after = nil
             if query.isByColumns { group.queue = nil }
-            groups[group, default: []].append(place)
+            groups[group, default: []].append(index)
         }
-        for (group, places) in groups {
-            let queues = places.compactMap { group.queue == nil ? queries[$0].queue : nil }
+        for (group, indices) in groups {
+            let queues = indices.compactMap { group.queue == nil ? queries[$0].queue : nil }
             // If only some of the queries filter by queue, count twice: once per queue, and once
             // across all queues.
-            let isMixed = queues.count < places.count && !queues.isEmpty
+            let isMixed = queues.count < indices.count && !queues.isEmpty
             let found = queues.isEmpty ? [:] : try count(group, in: queues)
             let all = queues.isEmpty || isMixed ? try count(group, in: [])[Self.all] ?? 0 : 0
-            for place in places {
-                let queue = group.queue == nil ? queries[place].queue : nil
-                counts[place] = queue.map { found[$0] ?? 0 } ?? all
+            for index in indices {
+                let queue = group.queue == nil ? queries[index].queue : nil
+                counts[index] = queue.map { found[$0] ?? 0 } ?? all
             }
         }
         return counts
@@ -253,12 +253,12 @@ struct CaseSelection {
         addFilters()
         addScope(isArchived: part == .archived, rows)
         let filters = (conditions.count, values.count)
-        addPlace()
-        let place = conditions.dropFirst(filters.0).joined(separator: " AND ")
+        addCursor()
+        let cursor = conditions.dropFirst(filters.0).joined(separator: " AND ")
         let table = part.table
         textSQL = """
             SELECT id, closed_at, words FROM \(table) INDEXED BY \(table)_words\
-            \(place.isEmpty ? "" : " WHERE \(place)") ORDER BY \(order)
+            \(cursor.isEmpty ? "" : " WHERE \(cursor)") ORDER BY \(order)
             """
         textValues = Array(values.dropFirst(filters.1))
         let rest = conditions.isEmpty ? "" : " WHERE " + conditions.joined(separator: " AND ")
@@ -328,8 +328,8 @@ struct CaseSelection {
     }
 
     private mutating func addAny(_ column: String, _ texts: [String]) {
-        let places = texts.map { _ in "?" }.joined(separator: ", ")
-        conditions.append("\(column) IN (\(places))")
+        let marks = texts.map { _ in "?" }.joined(separator: ", ")
+        conditions.append("\(column) IN (\(marks))")
         values += texts.map { .text($0) }
     }
 
@@ -348,14 +348,14 @@ struct CaseSelection {
         case .agent:
             // An agent may also see two kinds of cases from other teams: escalated cases that no
             // agent has accepted yet, and new cases that were addressed to several teams.
-            let places = actor.teams.map { _ in "?" }.joined(separator: ", ")
+            let marks = actor.teams.map { _ in "?" }.joined(separator: ", ")
             // This must match the partial index's condition, so that SQLite can use the index.
             let others = "(status IN (2, 3)\(isArchived ? "" : " OR shared = 1"))"
             switch rows {
-            case .all: conditions.append("(team IN (\(places)) OR owner = ? OR \(others))")
-            case .sure: conditions.append("(team IN (\(places)) OR owner = ?)")
+            case .all: conditions.append("(team IN (\(marks)) OR owner = ? OR \(others))")
+            case .sure: conditions.append("(team IN (\(marks)) OR owner = ?)")
             case .doubtful:
-                conditions.append("\(others) AND NOT (team IN (\(places)) OR owner IS ?)")
+                conditions.append("\(others) AND NOT (team IN (\(marks)) OR owner IS ?)")
             }
             values += actor.teams.map { .text($0.rawValue) } + [.text(actor.id.rawValue)]
         case .reviewer: addAny("team", actor.teams.map(\.rawValue))
@@ -364,7 +364,7 @@ struct CaseSelection {
         }
     }
 
-    private mutating func addPlace() {
+    private mutating func addCursor() {
         if part == .live { conditions.append("\(endedAt) IS NULL") }
         if part == .ended { conditions.append("\(endedAt) IS NOT NULL") }
         guard let after = query.after, after.parts.count == partCount else { return }

@@ -53,7 +53,7 @@ private struct CaseColumn: Sendable {
         CaseColumn(name: "queued_at") { .integer($0.record.queuedAt.rawValue) },
         CaseColumn(name: "closed_at") { .integer($0.record.closedAt?.rawValue) },
         CaseColumn(name: "shared") { .integer($0.record.isShared ? 1 : 0) },
-        CaseColumn(name: "promised_at") { .integer($0.record.promisedAt?.rawValue) },
+        CaseColumn(name: "promised_at") { .integer($0.record.slaDueAt?.rawValue) },
         CaseColumn(name: "words") { .words(title: $0.record.title, $0.record.requester) },
     ]
 }

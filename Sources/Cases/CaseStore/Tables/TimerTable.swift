@@ -12,7 +12,7 @@ struct TimerTable {
         let through: Timestamp
 
         static let nothing = Hold(kinds: [], through: .zero)
-        static let beforeMail = Hold(kinds: [.close, .remind, .silence], through: .distantFuture)
+        static let beforeMail = Hold(kinds: [.close, .remind, .noReply], through: .distantFuture)
 
         static func afterRestore(through time: Timestamp) -> Hold {
             Hold(kinds: beforeMail.kinds + [.erase], through: time)

@@ -37,7 +37,6 @@ extension Case {
         self.entryCount = value.entryCount
         self.survey = value.survey
         self.copies = value.copies
-        for item in value.helpCalls { self.helpCalls.append(.init(item)) }
         self.senders = value.senders
         self.review = value.review
     }
@@ -53,7 +52,7 @@ extension LastMessage {
 }
 
 extension SupervisorAlert {
-    package init(_ value: HelpCall) {
+    package init(_ value: SupervisorAlertRecord) {
         self.init()
         self.reason = value.reason
         self.sinceMs = value.since.rawValue

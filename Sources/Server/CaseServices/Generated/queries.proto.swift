@@ -751,10 +751,10 @@ package struct ListMails: Hashable, Sendable, ProtoMessage {
 
 /// Reads a shard's cases for the dispatcher, which assigns cases to agents.
 package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
-    package var place: DispatchPlace
+    package var place: DispatchCursor
 
     package init(
-        place: DispatchPlace
+        place: DispatchCursor
     ) {
         self.place = place
     }
@@ -770,10 +770,10 @@ package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
 
 /// Reads one shard's part of the statistics.
 package struct ReadStatistics: Hashable, Sendable, ProtoMessage {
-    package var query: FigureQuery
+    package var query: StatisticsQuery
 
     package init(
-        _ query: FigureQuery
+        _ query: StatisticsQuery
     ) {
         self.query = query
     }
@@ -790,12 +790,12 @@ package struct ReadStatistics: Hashable, Sendable, ProtoMessage {
 /// The statistics of one group.
 package struct StatisticsRow: Hashable, Sendable, ProtoMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
-        internal var group: FigureGroup
-        internal var figures: CaseFigures
+        internal var group: StatisticsGroup
+        internal var figures: CaseStatistics
 
         internal init(
-            group: FigureGroup,
-            figures: CaseFigures
+            group: StatisticsGroup,
+            figures: CaseStatistics
         ) {
             self.group = group
             self.figures = figures
@@ -814,18 +814,18 @@ package struct StatisticsRow: Hashable, Sendable, ProtoMessage, CustomReflectabl
 
     var box: Box<Fields>
 
-    package var group: FigureGroup {
+    package var group: StatisticsGroup {
         get { box.value.group }
         _modify { Box.makeUnique(&box); yield &box.value.group }
     }
-    package var figures: CaseFigures {
+    package var figures: CaseStatistics {
         get { box.value.figures }
         _modify { Box.makeUnique(&box); yield &box.value.figures }
     }
 
     package init(
-        group: FigureGroup,
-        figures: CaseFigures
+        group: StatisticsGroup,
+        figures: CaseStatistics
     ) {
         box = Box(Fields(group: group, figures: figures))
     }

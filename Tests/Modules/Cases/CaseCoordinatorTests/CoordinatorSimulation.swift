@@ -19,7 +19,7 @@ struct CoordinatorSimulation {
         case send(ShardID, ShardCommand, AttemptID)
         case propose(SystemCommand, AttemptID)
         case event(CoordinatorEvent)
-        case read(ShardID, DispatchPlace, AttemptID)
+        case read(ShardID, DispatchCursor, AttemptID)
         case take(CaseID, PrincipalID, Reservation)
     }
 
@@ -270,7 +270,7 @@ struct CoordinatorSimulation {
             if !(isFaulty && chance(10)) { deliver(.event(.shardRead(attemptID, page)), to: term) }
         case .take(let id, let agent, let reservation):
             var command = CaseCommand(actor: .agent(agent), target: id, action: .assignToMe)
-            command.assignment = AssignmentFacts(room: .reserved(reservation))
+            command.assignment = AssignmentFacts(capacity: .reserved(reservation))
             let isTheirs = if case .accepted = apply(command, in: id.shard) { true } else { false }
             if isTheirs { taken += 1 }
             announce(id.shard)

@@ -263,7 +263,7 @@ extension CaseRecord {
     var waitedInVain: CaseRecord {
         var record = self
         let since = Fixture.now + .days(-7)
-        record.silence = Silence(since: since, remindAt: Fixture.now, mailDomain: "example.com")
+        record.noReply = NoReplyWait(since: since, remindAt: Fixture.now, mailDomain: "example.com")
         record.dueAt = Fixture.now
         return record
     }

@@ -212,8 +212,8 @@ struct RandomValues {
             AnsweredSolution(at: $0.time(), reopenWindow: .days(7), after: $0.number())
         }
         record.isRejected = flag()
-        record.silence = maybe {
-            Silence(
+        record.noReply = maybe {
+            NoReplyWait(
                 since: $0.time(),
                 solvedFor: .days(7),
                 remindAt: $0.time(),
@@ -245,8 +245,12 @@ struct RandomValues {
         record.draftEntry = number()
         record.copies = list { $0.text() }
         record.isUnread = flag()
-        record.helpCalls = list {
-            HelpCall(reason: $0.pick(HelpReason.allCases), since: $0.time(), isOver: $0.flag())
+        record.alerts = list {
+            SupervisorAlertRecord(
+                reason: $0.pick(HelpReason.allCases),
+                since: $0.time(),
+                isOver: $0.flag()
+            )
         }
         let (mover, instant) = (principal(), time())
         if flag() { record.moved = QueueMove(of: record, by: mover, at: instant) }
@@ -257,8 +261,8 @@ struct RandomValues {
         ServiceClock(nearAt: time(), dueAt: time(), stage: pick([.running, .near, .late]))
     }
 
-    mutating func silence() -> SilenceRule {
-        SilenceRule(
+    mutating func noReply() -> NoReplyRule {
+        NoReplyRule(
             remindsAfter: maybe { .seconds(Int64($0.below(100))) },
             reminder: text(),
             solves: flag(),
@@ -268,7 +272,7 @@ struct RandomValues {
 
     mutating func service() -> QueueService {
         let level = ServiceLevel(
-            pick(ServicePromise.allCases),
+            pick(SLATarget.allCases),
             maybe { $0.priority() },
             within: .seconds(Int64(below(100)))
         )
@@ -284,7 +288,7 @@ struct RandomValues {
             levels: [level],
             hours: hours,
             callsForHelp: flag(),
-            silence: silence(),
+            noReply: noReply(),
             team: maybe { $0.team() }
         )
     }
@@ -352,12 +356,12 @@ struct RandomValues {
     }
 
     mutating func assignmentFacts() -> AssignmentFacts {
-        let room: Room =
+        let capacity: Capacity =
             flag()
             ? .full(maximum: limit())
             : .reserved(Reservation(epoch: epoch(), number: number()))
         return AssignmentFacts(
-            room: maybe { _ in room },
+            capacity: maybe { _ in capacity },
             owner: maybe { OwnerFacts(id: $0.principal(), isThere: $0.flag()) },
             offerTime: maybe { .seconds(Int64($0.below(100))) }
         )

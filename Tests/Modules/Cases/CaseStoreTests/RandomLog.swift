@@ -23,7 +23,7 @@ struct RandomLog {
             keyPageMax: retention.keyPageMax,
             timerPause: StoreLimits.timerPause,
             copyDelay: StoreLimits.copyDelay,
-            deliveryPatience: StoreLimits.deliveryPatience
+            deliveryTimeout: StoreLimits.deliveryTimeout
         )
         naive = NaiveShard(shard: shardUnderTest, limits: limits)
         for _ in 0..<count { addOne() }
@@ -222,9 +222,9 @@ struct RandomLog {
             if naive.service.version > 1, naive.version < .newest { return .raiseVersion(.newest) }
             let span = TimeSpan.seconds(Int64.random(in: 1...50_000, using: &random))
             let service = QueueService(
-                levels: ServicePromise.allCases.map { ServiceLevel($0, within: span) },
+                levels: SLATarget.allCases.map { ServiceLevel($0, within: span) },
                 callsForHelp: chance(of: 50),
-                silence: SilenceRule(
+                noReply: NoReplyRule(
                     remindsAfter: chance(of: 80) ? .seconds(span.milliseconds / 3_000) : nil,
                     reminder: chance(of: 50) ? "Hello?" : "",
                     endsAfter: span,

@@ -40,7 +40,7 @@ final class TimerCheck {
     private var binned: [CaseID: (status: CaseStatus?, due: Timestamp?, closedAt: Timestamp?)] = [:]
     /// The timers of cases that were moved to another queue. They are needed again if a move is
     /// undone.
-    private var moved: [CaseID: (due: Timestamp?, silence: (Timestamp, Bool)?)] = [:]
+    private var moved: [CaseID: (due: Timestamp?, noReply: (Timestamp, Bool)?)] = [:]
     private var archived: Set<CaseID> = []
     /// The chats that are still ringing: no agent has worked on them yet.
     private var rings: Set<CaseID> = []
@@ -180,19 +180,19 @@ final class TimerCheck {
                 let before = binned.removeValue(forKey: item.caseID)
                 (due[item.caseID], closedAt[item.caseID]) = (before?.due, before?.closedAt)
             case .transferToQueue:
-                let silence = silences[item.caseID].map { ($0.since, $0.isToRemind) }
-                moved[item.caseID] = (due[item.caseID], silence)
+                let noReply = silences[item.caseID].map { ($0.since, $0.isToRemind) }
+                moved[item.caseID] = (due[item.caseID], noReply)
             case .takeBack:
                 let before = moved.removeValue(forKey: item.caseID)
                 due[item.caseID] = before?.due
-                silences[item.caseID] = before?.silence.map { (since: $0.0, isToRemind: $0.1) }
+                silences[item.caseID] = before?.noReply.map { (since: $0.0, isToRemind: $0.1) }
             default: break
             }
             settle(item)
             let expected: Timestamp? =
                 switch item.action {
-                case .delete: item.at + CaseLimits.binTime
-                case .erase: item.at + CaseLimits.farewellTime
+                case .delete: item.at + CaseLimits.trashTime
+                case .erase: item.at + CaseLimits.erasureNoticeTime
                 default: [due[item.caseID], reminder(of: item)].compactMap(\.self).min()
                 }
             // If the feed item reports a due time, it must equal the expected one. Skip cases that
@@ -236,10 +236,10 @@ final class TimerCheck {
             due[id] = end.map { max($0, thanked[id] ?? $0) }
         case .pending:
             let since = silences[id]?.since ?? .zero
-            due[id] = lastWord.map { max(since, $0) + Conversation.silence.endsAfter }
+            due[id] = lastWord.map { max(since, $0) + Conversation.noReply.endsAfter }
         case .parked:
-            if let silence = silences[id] {
-                due[id] = silence.since + Conversation.silence.endsAfter
+            if let noReply = silences[id] {
+                due[id] = noReply.since + Conversation.noReply.endsAfter
             }
         case .assigned: break
         case .deleted: due[id] = nil
@@ -249,11 +249,11 @@ final class TimerCheck {
 
     /// Returns the time at which the customer should be reminded, if any.
     private func reminder(of item: FeedItem) -> Timestamp? {
-        let (id, silence) = (item.caseID, Conversation.silence)
+        let (id, noReply) = (item.caseID, Conversation.noReply)
         guard item.after.status == .pending, silences[id]?.isToRemind == true, let end = due[id],
-            let time = silence.remindsAfter
+            let time = noReply.remindsAfter
         else { return nil }
-        return end + time + TimeSpan(milliseconds: -silence.endsAfter.milliseconds)
+        return end + time + TimeSpan(milliseconds: -noReply.endsAfter.milliseconds)
     }
 
     private func byTimer(_ item: FeedItem, _ command: ShardCommand) {
@@ -332,7 +332,7 @@ extension ShardCommand {
     fileprivate var isGift: Bool {
         switch self {
         case .offer: true
-        case .onCase(let command, _): command.assignment?.room != nil
+        case .onCase(let command, _): command.assignment?.capacity != nil
         default: false
         }
     }

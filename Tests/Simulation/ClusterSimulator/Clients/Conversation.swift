@@ -31,14 +31,14 @@ enum Conversation {
     )
     /// The queue's rule for customers who do not reply. The times are short enough to expire during
     /// a simulation.
-    static let silence = SilenceRule(
+    static let noReply = NoReplyRule(
         remindsAfter: TimeSpan(milliseconds: 300),
         reminder: "Are you there?",
         endsAfter: TimeSpan(milliseconds: 1_500),
         solves: true,
         farewell: "Then it is solved."
     )
-    static let service = [queue.id: QueueService(silence: silence)]
+    static let service = [queue.id: QueueService(noReply: noReply)]
     private static let requester = Actor(
         id: PrincipalID("mailto:kim@example.org"),
         role: .requester

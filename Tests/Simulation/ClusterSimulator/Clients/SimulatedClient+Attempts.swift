@@ -79,10 +79,10 @@ extension SimulatedClient {
     func reserve(
         for agent: PrincipalID,
         _ id: CaseID,
-        _ done: @escaping (Room?) -> Void
+        _ done: @escaping (Capacity?) -> Void
     ) {
         var isOver = false
-        func end(_ room: Room?) {
+        func end(_ room: Capacity?) {
             guard !isOver else { return }
             isOver = true
             done(room)
@@ -92,8 +92,8 @@ extension SimulatedClient {
             guard let answer else { return end(nil) }
             do {
                 let facts = try AssignmentFacts(decoding: answer)
-                if facts.room != nil { world.coverage[.capacityReserved] += 1 }
-                end(facts.room)
+                if facts.capacity != nil { world.coverage[.capacityReserved] += 1 }
+                end(facts.capacity)
             } catch {
                 world.fail("the answer to a reservation does not decode: \(error)")
             }

@@ -130,7 +130,7 @@ final class SimulatedClient {
         reserve(for: command.actor.id, id) { [self] room in
             guard let room else { return rest() }
             var command = command
-            command.assignment = AssignmentFacts(room: room)
+            command.assignment = AssignmentFacts(capacity: room)
             perform(command, scope)
         }
     }
@@ -146,7 +146,7 @@ final class SimulatedClient {
             world.isHealing ? 60_000_000 : world.pick([400_000, 3_000_000, 9_000_000])
         attempt(shard, until: world.now + timeout, .onCase(command, scope)) { [self] reply in
             if case .result(let result) = reply,
-                case .reserved(let reservation) = command.assignment?.room
+                case .reserved(let reservation) = command.assignment?.capacity
             {
                 giveBack(reservation, result)
                 // Give up if the coordinator's reservation for this assignment is no longer valid:

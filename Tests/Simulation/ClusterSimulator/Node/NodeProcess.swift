@@ -424,7 +424,7 @@ final class NodeProcess: @unchecked Sendable {
     /// Reads a shard linearizably, whichever node leads it. Replies with nil if the read fails.
     private func readDispatch(
         _ shard: ShardID,
-        _ cursor: DispatchPlace,
+        _ cursor: DispatchCursor,
         _ reply: @escaping @Sendable (DispatchPage?) -> Void
     ) {
         let group = shards[Int(shard.rawValue)]

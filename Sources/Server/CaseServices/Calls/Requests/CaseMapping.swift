@@ -15,14 +15,14 @@ extension Case {
         // Omit the CC recipients. Only the response to `Get` includes them.
         copies = []
         noAnswer = record.isUnanswered
-        silenceSolves = record.silence?.solvedFor != nil
+        silenceSolves = record.noReply?.solvedFor != nil
         messageIsOptional = record.needsNoMessage
         if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
-        answerDueMs = record.promisedAt(.answer)?.rawValue ?? 0
-        solutionDueMs = record.promisedAt(.solution)?.rawValue ?? 0
+        answerDueMs = record.slaDueAt(.answer)?.rawValue ?? 0
+        solutionDueMs = record.slaDueAt(.solution)?.rawValue ?? 0
         unread = record.isUnread
         turn = UInt32(record.turn)
-        helpCalls = record.openHelpCalls.map { SupervisorAlert($0) }
+        helpCalls = record.openAlerts.map { SupervisorAlert($0) }
         if case .external(let party, let reason) = record.pendingReason {
             externalWait = ExternalWait.with {
                 $0.party = party

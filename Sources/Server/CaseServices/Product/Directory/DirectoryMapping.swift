@@ -95,7 +95,7 @@ extension Queue {
         zone = queue.service.hours.zone
         callsForHelp = queue.service.callsForHelp
         absentTime = "\(queue.absentTime)"
-        let noReply = queue.service.silence
+        let noReply = queue.service.noReply
         remindAfter = noReply.remindsAfter.map { "\($0)" } ?? Self.never
         reminder = noReply.reminder
         silenceAfter = "\(noReply.endsAfter)"

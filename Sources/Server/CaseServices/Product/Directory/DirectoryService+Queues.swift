@@ -65,7 +65,7 @@ extension DirectoryService {
             }
             guard
                 !levels.contains(where: {
-                    ($0.promise, $0.priority) == (level.promise, level.priority)
+                    ($0.target, $0.priority) == (level.target, level.priority)
                 })
             else { throw WireError.invalid(field, "is given twice") }
             levels.append(level)
@@ -96,20 +96,20 @@ extension DirectoryService {
                 levels: levels,
                 hours: hours,
                 callsForHelp: queue.callsForHelp,
-                silence: noReply
+                noReply: noReply
             )
         } catch { throw WireError(error) }
     }
 
     /// Parses a queue's rule for customers who do not reply.
-    private func noReply(_ queue: Queue) throws(WireError) -> SilenceRule {
+    private func noReply(_ queue: Queue) throws(WireError) -> NoReplyRule {
         guard !queue.silenceSolves || context.clusterVersion < 5 else {
             throw WireError.invalid(
                 "queue.silence_solves",
                 "was withdrawn: a person resolves a case"
             )
         }
-        let usual = SilenceRule()
+        let usual = NoReplyRule()
         func time(_ text: String, _ field: String) throws(WireError) -> TimeSpan {
             guard let time = TimeSpan(text) else {
                 throw WireError.invalid(field, "must be like 3d or 12h")
@@ -123,7 +123,7 @@ extension DirectoryService {
             remindsAfter = try time(queue.remindAfter, "queue.remind_after")
         }
         let endsAfter = queue.silenceAfter.isEmpty ? "\(usual.endsAfter)" : queue.silenceAfter
-        return SilenceRule(
+        return NoReplyRule(
             remindsAfter: remindsAfter,
             reminder: queue.reminder,
             endsAfter: try time(endsAfter, "queue.silence_after"),

@@ -26,7 +26,7 @@ struct Assignments: Sendable {
         to shard: GroupRoute<ShardMachine>,
         reply: @escaping @Sendable (Result<CaseReceipt, WireError>) -> Void
     ) {
-        guard command.needsRoom, let id = command.target,
+        guard command.needsCapacity, let id = command.target,
             context.system.machine.state.agentFacts(command.candidate) != nil
         else { return context.proposeCase(command, scope: scope, to: shard, reply: reply) }
         let deadline = NIODeadline.now() + .milliseconds(Self.timeoutMilliseconds)
@@ -49,7 +49,7 @@ struct Assignments: Sendable {
             case .success(let facts):
                 var command = command
                 command.assignment = command.assignment ?? AssignmentFacts()
-                command.assignment?.room = facts.room
+                command.assignment?.capacity = facts.capacity
                 command.assignment?.owner = facts.owner
                 execute(id, command, scope, shard, by: deadline, reply)
             }
@@ -89,7 +89,7 @@ struct Assignments: Sendable {
     }
 
     private func giveBack(_ command: CaseCommand, wasAccepted: Bool) {
-        guard case .reserved(let reservation) = command.assignment?.room else { return }
+        guard case .reserved(let reservation) = command.assignment?.capacity else { return }
         let question = CoordinatorQuestion.used(reservation, wasAccepted: wasAccepted)
         coordinator.ask(question) { _ in }
     }

@@ -11,7 +11,7 @@ extension ServiceContext {
     /// Reads a page of a shard's cases for the coordinator. Replies with nil if the read fails.
     package func readDispatch(
         _ shard: ShardID,
-        from place: DispatchPlace,
+        from place: DispatchCursor,
         _ reply: @escaping @Sendable (DispatchPage?) -> Void
     ) {
         query(ReadDispatch(place: place), of: shards[Int(shard.rawValue)]) { result in

@@ -32,22 +32,23 @@ struct StatisticsService: Sendable {
             guard request.days <= Self.daysMax else {
                 throw WireError.invalid("days", "must be at most \(Self.daysMax)")
             }
-            var parts: [FigureQuery.Part] = []
+            var parts: [StatisticsQuery.Part] = []
             for (sortKey, part) in request.by.enumerated() {
-                guard let part = FigureQuery.Part(rawValue: UInt8(clamping: part.rawValue)) else {
+                guard let part = StatisticsQuery.Part(rawValue: UInt8(clamping: part.rawValue))
+                else {
                     throw WireError.invalid("by[\(sortKey)]", "is not known here")
                 }
                 if !parts.contains(part) { parts.append(part) }
             }
             let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
             let days = zone.days(Int(max(1, request.days)), through: context.clock.now())
-            let bounds = days.map { $0.start.rawValue / FigureKey.quarterMilliseconds }
-            let query = FigureQuery(bounds: bounds, parts: parts)
+            let bounds = days.map { $0.start.rawValue / StatisticsKey.quarterMilliseconds }
+            let query = StatisticsQuery(bounds: bounds, parts: parts)
             context.queryAll(ReadStatistics(query), for: reply.context) { result in
                 reply.answer(result) { shards throws(WireError) in
-                    var all: [FigureGroup: CaseFigures] = [:]
+                    var all: [StatisticsGroup: CaseStatistics] = [:]
                     for row in shards.joined() {
-                        all[row.group, default: CaseFigures()].add(row.figures)
+                        all[row.group, default: CaseStatistics()].add(row.figures)
                     }
                     all.countBacklog(periods: bounds.count - 1)
                     guard all.count <= Self.rowsMax else { throw Self.tooMany }
@@ -64,14 +65,14 @@ struct StatisticsService: Sendable {
 
 extension ReadStatistics: ShardQuery {
     func read(_ shard: ShardReader) throws -> [StatisticsRow] {
-        guard let found = try shard.figures(query, groupsMax: StatisticsService.rowsMax) else {
+        guard let found = try shard.statistics(query, groupsMax: StatisticsService.rowsMax) else {
             throw StatisticsService.tooMany
         }
         return found.map { StatisticsRow(group: $0.key, figures: $0.value) }
     }
 }
 
-extension [FigureGroup: CaseFigures] {
+extension [StatisticsGroup: CaseStatistics] {
     /// Converts backlog deltas into absolute sizes. Starts from the current size and works
     /// backwards to compute the size at the end of each period.
     fileprivate mutating func countBacklog(periods: Int) {
@@ -83,7 +84,7 @@ extension [FigureGroup: CaseFigures] {
                 group.period = period
                 let change = self[group]?.backlog
                 guard change != nil || backlog != Backlog() else { continue }
-                self[group, default: CaseFigures()].backlog = backlog
+                self[group, default: CaseStatistics()].backlog = backlog
                 backlog.add(change ?? Backlog(), times: -1)
             }
         }
@@ -91,7 +92,7 @@ extension [FigureGroup: CaseFigures] {
 }
 
 extension Statistics {
-    fileprivate init(_ group: FigureGroup, _ figures: CaseFigures, day: String) {
+    fileprivate init(_ group: StatisticsGroup, _ figures: CaseStatistics, day: String) {
         self.init()
         self.day = day
         queue = group.queue?.rawValue ?? ""

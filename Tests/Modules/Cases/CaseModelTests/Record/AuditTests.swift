@@ -103,36 +103,36 @@ import Testing
         for version in UInt64(1)...6 {
             var tampered = history()
             tampered.contents[version]?.salt[2] ^= 1
-            #expect(verify(tampered) == .broken(version: version, fault: .changedContent))
+            #expect(verify(tampered) == .broken(version: version, error: .changedContent))
             tampered = history()
             tampered.contents[version]?.staffContents += [8]
-            #expect(verify(tampered) == .broken(version: version, fault: .changedContent))
+            #expect(verify(tampered) == .broken(version: version, error: .changedContent))
             tampered = history()
             tampered.contents[version]?.publicContents.removeLast()
-            #expect(verify(tampered) == .broken(version: version, fault: .changedContent))
+            #expect(verify(tampered) == .broken(version: version, error: .changedContent))
         }
     }
 
     @Test func missingMovedAndForgedEntriesAreDetected() {
         var cut = history()
         cut.entries.removeLast()
-        #expect(verify(cut) == .broken(version: 5, fault: .wrongHead))
+        #expect(verify(cut) == .broken(version: 5, error: .wrongHead))
         var missing = history()
         missing.entries.remove(at: 2)
-        #expect(verify(missing) == .broken(version: 3, fault: .wrongVersion(found: 4)))
+        #expect(verify(missing) == .broken(version: 3, error: .wrongVersion(found: 4)))
         var swapped = history()
         swapped.entries.swapAt(1, 2)
-        #expect(verify(swapped) == .broken(version: 2, fault: .wrongVersion(found: 3)))
+        #expect(verify(swapped) == .broken(version: 2, error: .wrongVersion(found: 3)))
         var doubled = history()
         doubled.entries.insert(doubled.entries[0], at: 1)
-        #expect(verify(doubled) == .broken(version: 2, fault: .wrongVersion(found: 1)))
+        #expect(verify(doubled) == .broken(version: 2, error: .wrongVersion(found: 1)))
         // An attacker who changes an entry can recompute the later hashes. The final hash then
         // differs from the one stored in the case, which exposes the change.
         var forged = history()
         forged.contents = [:]
         forged.entries[4].actor = PrincipalID("mallory")
         forged.entries[5].previous = SHA256Digest(hashing: forged.entries[4].encodedBytes)
-        #expect(verify(forged) == .broken(version: 6, fault: .wrongHead))
+        #expect(verify(forged) == .broken(version: 6, error: .wrongHead))
         forged.head = SHA256Digest(hashing: forged.entries[5].encodedBytes)
         #expect(verify(forged) == .intact(head: forged.head, checkedContents: 0))
     }
@@ -143,9 +143,9 @@ import Testing
             change(&entries[5])
             return AuditChain.verify(entries.map(\.encodedBytes)) { _ in nil }
         }
-        #expect(forge { $0.before?.status = .parked } == .broken(version: 6, fault: .brokenStatus))
-        #expect(forge { $0.at = .zero } == .broken(version: 6, fault: .timeRunsBack))
-        #expect(forge { $0.caseID = Fixture.id } == .broken(version: 6, fault: .foreignEntry))
+        #expect(forge { $0.before?.status = .parked } == .broken(version: 6, error: .brokenStatus))
+        #expect(forge { $0.at = .zero } == .broken(version: 6, error: .timeRunsBack))
+        #expect(forge { $0.caseID = Fixture.id } == .broken(version: 6, error: .foreignEntry))
     }
 
     /// The chain identifies staff by name, and customers by a digest that reveals nothing without

@@ -61,8 +61,8 @@ import Testing
         let epoch = Epoch(incarnation: 1, term: Term(2))
         let newer = epoch.encodedBytes + (try #require(Hex.decode(field)))
         let bytes = [0x0A, UInt8(newer.count)] + newer + [0x10, 7]
-        let fault = #expect(throws: ProtoDecodingError.self) { try Reservation(decoding: bytes) }
-        #expect(fault?.reason == "Reservation: Epoch: field 9 is unknown to this program")
+        let error = #expect(throws: ProtoDecodingError.self) { try Reservation(decoding: bytes) }
+        #expect(error?.reason == "Reservation: Epoch: field 9 is unknown to this program")
         #expect(
             try Reservation(decoding: bytes, from: .response)
                 == Reservation(epoch: epoch, number: 7)
@@ -79,8 +79,8 @@ import Testing
     ])
     func decodingErrorsGiveTheReason(bytes: String, reason: String) throws {
         let bytes = try #require(Hex.decode(bytes))
-        let fault = #expect(throws: ProtoDecodingError.self) { try CaseLinkRecord(decoding: bytes) }
-        #expect(fault?.reason == "CaseLink: " + reason)
+        let error = #expect(throws: ProtoDecodingError.self) { try CaseLinkRecord(decoding: bytes) }
+        #expect(error?.reason == "CaseLink: " + reason)
     }
 
     @Test func missingFieldsHaveTheirDefault() throws {

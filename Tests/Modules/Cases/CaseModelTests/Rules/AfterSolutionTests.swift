@@ -6,7 +6,7 @@ import Testing
 @Suite struct AfterSolutionTests {
     private var now = Fixture.now
     private var record: CaseRecord?
-    private var figures = CaseFigures()
+    private var statistics = CaseStatistics()
     private var facts = ShardFacts()
 
     /// Advances the clock by `seconds`, then performs the action.
@@ -21,7 +21,7 @@ import Testing
         command.mail = mail
         let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
             .get()
-        for more in step.figures(after: record, by: actor).values { figures.add(more) }
+        for more in step.statistics(after: record, by: actor).values { statistics.add(more) }
         record = step.record
     }
 
@@ -55,7 +55,7 @@ import Testing
         try act(says("Thank you!"), by: .requester, after: 6 * 86_400)
         try act(.thanks, by: .owner)
         #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
-        #expect(figures.resolved == 1 && figures.reopened == 0 && figures.thanks == 1)
+        #expect(statistics.resolved == 1 && statistics.reopened == 0 && statistics.thanks == 1)
     }
 
     @Test(arguments: [false, true])
@@ -94,7 +94,7 @@ import Testing
         try act(says("Thanks again!"), by: .requester, after: 6 * 86_400 - 100)
         try act(.thanks, by: .owner)
         #expect(record?.dueAt == now + .days(1))
-        #expect(figures.resolved == 1 && figures.reopened == 0 && figures.thanks == 2)
+        #expect(statistics.resolved == 1 && statistics.reopened == 0 && statistics.thanks == 2)
     }
 
     /// Once staff have replied to a message, it can no longer be marked as a mere thank-you.
@@ -106,7 +106,7 @@ import Testing
         #expect(refusal(.thanks, by: .owner) == .notOwner(action: .thanks))
         try solve("")
         #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
-        #expect(figures.resolved == 2 && figures.reopened == 1)
+        #expect(statistics.resolved == 2 && statistics.reopened == 1)
     }
 
     @Test mutating func solutionNeedsNoMessageAfterAReply() throws {
@@ -139,7 +139,7 @@ import Testing
         try act(.create(new), by: .requester)
         try act(.thanks, by: .agent, after: 90_000)
         #expect(record?.status == .closed && record?.owner == nil)
-        #expect(figures.created == 0 && figures.closed == 0 && figures.thanks == 1)
+        #expect(statistics.created == 0 && statistics.closed == 0 && statistics.thanks == 1)
         record = nil
         try act(.create(Fixture.newCase()), by: .requester)
         #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
@@ -211,12 +211,14 @@ import Testing
         try solve("Then change the lamp.")
         try act(.acceptSolution(), by: .requester)
 
-        #expect(figures.created == 5 && figures.closed == 5)
-        #expect(figures.solvedAtOnce == 3)
-        #expect(figures.resolved == 6 && figures.reopened == 1 && figures.thanks == 1)
+        #expect(statistics.created == 5 && statistics.closed == 5)
+        #expect(statistics.solvedAtOnce == 3)
+        #expect(statistics.resolved == 6 && statistics.reopened == 1 && statistics.thanks == 1)
         // Only written replies by people count as first replies, so the phone call and the AI
         // agent's reply are excluded.
-        #expect(figures.firstAnswer.count == 4 && figures.firstAnswer.percentile(1) != .seconds(1))
-        #expect(figures.backlog == Backlog())
+        #expect(
+            statistics.firstAnswer.count == 4 && statistics.firstAnswer.percentile(1) != .seconds(1)
+        )
+        #expect(statistics.backlog == Backlog())
     }
 }

@@ -16,7 +16,7 @@ import Testing
     private var now = thursday
     private var record: CaseRecord?
     private var events: [CaseEvent] = []
-    private var rule = SilenceRule()
+    private var rule = NoReplyRule()
     private var version = ClusterVersion.newest
 
     private mutating func act(
@@ -29,7 +29,7 @@ import Testing
         command.reopenWindow = .days(5)
         command.mail = Self.mail
         command.actor.sendsIn = command.actor.queues
-        let service = QueueService(hours: Self.hours, silence: rule)
+        let service = QueueService(hours: Self.hours, noReply: rule)
         let facts = ShardFacts(service: [Fixture.queue.id: service], version: version)
         let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
             .get()
@@ -59,7 +59,7 @@ import Testing
         // The reminder is due after three working days (Friday, Monday, Wednesday). The wait ends
         // four working days later, after another weekend.
         let (reminder, end) = (now + .days(6), now + .days(12))
-        #expect(due(.remind) == reminder && due(.silence) == end)
+        #expect(due(.remind) == reminder && due(.noReply) == end)
         #expect(throws: CaseRefusal.notDue(dueAt: reminder)) {
             try act(.remind, by: .system, at: reminder + TimeSpan(milliseconds: -1))
         }
@@ -70,9 +70,9 @@ import Testing
         #expect(record?.changeVersion == version && record?.status == .pending)
         // Sending the reminder does not extend the customer's time to reply, and no second reminder
         // is scheduled.
-        #expect(due(.remind) == nil && due(.silence) == end)
+        #expect(due(.remind) == nil && due(.noReply) == end)
         try act(.delivered(Fixture.report(isAwaited: false)), by: .system)
-        #expect(due(.silence) == end)
+        #expect(due(.noReply) == end)
         try act(.noAnswer, by: .system, at: end)
         #expect(record?.status == .open && record?.owner == Fixture.Who.owner.actor.id)
         #expect(record?.isUnanswered == true && record?.mayBeOver == true)
@@ -81,11 +81,11 @@ import Testing
 
     /// This holds also for a question that was asked before the upgrade.
     @Test mutating func silenceNeverResolvesACase() throws {
-        (rule, version) = (SilenceRule(solves: true), 4)
+        (rule, version) = (NoReplyRule(solves: true), 4)
         try ask()
         try arrive()
         version = 5
-        try act(.noAnswer, by: .system, at: due(.silence))
+        try act(.noAnswer, by: .system, at: due(.noReply))
         #expect(record?.status == .open && events.allSatisfy { $0.outgoingMail == nil })
     }
 
@@ -95,10 +95,10 @@ import Testing
     mutating func silenceAfterAnAIAgentsAnswerEscalates(answer: CaseAction) throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .ai)
-        #expect(due(.silence) == nil, "the customer still waits")
+        #expect(due(.noReply) == nil, "the customer still waits")
         try act(answer, by: .ai)
         try arrive()
-        let end = try #require(due(.silence))
+        let end = try #require(due(.noReply))
         let replied = Fixture.result(
             record,
             .comment(CaseMessage(text: "No.")),
@@ -113,11 +113,11 @@ import Testing
 
     @Test mutating func belowVersion5NoReplyResolvesTheCaseIfConfigured() throws {
         version = 4
-        rule = SilenceRule(remindsAfter: nil, endsAfter: .days(1), solves: true)
+        rule = NoReplyRule(remindsAfter: nil, endsAfter: .days(1), solves: true)
         try ask()
         try arrive()
         let friday = now + .days(1)
-        #expect(due(.remind) == nil && due(.silence) == friday)
+        #expect(due(.remind) == nil && due(.noReply) == friday)
         try act(.noAnswer, by: .system, at: friday)
         #expect(record?.status == .resolved && record?.dueAt == nil)
         try arrive()
@@ -130,7 +130,7 @@ import Testing
     /// A case with a forged sender address gets no automatic mail. The mail would reach a person
     /// who may never have contacted us.
     @Test mutating func forgedSenderGetsNoAutomaticMail() throws {
-        rule = SilenceRule(solves: true)
+        rule = NoReplyRule(solves: true)
         var new = Fixture.newCase()
         let forged = NamedValue(Interaction.sender, Interaction.forged)
         new.firstMessage.interaction = Interaction(channel: .email, info: [forged])
@@ -138,21 +138,21 @@ import Testing
         try act(.assignToMe, by: .owner)
         try act(.requestInfo(question: "Was it you?"), by: .owner)
         try arrive()
-        #expect(due(.remind) == nil && due(.silence) != nil)
-        #expect(record?.silence?.mailDomain == "")
+        #expect(due(.remind) == nil && due(.noReply) != nil)
+        #expect(record?.noReply?.mailDomain == "")
     }
 
     @Test mutating func keepsOpenPreventsAutomaticResolution() throws {
         version = 4
-        rule = SilenceRule(endsAfter: .seconds(7_200), solves: true)
+        rule = NoReplyRule(endsAfter: .seconds(7_200), solves: true)
         try ask(keepsOpen: true)
         try arrive()
         // The agent's comment restarts the two-hour timeout on Thursday at 16:00. Only one working
         // hour is left that day, so the timeout ends on Friday.
         try act(.comment(CaseMessage(text: "The red one?")), by: .owner, at: now + .seconds(3_600))
         try arrive()
-        #expect(due(.silence) == Self.thursday + .seconds(18 * 3_600))
-        try act(.noAnswer, by: .system, at: due(.silence))
+        #expect(due(.noReply) == Self.thursday + .seconds(18 * 3_600))
+        try act(.noAnswer, by: .system, at: due(.noReply))
         #expect(record?.status == .open)
     }
 
@@ -166,8 +166,8 @@ import Testing
             .waitForExternal(party: "help@carrier.example", reason: "parcel"),
         ] {
             try act(action, by: .owner)
-            let back = try #require(due(.silence))
-            #expect(record?.timers.map(\.kind) == [.silence] && back > now + .days(7))
+            let back = try #require(due(.noReply))
+            #expect(record?.timers.map(\.kind) == [.noReply] && back > now + .days(7))
             #expect(throws: CaseRefusal.self) { try act(.resume, by: .system, at: back) }
             try act(.noAnswer, by: .system, at: back)
             #expect(record?.status == .open)

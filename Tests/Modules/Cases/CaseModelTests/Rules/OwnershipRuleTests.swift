@@ -90,8 +90,8 @@ extension RuleTests {
         var command = Fixture.command(.comment(answer), by: .agent)
         // An agent who replies to a waiting case becomes its owner, even if they are at their case
         // limit. The customer should keep talking to the same agent.
-        #expect(!command.needsRoom)
-        command.assignment = AssignmentFacts(room: .full(maximum: 1))
+        #expect(!command.needsCapacity)
+        command.assignment = AssignmentFacts(capacity: .full(maximum: 1))
         let taken = CaseMachine.step(Fixture.record(.new), command, at: Fixture.now).value?.record
         #expect(taken?.status == .open && taken?.owner == Fixture.Who.agent.actor.id)
     }

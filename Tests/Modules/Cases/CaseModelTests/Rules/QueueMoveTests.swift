@@ -43,7 +43,7 @@ import Testing
         #expect(answered.status == .new)
         let back = try #require(step(answered, .takeBack, by: .owner).value).record
         #expect(back.status == .open && back.owner == Fixture.Who.owner.actor.id)
-        #expect(back.dueAt == nil && back.silence == nil && back.waitsSince != nil)
+        #expect(back.dueAt == nil && back.noReply == nil && back.waitsSince != nil)
     }
 
     /// Goal: undoing a move never sends a case back to a removed queue, or to a team that no longer

@@ -33,7 +33,7 @@ import Testing
 
     /// Returns the seconds left until the goal's deadline, or nil if there is no deadline.
     private func left(_ goal: ServiceGoal) -> Int64? {
-        record?.promisedAt(goal).map { ($0 - now).milliseconds / 1_000 }
+        record?.slaDueAt(goal).map { ($0 - now).milliseconds / 1_000 }
     }
 
     @Test mutating func clocksRunWhileTheCustomerWaits() throws {
@@ -87,7 +87,7 @@ import Testing
         for (worked, stage) in [(Int64(500), ServiceClock.Stage.near), (1_000, .late)] {
             if stage == .late { try act(.serviceLevel(.solution), by: .system, after: 500) }
             try act(.requestInfo(question: "Which one?"), by: .owner, after: worked)
-            #expect(left(.solution) == nil && record?.timers.map(\.kind) == [.silence])
+            #expect(left(.solution) == nil && record?.timers.map(\.kind) == [.noReply])
             try act(.comment(CaseMessage(text: "That one.")), by: .requester, after: 90_000)
             #expect(record?.solutionClock?.stage == stage)
             #expect(record?.timers.contains { $0.kind == .solution } == (stage == .near))
@@ -122,9 +122,9 @@ import Testing
             let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
-            let figures = step.figures(after: before, by: command.actor).values
+            let statistics = step.statistics(after: before, by: command.actor).values
             counts.append([
-                figures.reduce(0) { $0 + $1.promised }, figures.reduce(0) { $0 + $1.inTime },
+                statistics.reduce(0) { $0 + $1.promised }, statistics.reduce(0) { $0 + $1.inTime },
             ])
         }
         // Each pair is [deadlines counted, deadlines met] for one action above. The second action
@@ -145,11 +145,12 @@ import Testing
             let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
-            let figures = step.figures(after: before, by: command.actor)
+            let statistics = step.statistics(after: before, by: command.actor)
             #expect(
-                figures.values.map(\.promised) == [1] && figures.values.map(\.inTime) == [inTime]
+                statistics.values.map(\.promised) == [1]
+                    && statistics.values.map(\.inTime) == [inTime]
             )
-            #expect(figures.keys.first?.agent == command.actor.id)
+            #expect(statistics.keys.first?.agent == command.actor.id)
         }
     }
 

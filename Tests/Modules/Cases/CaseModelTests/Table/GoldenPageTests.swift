@@ -156,7 +156,9 @@ import Testing
                             default: plain
                             }
                         if name == .helped {
-                            record.helpCalls = [HelpCall(reason: .urgent, since: Fixture.now)]
+                            record.alerts = [
+                                SupervisorAlertRecord(reason: .urgent, since: Fixture.now)
+                            ]
                         }
                         if name == .takeBack, who == .agent || who == .supervisor {
                             let open = Fixture.record(.open)

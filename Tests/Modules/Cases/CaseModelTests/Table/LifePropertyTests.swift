@@ -36,7 +36,7 @@ private struct Life {
 
     /// Uses short deadlines, so that many of the random cases miss them.
     static let service = QueueService(
-        levels: ServicePromise.allCases.map { ServiceLevel($0, within: .seconds(7_200)) }
+        levels: SLATarget.allCases.map { ServiceLevel($0, within: .seconds(7_200)) }
     )
 
     var values: RandomValues
@@ -91,7 +91,7 @@ private struct Life {
                 let version = record?.version ?? 0
                 command.expectedVersion = values.flag() ? version : version + 1
             }
-            carryOut(command)
+            execute(command)
         }
         checkChain()
     }
@@ -103,11 +103,11 @@ private struct Life {
     ) -> (action: CaseAction, who: Fixture.Who, at: Timestamp)? {
         let mover = Fixture.Who.allCases.first { $0.actor.id == record.moved?.by }
         if let mover { return (.takeBack, mover, now) }
-        if let remindAt = record.silence?.remindAt { return (.remind, .system, max(now, remindAt)) }
-        if record.silence != nil, let dueAt = record.dueAt {
+        if let remindAt = record.noReply?.remindAt { return (.remind, .system, max(now, remindAt)) }
+        if record.noReply != nil, let dueAt = record.dueAt {
             return (.noAnswer, .system, max(now, dueAt))
         }
-        if record.silence != nil, record.undelivered > 0 {
+        if record.noReply != nil, record.undelivered > 0 {
             return (.delivered(Fixture.report(entry: record.entryCount)), .system, now)
         }
         if record.needsHelpSince != nil { return (.helped, .supervisor, now) }
@@ -155,10 +155,10 @@ private struct Life {
         new.links = [CaseLinkRecord(kind: .relatedTo, other: Fixture.otherID)]
         var command = Fixture.command(.create(new), by: who)
         command.actor.sendsIn = command.actor.queues
-        carryOut(command)
+        execute(command)
     }
 
-    private mutating func carryOut(_ command: CaseCommand) {
+    private mutating func execute(_ command: CaseCommand) {
         let before = record
         let result = CaseMachine.step(
             before,
@@ -275,8 +275,8 @@ private struct Life {
             }
         }
         // A resolved case keeps its auto-close timer while it is deleted but still restorable.
-        let standing = step.record.deletion?.from ?? step.record.status
-        guard standing == .resolved else {
+        let statusOutsideTrash = step.record.deletion?.from ?? step.record.status
+        guard statusOutsideTrash == .resolved else {
             waits = nil
             return
         }

@@ -172,7 +172,7 @@ enum LifecyclePage {
         case .notForSupervisors: "If escalated to a supervisor, only by a supervisor."
         case .due, .dueAtSweep: "When it is due."
         case .closedBeforeBoundary: "In the nightly run."
-        case .trashTimeOver: "After \(CaseLimits.binTime.milliseconds / 86_400_000) days."
+        case .trashTimeOver: "After \(CaseLimits.trashTime.milliseconds / 86_400_000) days."
         case .ownDetailsOnly: "Only the title and their contact details."
         case .contactStays: "An AI agent can't change contact details."
         case .linkFromFollowUp: "Only to a later case."

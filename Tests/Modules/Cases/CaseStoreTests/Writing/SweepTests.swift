@@ -128,14 +128,14 @@ import Testing
     /// Extending a service-level time limit also extends the deadlines of waiting cases. A case
     /// that has already missed its deadline stays late.
     @Test func changedServiceLevelAppliesToWaitingCases() throws {
-        func promise(_ hours: Int64, version: UInt64) throws {
+        func target(_ hours: Int64, version: UInt64) throws {
             let levels = [ServiceLevel(.solution, within: .seconds(hours * 3_600))]
             let service = [People.queue.id: QueueService(levels: levels)]
             try fixture.apply(.setService(version: version, QueueServices(service)))
         }
-        try promise(10, version: 1)
+        try target(10, version: 1)
         let id = try fixture.succeed(People.kim, newCase()).id
-        try promise(100, version: 2)
+        try target(100, version: 2)
         for (hours, stage) in [
             (Int64(10), ServiceClock.Stage.running), (80, .near), (100, .late), (101, .late),
         ] {
@@ -151,7 +151,7 @@ import Testing
             )
             #expect(try fixture.record(id).clock(.solution)?.stage == stage)
         }
-        try promise(1_000, version: 3)
+        try target(1_000, version: 3)
         try fixture.succeed(People.anna, .assignToMe, on: id)
         #expect(try fixture.record(id).clock(.solution)?.stage == .late)
     }

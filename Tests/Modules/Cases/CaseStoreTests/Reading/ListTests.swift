@@ -56,7 +56,7 @@ import Testing
             if query.sort == .queue, record.status != .new, record.status != .escalated {
                 return false
             }
-            if query.sort == .due, record.promisedAt == nil { return false }
+            if query.sort == .due, record.slaDueAt == nil { return false }
             if let queues = query.needsHelpIn?.queues,
                 record.needsHelpSince == nil || !queues.contains(record.queue)
             {
@@ -95,7 +95,7 @@ import Testing
             return (left.queuedAt, left.id) < (right.queuedAt, right.id)
         case .due:
             let (one, other) = (
-                left.promisedAt ?? .distantFuture, right.promisedAt ?? .distantFuture
+                left.slaDueAt ?? .distantFuture, right.slaDueAt ?? .distantFuture
             )
             return (one, left.id) < (other, right.id)
         case .liveFirst:
@@ -200,7 +200,7 @@ import Testing
         let expected = log.naive.cases.filter { live.contains($0.status) }
         var view = log.naive.dispatch
         view.floor = Int(store.state.feedFloor)
-        for start in [DispatchPlace.start, .feed(through: 0)] {
+        for start in [DispatchCursor.start, .feed(through: 0)] {
             var (found, place) = ([CaseID: DispatchCase](), start)
             while true {
                 let page = try store.read { reader throws(StoreError) in

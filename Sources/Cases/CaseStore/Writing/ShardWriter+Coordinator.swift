@@ -61,7 +61,7 @@ extension ShardWriter {
                 return try answer(count: 0, more: false)
             }
             let facts = AssignmentFacts(offerTime: time)
-            let isTheirs = try carryOutBySystem(.assign(agent), on: id, assignment: facts, &changes)
+            let isTheirs = try executeAsSystem(.assign(agent), on: id, assignment: facts, &changes)
             return try answer(count: isTheirs ? 1 : 0, more: false)
         case .endReservations(let epoch, let number):
             guard admit(epoch) else { return .refused(.staleEpoch) }
@@ -130,7 +130,7 @@ extension ShardWriter {
                 count += 1
                 continue
             }
-            if try carryOutBySystem(action, on: id, mail: mail(of: record), &changes) {
+            if try executeAsSystem(action, on: id, mail: mail(of: record), &changes) {
                 count += 1
                 try callForHelp(id, for: timer.kind, &changes)
             } else if isClosed(record.queue) {
@@ -158,7 +158,7 @@ extension ShardWriter {
     /// Returns the mail settings for an automatic message to a customer who has not answered a
     /// question. Returns nil if the question was not sent by mail.
     private func mail(of record: CaseRecord) -> MailFacts? {
-        guard let domain = record.silence?.mailDomain, !domain.isEmpty else { return nil }
+        guard let domain = record.noReply?.mailDomain, !domain.isEmpty else { return nil }
         return MailFacts(domain: domain, incarnation: memory.state.epoch.incarnation)
     }
 
@@ -196,7 +196,7 @@ extension ShardWriter {
             record.clock(goal)?.stage == .late,
             memory.state.service[record.queue]?.callsForHelp == true
         else { return }
-        _ = try carryOutBySystem(.callForHelp(HelpReason(late: goal)), on: id, &changes)
+        _ = try executeAsSystem(.callForHelp(HelpReason(late: goal)), on: id, &changes)
     }
 
     /// Stores new queue settings from the directory. If a queue now belongs to another team, its
@@ -217,7 +217,7 @@ extension ShardWriter {
             else { continue }
             let limit = StoreLimits.sweepPageMax - count
             let ids = limit > 0 ? try cases.live(in: queue, of: old, limit: limit) : []
-            for id in ids { _ = try carryOutBySystem(.followQueue(new), on: id, &changes) }
+            for id in ids { _ = try executeAsSystem(.followQueue(new), on: id, &changes) }
             count += ids.count
             guard count < StoreLimits.sweepPageMax else {
                 return try answer(count: UInt32(count), more: true)
@@ -241,8 +241,8 @@ extension ShardWriter {
             memory.state.night = night
             memory.state.nightBoundary = boundary
             memory.state.shardTime = max(memory.state.shardTime, boundary)
-            let oldest = boundary.rawValue - StoreLimits.figuresLifetime.milliseconds
-            try FigureTable(sql: sql).remove(before: oldest / FigureKey.quarterMilliseconds)
+            let oldest = boundary.rawValue - StoreLimits.statisticsLifetime.milliseconds
+            try StatisticsTable(sql: sql).remove(before: oldest / StatisticsKey.quarterMilliseconds)
         }
         // A repeated command for a nightly run leaves the stored cutoff time unchanged. New or
         // repeated, the response says whether cases remain to be archived.
@@ -268,7 +268,7 @@ extension ShardWriter {
         }
         var count: UInt32 = 0
         for id in try cases.closed(before: boundary, limit: limit)
-        where try carryOutBySystem(.archive(boundary: boundary), on: id, &changes) {
+        where try executeAsSystem(.archive(boundary: boundary), on: id, &changes) {
             count += 1
         }
         let more = try !cases.closed(before: boundary, limit: 1).isEmpty
@@ -288,7 +288,7 @@ extension ShardWriter {
         let erase = CaseAction.erase(reason: "Its retention period has ended.")
         var count: UInt32 = 0
         for id in try cases.archived(closedBefore: cutoff, limit: limit)
-        where try carryOutBySystem(erase, on: id, &changes) {
+        where try executeAsSystem(erase, on: id, &changes) {
             count += 1
         }
         let more = try !cases.archived(closedBefore: cutoff, limit: 1).isEmpty
@@ -307,7 +307,7 @@ extension ShardWriter {
         }
         var count: UInt32 = 0
         for id in try cases.owned(by: principal, limit: limit)
-        where try carryOutBySystem(.release(note: Self.releaseNote), on: id, &changes) {
+        where try executeAsSystem(.release(note: Self.releaseNote), on: id, &changes) {
             count += 1
         }
         let more = try !cases.owned(by: principal, limit: 1).isEmpty
@@ -341,7 +341,7 @@ extension ShardWriter {
 
     /// Executes an action with the system as the actor. `salt` is for the audit hash. The default
     /// salt is predictable, so pass a random one if the action contains personal data.
-    func carryOutBySystem(
+    func executeAsSystem(
         _ action: CaseAction,
         on id: CaseID,
         salt: [UInt8]? = nil,
@@ -359,7 +359,7 @@ extension ShardWriter {
             mail: mail,
             assignment: assignment
         )
-        guard case .success = try carryOut(command, &changes) else { return false }
+        guard case .success = try execute(command, &changes) else { return false }
         // Write the buffered case rows now, because the caller will query the tables. Buffering
         // longer would save no writes, because the caller changes each case only once.
         try writeCases()

@@ -24,7 +24,7 @@ extension ShardWriter {
         case .otherContent: return .answered(.refused(.keyReused), remembered: false)
         case .unknown: break
         }
-        if case .reserved(let reservation) = command.assignment?.room, !isKept(reservation) {
+        if case .reserved(let reservation) = command.assignment?.capacity, !isKept(reservation) {
             return .answered(.refused(.staleEpoch), remembered: false)
         }
         // Do not store this refusal under the idempotency key, so that a retry can succeed after
@@ -37,7 +37,7 @@ extension ShardWriter {
         }
         let time = memory.state.shardTime
         let result: ShardResult
-        switch try carryOut(command, &changes) {
+        switch try execute(command, &changes) {
         case .success(let receipt): result = .accepted(receipt)
         case .failure(let refusal) where !refusal.isRemembered:
             return .answered(.refused(refusal), remembered: false)
@@ -73,7 +73,7 @@ extension ShardWriter {
 
     /// Runs the command through the state machine and writes the case, its history, the audit entry
     /// and the feed item.
-    func carryOut(
+    func execute(
         _ command: CaseCommand,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
@@ -174,7 +174,7 @@ extension ShardWriter {
         let queue = memory.state.service[record.queue]?.team.map {
             QueueFacts(id: record.queue, team: $0)
         }
-        return try carryOut(
+        return try execute(
             command.creation(from: message, of: record, in: queue ?? defaultQueue),
             &changes
         )
@@ -219,8 +219,8 @@ extension ShardWriter {
             if let old = stored?.record { memory.tallies[TallyKey(old), default: 0] -= 1 }
             memory.tallies[TallyKey(step.record), default: 0] += 1
         }
-        for (key, more) in step.figures(after: stored?.record, by: command.actor) {
-            memory.figures[key, default: CaseFigures()].add(more)
+        for (key, more) in step.statistics(after: stored?.record, by: command.actor) {
+            memory.statistics[key, default: CaseStatistics()].add(more)
         }
         let changed = StoredCase(record: step.record, isArchived: stored?.isArchived ?? false)
         try save(changed, over: stored)

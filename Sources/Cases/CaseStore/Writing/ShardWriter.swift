@@ -43,7 +43,7 @@ final class ShardWriter {
         var oldestKey: Timestamp?
         var oldestFeedItem: Timestamp?
         /// The statistics accumulated since the transaction began.
-        var figures: [FigureKey: CaseFigures] = [:]
+        var statistics: [StatisticsKey: CaseStatistics] = [:]
         /// The changes in case counts since the transaction began.
         var tallies: [TallyKey: Int64] = [:]
         /// True if this transaction erased a case or removed customer names from the feed.
@@ -191,7 +191,7 @@ final class ShardWriter {
     /// the applied index.
     /// - Parameter before: the in-memory state at the start of the transaction.
     /// - Throws: if a write fails. The caller must roll back the transaction.
-    func writeKeptBack(since before: Memory) throws(StoreError) {
+    func flush(since before: Memory) throws(StoreError) {
         try writeCases()
         try writeCounts()
         guard memory.state.appliedIndex > before.state.appliedIndex else { return }
@@ -205,11 +205,11 @@ final class ShardWriter {
     }
 
     private func writeCounts() throws(StoreError) {
-        let (figures, tallies) = (FigureTable(sql: sql), TallyTable(sql: sql))
-        for key in memory.figures.keys.sorted() {
-            if let more = memory.figures[key] { try figures.add(more, key) }
+        let (statistics, tallies) = (StatisticsTable(sql: sql), TallyTable(sql: sql))
+        for key in memory.statistics.keys.sorted() {
+            if let more = memory.statistics[key] { try statistics.add(more, key) }
         }
-        memory.figures = [:]
+        memory.statistics = [:]
         for key in memory.tallies.keys.sorted() { try tallies.add(memory.tallies[key] ?? 0, key) }
         memory.tallies = [:]
     }

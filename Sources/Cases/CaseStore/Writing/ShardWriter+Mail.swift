@@ -80,7 +80,7 @@ extension ShardWriter {
             return try answer(true)
         case .arrived: action = .delivered(report)
         case .postponed(let problem, let pause)
-        where delivery.since + StoreLimits.deliveryPatience > memory.state.shardTime + pause:
+        where delivery.since + StoreLimits.deliveryTimeout > memory.state.shardTime + pause:
             guard delivery.tries == result.attempt else { return try answer(false) }
             #if CASECLUSTER_FAULTS
             if DeliberateFault.forgetsPostponedMail.isOn {
@@ -98,7 +98,7 @@ extension ShardWriter {
             action = .deliveryFailed(report)
         }
         try deliveries.remove(delivery)
-        let isDone = try carryOutBySystem(
+        let isDone = try executeAsSystem(
             action,
             on: result.caseID,
             salt: result.salt,

@@ -52,7 +52,7 @@ import Testing
         #expect(try fixture.apply(page) == .refused(early))
 
         fixture.log.now = cutoff + .days(365)
-        let next = fixture.log.now + CaseLimits.farewellTime
+        let next = fixture.log.now + CaseLimits.erasureNoticeTime
         #expect(try fixture.apply(page) == .swept(count: 2, more: true, nextDueAt: next))
         #expect(try fixture.apply(page) == .swept(count: 1, more: false, nextDueAt: next))
         for id in old {

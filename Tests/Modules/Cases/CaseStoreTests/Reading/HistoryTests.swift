@@ -158,7 +158,7 @@ import Testing
         }
         guard case .items(let items) = try feed() else { throw FixtureError.noAnswer }
         #expect(items.last?.view(for: zweifel) == .gone)
-        fixture.log.now = fixture.log.now + CaseLimits.farewellTime
+        fixture.log.now = fixture.log.now + CaseLimits.erasureNoticeTime
         let sweep = ShardCommand.sweep(epoch: firstEpoch, asOf: fixture.log.now, limit: 10)
         #expect(try fixture.apply(sweep) == .swept(count: 1, more: false, nextDueAt: nil))
         #expect(try !"\(feed())".contains(name))
@@ -182,7 +182,7 @@ import Testing
             try PreparedStatement(db, "UPDATE changes SET \(change) WHERE position = 2").run()
         }
         let verdict = try fixture.read { try $0.verify(id) }
-        #expect(verdict == .broken(version: 2, fault: .changedContent))
+        #expect(verdict == .broken(version: 2, error: .changedContent))
     }
 
     @Test func aChangedRawMessageIsNoticed() throws {
@@ -196,7 +196,7 @@ import Testing
             try PreparedStatement(db, "UPDATE raw SET message = x'02'").run()
         }
         let verdict = try fixture.read { try $0.verify(id) }
-        #expect(verdict == .broken(version: 2, fault: .changedContent))
+        #expect(verdict == .broken(version: 2, error: .changedContent))
     }
 
     @Test func pagesOfAHistoryAddUp() throws {

@@ -9,7 +9,7 @@ import Testing
 
 /// Goal: the statistics agree with the case histories.
 /// Method: apply a random log and count its events independently.
-@Suite struct FiguresTests {
+@Suite struct StatisticsTests {
     @Test(arguments: UInt64(1)...6)
     func statisticsMatchTheCaseHistories(seed: UInt64) throws {
         let log = RandomLog(seed: seed, count: 2_000)
@@ -23,17 +23,18 @@ import Testing
             _ = try store.apply(Array(rest.prefix(size)))
             rest = rest.dropFirst(size)
         }
-        let everything = FigureQuery(bounds: [0, 10_000_000], parts: [])
-        let found = try store.read { reader throws(StoreError) in try reader.figures(everything) }
-        let sum = try #require(found?[FigureGroup(period: 0)])
-        let now = try #require(found?[FigureGroup(period: 1)])
+        let everything = StatisticsQuery(bounds: [0, 10_000_000], parts: [])
+        let found = try store.read { reader throws(StoreError) in try reader.statistics(everything)
+        }
+        let sum = try #require(found?[StatisticsGroup(period: 0)])
+        let now = try #require(found?[StatisticsGroup(period: 1)])
         #expect(found?.count == 2)
-        func standing(_ statuses: Set<CaseStatus>) -> Int64 {
+        func statusOutsideTrash(_ statuses: Set<CaseStatus>) -> Int64 {
             Int64(log.naive.cases.count { statuses.contains($0.status) })
         }
-        #expect(now.backlog.waiting == standing([.new, .escalated]))
-        #expect(now.backlog.open == standing([.assigned, .open]))
-        #expect(now.backlog.pending == standing([.parked, .pending]))
+        #expect(now.backlog.waiting == statusOutsideTrash([.new, .escalated]))
+        #expect(now.backlog.open == statusOutsideTrash([.assigned, .open]))
+        #expect(now.backlog.pending == statusOutsideTrash([.parked, .pending]))
         #expect(now.backlog == sum.backlog)
         let events = log.naive.events.values.flatMap { $0 } + log.naive.erasedEvents
         func count(_ condition: (CaseEvent) -> Bool) -> UInt64 {
@@ -64,9 +65,9 @@ import Testing
         let answered = log.naive.cases.count { $0.answers > 0 }
         #expect(sum.firstAnswer.count == UInt64(answered))
         // The statistics per queue, agent and channel add up to the same totals.
-        let parted = FigureQuery(bounds: [0, 10_000_000], parts: [.queue, .agent, .channel])
-        var again = CaseFigures()
-        let parts = try store.read { reader throws(StoreError) in try reader.figures(parted) }
+        let parted = StatisticsQuery(bounds: [0, 10_000_000], parts: [.queue, .agent, .channel])
+        var again = CaseStatistics()
+        let parts = try store.read { reader throws(StoreError) in try reader.statistics(parted) }
         for (group, part) in try #require(parts) where group.period == 0 { again.add(part) }
         #expect(again == sum)
         try store.close()
