@@ -27,7 +27,7 @@ SWIFT_NAMES = {
 NODE_NAMES = {
     "CaseFigures": "CaseStatistics", "DispatchPlace": "DispatchCursor", "FigureGroup": "StatisticsGroup", "FigureQuery": "StatisticsQuery",
     "FigureRow": "StatisticsRow", "HelpCall": "SupervisorAlertRecord", "ReadFigures": "ReadStatistics", "Room": "Capacity",
-    "ServicePromise": "SLATarget", "Silence": "NoReplyWait", "SilenceRule": "NoReplyRule",
+    "Letter": "OutboundMessage", "ReadLetter": "ReadOutboundMessage", "ServicePromise": "SLATarget", "Silence": "NoReplyWait", "SilenceRule": "NoReplyRule",
     "AssignmentFacts.room": "capacity", "CaseRecord.help_calls": "alerts", "CaseRecord.silence": "noReply",
     "QueueMove.silence": "noReply", "QueueService.silence": "noReply", "ServiceLevel.promise": "target",
 }
