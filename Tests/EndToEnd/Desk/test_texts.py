@@ -1,6 +1,8 @@
 """Nothing that somebody types is lost, or contradicts a colleague unwarned."""
 
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -189,11 +191,9 @@ def test_a_hidden_desk_notifies_its_agent(floor):
         eva.page.get_by_label(name, exact=True).check()
     eva.page.evaluate("told.length = 0")
     eva.page.evaluate(HIDE, True)
-    before = eva.page.title()
     case, _ = floor.mail("Nothing works")
     node.ctl("case", "reassign", case, "--to", "eva", "--reason", "yours", token=floor.tokens["sam"])
-    expect(eva.page).not_to_have_title(before)
-    assert eva.page.title().startswith("● ("), eva.page.title()
+    expect(eva.page).to_have_title(re.compile(r"^● \("))
     ends = 30
     while len(eva.page.evaluate("told")) < 4 and ends:
         eva.page.wait_for_timeout(100)
