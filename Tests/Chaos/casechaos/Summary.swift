@@ -51,12 +51,11 @@ struct Summary {
                 left(gaps.last ?? 0, 10)
             )
         }
-        print("")
         var rare: [String: Int] = [:]
         for report in reports { rare.merge(report.rarities) { $0 + $1 } }
-        for (name, count) in rare.sorted(by: { $0.key < $1.key }) where count > 0 {
-            print(left(count, 8), name)
-        }
+        let met = rare.filter { $0.value > 0 }.sorted { $0.key < $1.key }
+        if !met.isEmpty { print("") }
+        for (name, count) in met { print(left(count, 8), name) }
     }
 
     /// Prints the last line, which begins with PASS or FAIL.
