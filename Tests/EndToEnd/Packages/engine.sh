@@ -102,7 +102,7 @@ build_image() { # image name, directory of prebuilt programs
     else
         programs=given
         echo "  skipped: building the programs inside (there is no $swift_image here); those of $2 are taken"
-        if [ ! -x "$2/casenode" ]; then Deploy/Scripts/prepare && Deploy/Scripts/build; fi
+        if [ ! -x "$2/programs" ]; then Deploy/Scripts/prepare && Deploy/Scripts/build; fi
         CASECLUSTER_BIN=$2 Deploy/Scripts/package --fast deb
     fi
     local options=()
