@@ -115,6 +115,8 @@ package struct ChaosRun: Sendable {
             )
         }
         await stage.shutdown()
+        // Interrupted checks decide nothing.
+        try Task.checkCancellation()
         return ChaosReport(
             options: options,
             plan: plan,
