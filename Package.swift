@@ -191,7 +191,7 @@ let moduleTests = [
         "Tests/Modules/Cases/CaseCoordinatorTests",
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "DirectorySupport", "NaiveShard",
-            "Primitives",
+            "Primitives", "TestSupport",
         ]
     ),
     suite(
@@ -206,10 +206,10 @@ let moduleTests = [
         ]
     ),
     suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk"]),
-    suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore"]),
+    suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(
         "Tests/Modules/Cluster/ReplicaDriverTests",
-        uses: ["Primitives", "RaftCore", "ReplicaDriver"]
+        uses: ["Primitives", "RaftCore", "ReplicaDriver", "TestSupport"]
     ),
     suite(
         "Tests/Modules/Cluster/ReplicationLogTests",
@@ -282,7 +282,8 @@ let simulation = [
         "Tests/Simulation/ClusterSimulatorTests",
         uses: [
             "CaseModel", "CaseStore", "ClusterSimulator", "DiskSimulator", "HistoryChecker",
-            "Primitives", "RaftCore", "ReplicaStore", "ReplicationLog", "GRDB", "GRDBSQLite",
+            "Primitives", "RaftCore", "ReplicaStore", "ReplicationLog", "TestSupport", "GRDB",
+            "GRDBSQLite",
         ]
     ),
 ]

@@ -5,6 +5,7 @@ import GRDB
 import Primitives
 import RaftCore
 import ReplicaStore
+import TestSupport
 import Testing
 
 /// A simulated machine. Its name must be unique across tests.
@@ -100,7 +101,7 @@ private final class Machine {
     /// Cuts the power during a random operation and tears unsynced writes, in both journal modes.
     /// Every committed transaction must survive, and no partial transaction may appear. Uses
     /// `synchronous = EXTRA`, which also syncs the directory after deleting a journal.
-    @Test(arguments: UInt64(1)...80)
+    @Test(arguments: Seeds.scaled(1...80))
     func recoversFromAPowerCutAnywhere(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let machine = Machine("vfs-cut-\(seed)")
@@ -147,7 +148,7 @@ private final class Machine {
 
     /// After any power cut, the real store contains everything up to its last completed checkpoint,
     /// plus a prefix of the later entries.
-    @Test(arguments: UInt64(1)...40)
+    @Test(arguments: Seeds.scaled(1...40))
     func aShardsStoreKeepsWhatACheckpointCovered(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let machine = Machine("vfs-store-\(seed)")

@@ -91,6 +91,7 @@ def main():
         signal.signal(number, lambda *_: interrupt())
     programs = os.path.abspath(os.environ.get("CASECLUSTER_BIN", ".build/debug"))
     os.environ.update(CASECLUSTER_BIN=programs, CASECLUSTER_PYTHON=sys.executable, CASECLUSTER_SEED=str(options.seed),
+                      CASECLUSTER_LEVEL=options.level,
                       CASECLUSTER_TEST_BINARY=f"{programs if options.no_build else '.build/debug'}/CaseClusterPackageTests.xctest")
     with open("Tests/plan.toml", "rb") as file:
         groups = [Group.of(row) for row in tomllib.load(file)["groups"]]

@@ -1,6 +1,7 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestSupport
 import Testing
 
 @testable import CaseCoordinator
@@ -12,7 +13,7 @@ import Testing
     /// time, never early, and sends no needless requests.
     /// Method: add cases with random due times, some earlier than the shard's first due time.
     /// Inject no faults.
-    @Test(arguments: UInt64(1)...8)
+    @Test(arguments: Seeds.scaled(1...8))
     func sweepsBeginWithinASecond(seed: UInt64) throws {
         var world = CoordinatorSimulation(seed: seed, shardCount: 40)
         world.elect()
@@ -114,7 +115,7 @@ import Testing
     /// run in order and only once. All work completes after the faults end.
     /// Method: inject losses, delays, elections, stale coordinators and clock jumps, then run
     /// without faults.
-    @Test(arguments: UInt64(1)...16)
+    @Test(arguments: Seeds.scaled(1...16))
     func faultsLoseNothing(seed: UInt64) throws {
         var world = CoordinatorSimulation(seed: seed, shardCount: 6, schedule: "every 5s")
         world.pageMax = 3

@@ -1,6 +1,7 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestSupport
 import Testing
 
 @testable import CaseCoordinator
@@ -78,7 +79,7 @@ import Testing
         var waiting: Int { cases.count(where: \.waits) }
     }
 
-    @Test(arguments: UInt64(1)...60)
+    @Test(arguments: Seeds.scaled(1...60))
     func noAgentExceedsTheirCaseLimit(seed: UInt64) {
         var centre = Centre(seed: seed)
         // With odd seeds, the agents are marked as away. No cases are offered to them, so they get

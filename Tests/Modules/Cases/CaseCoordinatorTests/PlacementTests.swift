@@ -1,6 +1,7 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestSupport
 import Testing
 
 @testable import CaseCoordinator
@@ -141,7 +142,7 @@ import Testing
 
     /// Goal: after any joins and replacements, placement converges. Each shard has its replicas on
     /// distinct remaining nodes, and node loads differ by at most one.
-    @Test(arguments: UInt64(1)...24)
+    @Test(arguments: Seeds.scaled(1...24))
     func placementConvergesAfterRandomMembershipChanges(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var cluster = TestCluster.founded(shards: 16, nodes: 1)

@@ -1,6 +1,7 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestSupport
 import Testing
 
 @testable import CaseCoordinator
@@ -191,7 +192,7 @@ import Testing
     /// failures.
     /// Method: generate random activity and node failures, and compare with a naive model that only
     /// records activity times.
-    @Test(arguments: UInt64(1)...40)
+    @Test(arguments: Seeds.scaled(1...40))
     func recentlyActiveAgentIsNeverAbsent(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var centre = Centre(nodes: 3)

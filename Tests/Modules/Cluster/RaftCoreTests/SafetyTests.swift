@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import RaftCore
@@ -11,7 +12,7 @@ struct SafetyTests {
     /// Each term has at most one leader, committed entries are durable on a quorum, and logs match.
     /// All replicas apply the same entries. Applying, voting and acknowledging happen only after a
     /// sync. Reads see all earlier applied entries. All replicas catch up after the faults end.
-    @Test(arguments: UInt64(1)...60)
+    @Test(arguments: Seeds.scaled(1...60))
     func holdsUnderFaults(seed: UInt64) throws {
         let voters: UInt64 = [1, 3, 5][Int(seed % 3)]
         var group = try SimulatedGroup(nodes: 5, voters: voters, seed: seed)

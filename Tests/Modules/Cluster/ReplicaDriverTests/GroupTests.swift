@@ -1,4 +1,5 @@
 import ReplicaDriver
+import TestSupport
 import Testing
 
 @Suite struct GroupTests {
@@ -8,7 +9,7 @@ import Testing
     /// acknowledged writes, and each request completes once.
     /// Method: run random steps, and check each step against a simple record of everything observed
     /// so far.
-    @Test(arguments: UInt64(1)...40)
+    @Test(arguments: Seeds.scaled(1...40))
     func everyScheduleKeepsRaftGuarantees(seed: UInt64) throws {
         let group = try SimulatedGroup(seed: seed)
         try group.run(steps: 6_000)

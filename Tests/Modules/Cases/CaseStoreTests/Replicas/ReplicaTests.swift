@@ -27,7 +27,7 @@ import Testing
         try directory.open(name, retention: Self.retention)
     }
 
-    @Test(arguments: UInt64(1)...24)
+    @Test(arguments: Seeds.scaled(1...24))
     func resultsAndRowsMatchANaiveModel(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let log = RandomLog(seed: seed, count: 400, retention: Self.retention)
@@ -99,7 +99,7 @@ import Testing
 
     /// Replicas that apply the same log end with the same rows, despite different batches,
     /// restarts, checkpoints, repeated entries and snapshots.
-    @Test(arguments: UInt64(100)...112)
+    @Test(arguments: Seeds.scaled(100...112))
     func replicasAgreeRegardlessOfBatchingAndRestarts(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let log = RandomLog(seed: seed, count: 300, retention: Self.retention)
@@ -152,7 +152,7 @@ import Testing
 
     /// A crash may truncate SQLite's write-ahead log at any point. The reopened store must contain
     /// only whole batches of entries, and then catch up from the Raft log.
-    @Test(arguments: UInt64(200)...215)
+    @Test(arguments: Seeds.scaled(200...215))
     func crashRecoversToABatchBoundary(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let log = RandomLog(seed: seed, count: 200, retention: Self.retention)
