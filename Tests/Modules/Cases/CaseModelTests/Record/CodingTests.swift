@@ -80,7 +80,7 @@ import Testing
     func decodingErrorsGiveTheReason(bytes: String, reason: String) throws {
         let bytes = try #require(Hex.decode(bytes))
         let error = #expect(throws: ProtoDecodingError.self) { try CaseLinkRecord(decoding: bytes) }
-        #expect(error?.reason == "CaseLink: " + reason)
+        #expect(error?.reason == "CaseLinkRecord: " + reason)
     }
 
     @Test func missingFieldsHaveTheirDefault() throws {
