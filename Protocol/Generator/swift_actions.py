@@ -7,7 +7,9 @@ import json
 import re
 import sys
 
-from swift_types import TYPES, block, camel, generated, listed, option, source, switch, write
+from protos import option
+from swift_text import block, camel, generated, listed, source, switch, write
+from swift_types import TYPES
 
 # The first of these fields that an action has is its text in casectl: the last argument, or --text.
 TEXTS = ["text", "message", "reason", "remarks"]

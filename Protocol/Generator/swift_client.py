@@ -6,7 +6,9 @@ usage: swift_client.py [--check]
 import re
 import sys
 
-from swift_types import FILES, TYPES, block, comments, generated, listed, module_of, option, source, spaced, write
+from protos import FILES, comments, module_of, option
+from swift_text import block, generated, listed, source, spaced, write
+from swift_types import TYPES
 
 
 def field_of(message, name):

@@ -11,7 +11,8 @@ An int64 is a time, unless its key ends in _ms. `Message.property` names a secon
 """
 import sys
 
-from swift_types import PB, TYPES, block, generated, listed, source, write
+from swift_text import block, generated, listed, source, write
+from swift_types import PB, TYPES
 
 KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?

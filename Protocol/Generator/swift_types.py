@@ -1,21 +1,19 @@
 """Writes the Swift types of all .proto files. Protocol/Specs/types.md has the rules.
 
 usage: swift_types.py [--check]      with --check nothing is written, and a file that is out of date is an error
-Needs grpcio-tools, for its protoc.
 """
 import functools
-import importlib
 import json
 import pathlib
 import re
 import sys
-import tempfile
 import textwrap
 
-import grpc_tools.protoc
 from google.protobuf import descriptor_pb2
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from protos import FILES, ROOT, comments, module_of, option
+from swift_text import block, camel, generated, listed, source, spaced, switch, write
+
 # The modules whose messages are stored together with the clients' types that they hold. Those types are read as strictly.
 STORING_MODULES = ["CaseModel", "CaseDirectory", "CaseCoordinator"]
 # The clients' types whose Swift name differs from the protocol's, because that is taken or is not the glossary's word.
@@ -41,54 +39,6 @@ SCALARS = {
 # repeated in every type that holds the message.
 INLINE_WORDS_MAX = 20
 TYPES = {}  # By their full names.
-
-
-def compile_protos():
-    """Returns the files with their comments, and the Python module that knows our options."""
-    with tempfile.TemporaryDirectory() as out:
-        common = pathlib.Path(grpc_tools.__file__).parent / "_proto"
-        files = sorted(map(str, ROOT.glob("Protocol/**/*.proto")))
-        flags = [f"-I{ROOT}/Protocol", f"-I{common}", f"--python_out={out}", f"-o{out}/set", "--include_source_info", "--include_imports"]
-        if grpc_tools.protoc.main(["protoc", *flags, *files]):
-            sys.exit(1)
-        sys.path.insert(0, out)
-        options = importlib.import_module("casecluster.v1.options_pb2")
-        return descriptor_pb2.FileDescriptorSet.FromString(pathlib.Path(out, "set").read_bytes()).file, options
-
-
-FILES, OPTIONS = compile_protos()
-
-
-def option(described, name):
-    return described.options.Extensions[getattr(OPTIONS, name)]
-
-
-def module_of(file):
-    """The Swift module that gets the file's types."""
-    if file.package.startswith("grpc."):
-        return "RPC"
-    return option(file, "module") or ("ShardRuntime" if file.name.endswith("/peer.proto") else "CaseAPI")
-
-
-def camel(name):
-    first, *rest = name.lower().split("_")
-    return first + "".join(word.upper() if word in ("id", "ai", "url") else word.capitalize() for word in rest)
-
-
-def block(head, lines, end="}"):
-    return [head, *("    " + line if line else "" for line in lines), end]
-
-
-def spaced(parts):
-    return [line for part in parts if part for line in ["", *part]][1:]
-
-
-def switch(subject, lines):
-    return [f"switch {subject} {{", *lines, "}"]
-
-
-def listed(head, items, end=")"):
-    return block(head, [item + "," for item in items[:-1]] + items[-1:], end)
 
 
 class Field:
@@ -496,12 +446,6 @@ def message(described, file, *place):
     return (CallMessage if not is_stored else Choice if members else Message)(described, file, *place)
 
 
-def comments(file):
-    """Returns a function from a declaration's path in the file to its lines of documentation."""
-    texts = {tuple(place.path): place.leading_comments for place in file.source_code_info.location}
-    return lambda path: ["///" + line for line in texts.get(path, "").splitlines()]
-
-
 def load(file):
     docs = comments(file)
     for i, described in enumerate(file.enum_type):
@@ -527,15 +471,6 @@ def shared_types():
         for described in file.message_type:
             visit(described)
     return found
-
-
-def generated(module, name):
-    return f"{next(ROOT.glob(f'Sources/*/{module}')).relative_to(ROOT)}/Generated/{name}.swift"
-
-
-def source(origin, imports, parts):
-    head = [f"// Written by Protocol/generate from {origin}. Do not edit.", "", *(f"import {name}" for name in sorted(imports))]
-    return "\n\n".join("\n".join(part) for part in [head, *parts] if part) + "\n"
 
 
 def methods(file, service):
@@ -580,16 +515,6 @@ def sources():
     rows = "".join(f"| `{f.package}.{s.name}` | " + ", ".join(m.name + " (stream of responses)" * m.server_streaming for m in s.method) + " |\n"
                    for f in sorted(offered, key=lambda f: f.name) if f.package == "casecluster.v1" for s in f.service)
     yield "Protocol/Specs/wire.md", re.sub(r"(^\| `casecluster\..*\n)+", rows, (ROOT / "Protocol/Specs/wire.md").read_text(), flags=re.M)
-
-
-def write(files):
-    for name, text in files:
-        target = ROOT / name
-        if not target.exists() or target.read_text() != text:
-            if "--check" in sys.argv:
-                sys.exit(f"{name} is out of date: run Protocol/generate")
-            target.parent.mkdir(exist_ok=True)
-            target.write_text(text)
 
 
 SHARED = shared_types()
