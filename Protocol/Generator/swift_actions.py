@@ -48,7 +48,7 @@ class Argument:
     def declaration(self):
         text = paragraphs(self.field.doc)[0].replace(" Required.", "")
         text += " Use - for standard input." * self.is_text
-        text += " Write 2025-01-31, '2025-01-31 08:00', or a duration such as 2h." * (self.type == "Int64")
+        text += " Write 2030-01-31, '2030-01-31 08:00', or a duration such as 2h." * (self.type == "Int64")
         text = literal(text)[:-1] + f" One of: \\({self.type}.choices)." * self.is_enumeration + '"'
         transform = f", transform: {self.type}.parse" if self.is_enumeration else ""
         type = ("String" if self.is_asked else "String?") if self.type == "Int64" else self.type

@@ -44,7 +44,7 @@ enum ConfigurationLoader {
         guard let mapping = root?.mapping else { throw error("expected options and their values") }
         var values: [String: String] = [:]
         for (key, value) in mapping {
-            let name = key.scalar?.string ?? "\(key)"
+            guard let name = key.scalar?.string else { throw error("expected an option's name") }
             guard NodeOption.all.contains(where: { $0.name == name }) else {
                 throw error("there is no option named \(name)")
             }

@@ -46,7 +46,7 @@ extension Session {
         lines.add("updated", Times.text(record.updatedAtMs))
         lines.add("first response", Times.text(record.firstResponseAtMs))
         lines.add("resolved", Times.text(record.resolvedAtMs))
-        lines.add("due", Times.text(record.dueAtMs))
+        lines.add(record.status == .parked ? "parked until" : "due", Times.text(record.dueAtMs))
         lines.add("response SLA target", Times.text(record.answerDueMs))
         lines.add("resolution SLA target", Times.text(record.solutionDueMs))
         lines.add("closed", Times.text(record.closedAtMs))

@@ -9,7 +9,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
             EXAMPLES
               casectl case create "The door is stuck" --requester-name "Eva Lind"
               casectl case create - --as-owner --channel call --requester-name "Eva"
-              casectl case create "Again" --link follow-up-of:ID
+              casectl case create "Again" --requester-name Ann --link follow-up-of:ID
             """
     )
 

@@ -45,7 +45,13 @@ extension CaseEntry {
         var parts: [String] = []
         if !field.isEmpty { parts.append(field) }
         if !from.isEmpty || !to.isEmpty {
-            parts.append("\(from.isEmpty ? "-" : from) → \(to.isEmpty ? "-" : to)")
+            // The nodes write the times of these two changes as text, in UTC.
+            let hasTimes = field == "parked" || field == "resolved"
+            let values = [from, to].map { value in
+                (hasTimes ? Times.calendarTime(value) : nil).map(Times.text)
+                    ?? (value.isEmpty ? "-" : value)
+            }
+            parts.append(values.joined(separator: " → "))
         }
         if !text.isEmpty { parts.append(text) }
         if !doubts.isEmpty { parts.append("[\(doubts.joined(separator: ", "))]") }

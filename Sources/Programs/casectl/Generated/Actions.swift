@@ -302,7 +302,7 @@ struct ParkVerb: CaseVerb, TextCommand {
     )
     static let textHelp = "The reason."
     static let isTextRequired = true
-    @Option(name: .customLong("until"), help: .init("The time at which the case resumes by itself. Write 2025-01-31, '2025-01-31 08:00', or a duration such as 2h.", valueName: "until"))
+    @Option(name: .customLong("until"), help: .init("The time at which the case resumes by itself. Write 2030-01-31, '2030-01-31 08:00', or a duration such as 2h.", valueName: "until"))
     var until: String?
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>

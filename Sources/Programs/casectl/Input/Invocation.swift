@@ -4,12 +4,12 @@ import ArgumentParser
 ///
 /// Why not the parser's aliases: its help lists them, and it suggests nothing for a mistyped command.
 struct Invocation {
-    /// Former names that scripts may still use: the command's path and the old word, then the new
+    /// Former names that scripts may still use, and those of other tools: the command's path and the old word, then the new
     /// word. Most entries for case verbs come from cases.proto.
     static let formerNames = CaseCommand.formerNames.merging([
         "board": "dashboard", "mail": "email", "reply": "saved-reply", "intake mail": "email",
         "case take": "assign-to-me", "case review --mark": "--rating", "case file": "attachment",
-        "case create --message": "--text",
+        "case create --message": "--text", "case reply": "comment", "case view": "show",
         "case create --file": "--attach", "agent relieve --reason": "--text",
         "case list --needs-help-from": "--alerted", "watch --needs-help-from": "--alerted",
         "export --needs-help-from": "--alerted",
@@ -66,7 +66,18 @@ struct Invocation {
 
     /// Turns any error of parsing or running the line into a message, hints and an exit status.
     func failure(for error: any Error) -> Failure {
-        if let failure = error as? Failure { return failure }
+        if let failure = error as? Failure {
+            // A refusal begins with the action's name in the API, which may be a former verb.
+            let action = failure.description.prefix { $0 != " " }
+            guard path.first == "case", let verb = Self.formerNames["case \(action)"],
+                verb == path.last
+            else { return failure }
+            return Failure(
+                failure.status,
+                verb + failure.description[action.endIndex...],
+                hints: failure.hints
+            )
+        }
         guard Casectl.exitCode(for: error) == .validationFailure else {
             return Failure(.internalError, "\(error)")
         }

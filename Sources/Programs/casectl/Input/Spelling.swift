@@ -1,8 +1,12 @@
 /// Finds the name that a mistyped word was meant to be.
 enum Spelling {
+    /// A longer word is no mistyped name, and comparing it would take seconds.
+    private static let wordBytesMax = 320
+
     /// Returns the name with the fewest edits from `word`, allowing one edit for every three
     /// letters. Otherwise returns a name that begins with `word`, or nil.
     static func closest(to word: String, in names: some Collection<String>) -> String? {
+        guard word.utf8.count <= wordBytesMax else { return nil }
         let typed = word.lowercased()
         let best = names.map { (name: $0, edits: edits(Array(typed), Array($0.lowercased()))) }
             .min { $0.edits < $1.edits }

@@ -37,12 +37,12 @@ enum Times {
             .badInput,
             "'\(text)' is not a time",
             hints: [
-                "write 2025-01-31, '2025-01-31 14:00', 2025-01-31T13:00:00Z or a duration such as 2h"
+                "write 2030-01-31, '2030-01-31 14:00', 2030-01-31T13:00:00Z or a duration such as 2h"
             ]
         )
     }
 
-    private static func calendarTime(_ text: String) -> Int64? {
+    static func calendarTime(_ text: String) -> Int64? {
         let date = /([0-9]{4})-([0-9]{2})-([0-9]{2})/
         let clock = /[T ]([01][0-9]|2[0-3]):([0-5][0-9])(?::([0-5][0-9])(?:\.([0-9]+))?)?/
         let zone = /Z|([-+])([01][0-9]):?([0-5][0-9])?/

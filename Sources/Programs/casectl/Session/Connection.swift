@@ -28,10 +28,11 @@ struct Connection {
         let server = options.server ?? environment["CASECTL_SERVER"]
         let profiles = try Profiles.load(variables)
         profile = options.profile ?? environment["CASECTL_PROFILE"]
-        // The current profile's token goes to no other server than the one it was saved with.
-        if profile == nil, let current = profiles.current,
-            server == nil || server == profiles.saved[current]?.server
-        {
+        // A profile's token goes to no other nodes than those it was saved with.
+        func isOwn(_ profile: Profile?) -> Bool {
+            Set(server?.commaSeparated ?? []).isSubset(of: profile?.server.commaSeparated ?? [])
+        }
+        if profile == nil, let current = profiles.current, isOwn(profiles.saved[current]) {
             profile = current
         }
         let saved = try profile.map(profiles.named)
@@ -60,6 +61,15 @@ struct Connection {
         } else if let path = environment["CASECTL_TOKEN_FILE"] {
             (settings.token, tokenSource) = (try Files.token(in: path), "CASECTL_TOKEN_FILE")
         } else if let profile {
+            guard isOwn(saved) else {
+                throw Failure(
+                    .usage,
+                    "profile \(profile) is for \(saved?.server ?? ""), not for \(settings.server)",
+                    hints: [
+                        "leave out the server or the profile, or give a token with --token-file"
+                    ]
+                )
+            }
             (settings.token, tokenSource) = (saved?.token, "profile \(profile)")
         } else if let path = found("admin.token") {
             (settings.token, tokenSource) = (try Files.token(in: path), path)

@@ -48,6 +48,13 @@ struct LoginCommand: SessionCommand {
             // Without this, the new profile would hide the data directory's token.
             let isTaken = profiles.saved[me.name].map { $0.server != profile.server } ?? false
             let own = isTaken ? "\(me.name)@\(profile.server)" : me.name
+            guard own != saved else {
+                throw Failure(
+                    .refused,
+                    "profile \(own) keeps your own sign-in",
+                    hints: ["choose another name with --name"]
+                )
+            }
             profiles.saved[own] = profile
             text += "to act as \(me.name) again, add --profile \(own)\n"
             profile.token = try await session.client.directory.issueToken(for: person).secret

@@ -114,10 +114,14 @@ import Testing
         #expect(throws: Failure.self) { try self.found("--profile c") }
     }
 
-    @Test func currentProfilesTokenGoesToNoOtherServer() throws {
+    @Test func aProfilesTokenGoesToNoOtherServer() throws {
         #expect(try found("--server a:1") == "a:1 A")
         #expect(try found("--server o:1") == "o:1 none")
         #expect(try found("", ["CASECTL_SERVER": "e:1"]) == "e:1 none")
+        #expect(try found("--profile b --server o:1 --token O") == "o:1 O")
+        for line in ["--profile b --server o:1", "--server o:1", "--server b:1,o:1"] {
+            #expect(throws: Failure.self) { try self.found(line, ["CASECTL_PROFILE": "b"]) }
+        }
     }
 
     @Test func serversAndTimeoutReachTheClient() throws {

@@ -37,13 +37,13 @@ import Testing
 
     @Test func jsonIsExact() throws {
         let value = JSONValue.object([
-            .init("z", .string("quote \" back \\ tab \t bell \u{07} å 💡 \u{2028}")),
+            .init("z", .string("quote \" back \\ tab \t bell \u{07} å 💡 \u{2028}\u{202E}")),
             .init("a", .array([.null, .bool(true), .number(-1), .unsigned(.max)])),
             .init("n", .optional("")),
         ])
         #expect(
             value.text
-                == #"{"z":"quote \" back \\ tab \t bell \u0007 å 💡 \u2028","#
+                == #"{"z":"quote \" back \\ tab \t bell \u0007 å 💡 \u2028\u202e","#
                 + #""a":[null,true,-1,18446744073709551615],"n":null}"#
         )
         let parsed = try JSONSerialization.jsonObject(with: Data(value.text.utf8))
