@@ -75,7 +75,7 @@ package enum SystemLimits {
     /// per priority and one default.
     package static let serviceLevelsMax = 15
     /// The allowed range of a service level's target time.
-    package static let promiseBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
+    package static let slaTargetBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
     /// The maximum number of holidays per queue.
     package static let holidaysMax = 200
     /// The maximum size in bytes of the text that defines a queue's opening hours.

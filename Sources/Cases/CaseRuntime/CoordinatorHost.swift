@@ -183,11 +183,11 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             let isNobody = ReplicaFailure.notLeader(leader: nil)
             switch question {
             case .room(let agent, let id, let owner):
-                guard let room = state.value.coordinator?.reserve(for: agent, id) else {
+                guard let capacity = state.value.coordinator?.reserve(for: agent, id) else {
                     return reply(.failure(isNobody))
                 }
                 let answer = AssignmentFacts(
-                    capacity: room,
+                    capacity: capacity,
                     owner: owner.map { facts(of: $0, on: id) }
                 )
                 reply(.success(answer.encodedBytes))

@@ -104,14 +104,14 @@ struct CaseNodeCommand: AsyncParsableCommand {
         _ configuration: NodeConfiguration,
         _ node: Node,
         _ logger: Logger
-    ) async -> ConsoleServer? {
+    ) async -> DeskServer? {
         guard let port = configuration.consolePort else { return nil }
         let host = configuration.consoleListenHost
         let isOpen = !(["::1", "localhost"].contains(host) || host.hasPrefix("127."))
         do {
             let certificate = node.certificate
-            let console = try await ConsoleServer.start(
-                ConsoleServer.Configuration(
+            let console = try await DeskServer.start(
+                DeskServer.Configuration(
                     host: host,
                     port: port,
                     tls: isOpen ? certificate.map { ($0.path, $0.key) } : nil,
@@ -141,7 +141,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
     /// Returns the web UI's URL. It includes the admin token only if the output is a terminal, so
     /// that the token does not end up in a log.
     private static func signInAddress(
-        _ console: ConsoleServer,
+        _ console: DeskServer,
         _ node: Node,
         _ path: String
     ) -> String {

@@ -169,7 +169,7 @@ struct NightPlanner: Sendable {
     }
 
     private mutating func startShards(_ attempts: inout UInt64) -> [CoordinatorEffect] {
-        shards.start(&attempts).compactMap { tell($0.key, $0.attempt) }
+        shards.start(&attempts).compactMap { notify($0.key, $0.attempt) }
     }
 
     private mutating func startErasure(
@@ -194,7 +194,7 @@ struct NightPlanner: Sendable {
         ]
     }
 
-    private func tell(_ shard: ShardID, _ attempt: UInt64) -> CoordinatorEffect? {
+    private func notify(_ shard: ShardID, _ attempt: UInt64) -> CoordinatorEffect? {
         guard let night else { return nil }
         let command =
             begun[shard] == nil

@@ -82,7 +82,7 @@ struct NoticePlanner: Sendable {
             _ = shards.fail(attempt)
             return startShards(&attempts)
         }
-        if more, let effect = tell(key, attempt) {
+        if more, let effect = notify(key, attempt) {
             _ = shards.renew(attempt)
             return [effect]
         }
@@ -121,10 +121,10 @@ struct NoticePlanner: Sendable {
     }
 
     private mutating func startShards(_ attempts: inout UInt64) -> [CoordinatorEffect] {
-        shards.start(&attempts).compactMap { tell($0.key, $0.attempt) }
+        shards.start(&attempts).compactMap { notify($0.key, $0.attempt) }
     }
 
-    private func tell(_ key: Key, _ attempt: UInt64) -> CoordinatorEffect? {
+    private func notify(_ key: Key, _ attempt: UInt64) -> CoordinatorEffect? {
         guard let notice = notices[key.generation] else { return nil }
         let command: ShardCommand =
             switch notice.kind {

@@ -59,7 +59,7 @@ extension WorkQueue: DirectoryItem {
     }
 
     private func check(_ time: TimeSpan, field: String) throws(SystemRefusal) {
-        guard SystemLimits.promiseBounds.contains(time) else {
+        guard SystemLimits.slaTargetBounds.contains(time) else {
             throw .invalid(field: field, reason: "takes 1s to 90d")
         }
     }

@@ -11,7 +11,7 @@ extension ServiceLevel {
         let priority = words.count == 3 ? Priority(label: words.removeFirst()) : nil
         guard words.count == 2, (priority == nil) == (text.split(separator: " ").count == 2),
             let target = SLATarget(label: words[0]), let within = TimeSpan(words[1]),
-            SystemLimits.promiseBounds.contains(within)
+            SystemLimits.slaTargetBounds.contains(within)
         else { return nil }
         self.init(target, priority, within: within)
     }

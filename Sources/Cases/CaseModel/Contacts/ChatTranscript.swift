@@ -7,7 +7,7 @@ import Primitives
 /// another speaker's line.
 package enum ChatTranscript {
     /// The roles in a chat. The raw values appear in transcripts.
-    package enum Speaker: String, CaseIterable, Sendable {
+    package enum Author: String, CaseIterable, Sendable {
         case visitor, agent, bot
 
         fileprivate var mark: String { " (\(rawValue)): " }
@@ -18,7 +18,7 @@ package enum ChatTranscript {
         /// Milliseconds since midnight, UTC.
         package var timeOfDay: Int64
         package var name: String
-        package var speaker: Speaker
+        package var speaker: Author
         package var text: String
     }
 
@@ -26,7 +26,7 @@ package enum ChatTranscript {
     package static func line(
         at: Timestamp,
         _ name: String,
-        _ speaker: Speaker,
+        _ speaker: Author,
         _ text: String
     ) -> String {
         let time = at.description.dropFirst(11).prefix(8)
@@ -73,7 +73,7 @@ extension ChatTranscript.Line {
             .compactMap { Int64(String(decoding: $0, as: UTF8.self)) }
         let rest = line[bracket...]
         guard time.count == 3,
-            let speaker = ChatTranscript.Speaker.allCases.first(where: {
+            let speaker = ChatTranscript.Author.allCases.first(where: {
                 rest.starts(with: $0.mark.utf8.dropFirst())
             })
         else { return nil }

@@ -59,7 +59,7 @@ struct DeskPage {
         case .solved, .allSolved: phrases.solved
         case .bin: phrases.bin
         case .help: phrases.needsHelp
-        case .due: phrases.promised
+        case .due: phrases.dueFirst
         case .owner(let name): content.name(of: name)
         case .find(let words): words
         case .customer(let name):

@@ -66,7 +66,7 @@ struct Navigation {
             \(ownsCases ? link(.view(.mine), phrases.myCases, .inbox, counts[.mine]) : .nothing)
             \(role == .supervisor ? link(.view(.help), phrases.needsHelp, .warning, counts[.help]) : .nothing)
             \(link(.view(.waiting), phrases.waiting, .people, counts.isEmpty ? nil : waiting))
-            \(hasSLA ? link(.view(.due), phrases.promised, .clock) : .nothing)
+            \(hasSLA ? link(.view(.due), phrases.dueFirst, .clock) : .nothing)
             \(ownsCases ? link(.view(.solved), phrases.solved, .check) : .nothing)
             \(role == .reviewer ? link(.view(.allSolved), phrases.solved, .check) : .nothing)
             \(role == .supervisor ? link(.view(.bin), phrases.bin, .bin) : .nothing)

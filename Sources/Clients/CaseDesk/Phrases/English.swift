@@ -192,7 +192,7 @@ extension Catalogue {
         offered: "Offered",
         handOver: "Hand over all",
         backToQueue: "back to the queue",
-        promised: "Due first",
+        dueFirst: "Due first",
         answerBy: "answer by",
         solveBy: "solve by",
         inTime: "In time",

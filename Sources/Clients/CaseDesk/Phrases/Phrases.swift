@@ -70,7 +70,7 @@ struct Catalogue: Sendable {
     let staff: String, board: String, stuck: String, inHand: String, maximum: String, since: String
     let nothingWaits: String, obstacle: String, supervisors: String, offered: String
     let handOver: String, backToQueue: String
-    let promised: String, answerBy: String, solveBy: String, inTime: String
+    let dueFirst: String, answerBy: String, solveBy: String, inTime: String
     let lastDays: String, day: String, cameIn: String, cameBack: String, backlog: String
     let firstAnswer: String, toSolution: String, rating: String
     let nobodyThere: String, skillsMissing: String, noneAvailable: String, allFull: String

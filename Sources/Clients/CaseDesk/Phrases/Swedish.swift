@@ -193,7 +193,7 @@ extension Catalogue {
         offered: "Erbjudna",
         handOver: "Lämna över alla",
         backToQueue: "tillbaka till kön",
-        promised: "Mest bråttom",
+        dueFirst: "Mest bråttom",
         answerBy: "svara före",
         solveBy: "lös före",
         inTime: "I tid",

@@ -27,7 +27,7 @@ enum Conversation {
         id: queue.id,
         team: team,
         offerTime: SystemLimits.offerTimeBounds.lowerBound,
-        absentTime: SystemLimits.promiseBounds.lowerBound
+        absentTime: SystemLimits.slaTargetBounds.lowerBound
     )
     /// The queue's rule for customers who do not reply. The times are short enough to expire during
     /// a simulation.

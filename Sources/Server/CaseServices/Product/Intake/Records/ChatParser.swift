@@ -135,7 +135,7 @@ private struct ChatRecord: Decodable {
 
     struct Message: Decodable {
         var at: String
-        var from: ChatTranscript.Speaker
+        var from: ChatTranscript.Author
         var name: String?
         var text: String
     }
@@ -151,4 +151,4 @@ private struct ChatRecord: Decodable {
     var messages: [Message]
 }
 
-extension ChatTranscript.Speaker: Decodable {}
+extension ChatTranscript.Author: Decodable {}

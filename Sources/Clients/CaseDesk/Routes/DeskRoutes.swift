@@ -8,7 +8,7 @@ import Logging
 import NIOCore
 
 /// Maps URLs to the desk's pages.
-struct ConsoleRoutes: Sendable {
+struct DeskRoutes: Sendable {
     /// The maximum form size in bytes. It fits the longest text even if percent-encoding triples
     /// every byte.
     static let formBytesMax = 1 << 20

@@ -8,7 +8,7 @@ import NIOPosix
 import ServiceLifecycle
 
 /// The web server of the browser desk. It is an ordinary cluster client that renders HTML.
-package final class ConsoleServer: Service {
+package final class DeskServer: Service {
     package struct Configuration: Sendable {
         package var host: String
         package var port: Int
@@ -58,10 +58,10 @@ package final class ConsoleServer: Service {
     package static func start(
         _ configuration: Configuration,
         logger: Logger
-    ) async throws -> ConsoleServer {
+    ) async throws -> DeskServer {
         let client = try CaseClient(configuration.cluster)
         do {
-            return try await ConsoleServer(configuration, client, logger)
+            return try await DeskServer(configuration, client, logger)
         } catch {
             await client.shutdown()
             throw error
@@ -87,7 +87,7 @@ package final class ConsoleServer: Service {
         let name = isEverywhere ? configuration.cluster.endpoints[0].host : configuration.host
         let host = name.contains(":") ? "[\(name)]" : name
         let live = LiveUpdates(client: client)
-        let routes = ConsoleRoutes(
+        let routes = DeskRoutes(
             client: client,
             live: live,
             host: host,

@@ -3,7 +3,7 @@ import Foundation
 import HTTP1Transport
 import Hummingbird
 
-extension ConsoleRoutes {
+extension DeskRoutes {
     func addFiles(to router: Router<BasicRequestContext>) {
         router.post("files") { request, _ in
             try await signedIn(request) { session in
