@@ -85,7 +85,14 @@ package final class NodeProcess: Sendable {
     }
 
     /// Waits for the node to exit. Returns the exit code, or the negated signal number.
-    package func exit() async -> Int32 { await process.end() }
+    /// Cancellation kills the node, so that a test ends at its time limit.
+    package func exit() async -> Int32 {
+        await withTaskCancellationHandler {
+            await process.end()
+        } onCancel: {
+            signal(SIGKILL)
+        }
+    }
 
     package func signal(_ number: Int32) { process.signal(number) }
 
