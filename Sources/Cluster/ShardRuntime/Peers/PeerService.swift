@@ -21,6 +21,8 @@ package final class PeerService: Sendable {
     private let logger: RateLimitedLogger
     /// The total number of received messages that were not delivered to a replica.
     private let strays = Atomic<UInt64>(0)
+    /// The newest incoming link of each member.
+    private let incoming = Mutex<[NodeID: RPCWriter]>([:])
 
     /// `knows` returns whether a node is a current member, and `isRemoved` whether it is a former
     /// member. `belongs` returns whether a node has, or is assigned, a replica of a group.
@@ -81,6 +83,17 @@ package final class PeerService: Sendable {
         return from
     }
 
+    /// Ends the links of nodes that are no longer members. Call it when the membership has changed.
+    /// A removed learner sends nothing by itself, so it would never be told otherwise.
+    package func endLinksOfFormerMembers() {
+        for (node, writer) in incoming.withLock({ $0 }) {
+            do { try requireMember(node) } catch {
+                incoming.withLock { if $0[node] === writer { $0[node] = nil } }
+                writer.finish(error)
+            }
+        }
+    }
+
     private func requireMember(_ node: NodeID) throws(RPCStatus) {
         guard !knows(node) else { return }
         guard !isRemoved(node) else {
@@ -97,18 +110,18 @@ package final class PeerService: Sendable {
     var strayMessages: UInt64 { strays.load(ordering: .relaxed) }
 
     private func link(_ call: StreamCall) {
-        let speaker = Mutex<NodeID?>(nil)
+        let sender = Mutex<NodeID?>(nil)
         // Handle messages on the connection's event loop without a Task, because every heartbeat
         // and entry takes this path.
         call.messages.receive { [self] inbound in
             switch inbound {
             case .message(let bytes):
                 do throws(RPCStatus) {
-                    if let from = speaker.withLock({ $0 }) {
+                    if let from = sender.withLock({ $0 }) {
                         try deliver(bytes, from: from)
                     } else {
                         let from = try greet(bytes, call)
-                        speaker.withLock { $0 = from }
+                        sender.withLock { $0 = from }
                     }
                 } catch {
                     logger.notice("rejected a peer connection", metadata: ["reason": "\(error)"])
@@ -123,6 +136,9 @@ package final class PeerService: Sendable {
     private func greet(_ bytes: [UInt8], _ call: StreamCall) throws(RPCStatus) -> NodeID {
         let hello = try PeerFrame(request: bytes).hello
         let from = try check(hello, call.context)
+        incoming.withLock { $0[from] = call.writer }
+        // The node may have been removed between the check and the line above.
+        try requireMember(from)
         let answer = PeerFrame.with { $0.hello = handshake.hello(to: from) }
         call.writer.write(answer.encodedBytes)
         return from

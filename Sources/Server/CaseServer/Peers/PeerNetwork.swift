@@ -223,6 +223,7 @@ final class PeerNetwork: Sendable {
         var addresses: [NodeID: String] = [:]
         for member in state.activeMembers { addresses[member.id] = member.peerAddress }
         links.update(addresses)
+        service.endLinksOfFormerMembers()
         if state.member(node)?.isActive == false { links.removed() }
     }
 

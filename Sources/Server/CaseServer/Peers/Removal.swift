@@ -17,17 +17,17 @@ package struct NodeRemoved: Error, Equatable, Sendable, CustomStringConvertible 
 /// A signal that stops the node when it is removed from the cluster.
 final class Removal: Sendable {
     private let node: NodeID
-    private let (words, speaker) = AsyncStream.makeStream(of: Void.self)
+    private let (stream, continuation) = AsyncStream.makeStream(of: Void.self)
 
     init(node: NodeID) { self.node = node }
 
     /// Signals the removal. Safe to call repeatedly and from any thread.
-    func happened() { speaker.finish() }
+    func happened() { continuation.finish() }
 
     /// Waits until a graceful shutdown is requested.
     /// - Throws: `NodeRemoved` if the cluster removes this node first.
     func orGracefulShutdown() async throws {
-        for await _ in words.cancelOnGracefulShutdown() {}
+        for await _ in stream.cancelOnGracefulShutdown() {}
         guard !Task.isShuttingDownGracefully else { return }
         try Task.checkCancellation()
         throw NodeRemoved(node: node)

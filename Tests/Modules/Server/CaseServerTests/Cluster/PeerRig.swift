@@ -82,6 +82,7 @@ struct PeerRig: Sendable {
         _ identity: Identity,
         port: Int = 0,
         snapshotPath: String? = nil,
+        removes: Bool = false,
         knows: @escaping @Sendable (NodeID) -> Bool = { _ in true },
         belongs: @escaping @Sendable (NodeID, GroupID) -> Bool = { _, _ in true }
     ) async throws -> PeerRig {
@@ -103,6 +104,7 @@ struct PeerRig: Sendable {
             files: files,
             logger: logger,
             knows: knows,
+            isRemoved: { !knows($0) && removes },
             belongs: belongs
         )
         var listening = RPCServer.Configuration(

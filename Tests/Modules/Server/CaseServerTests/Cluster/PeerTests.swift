@@ -145,6 +145,21 @@ import Testing
         for rig in [one, two, moved] { await rig.stop() }
     }
 
+    @Test func aRemovedNodeThatSendsNothingIsTold() async throws {
+        let isMember = Locked(true)
+        let one = try await PeerRig.start(Identity(node: 1), removes: true) { _ in isMember.value }
+        let two = try await PeerRig.start(Identity(node: 2))
+        two.links.update([NodeID(1): one.address])
+        while !two.links.isAlive(NodeID(1)) { try await Task.sleep(for: .milliseconds(5)) }
+        let (told, continuation) = AsyncStream.makeStream(of: Void.self)
+        two.links.whenRemoved { continuation.finish() }
+        isMember.withLock { $0 = false }
+        one.service.endLinksOfFormerMembers()
+        for await _ in told {}
+        #expect(two.links.isRemoved)
+        for rig in [one, two] { await rig.stop() }
+    }
+
     @Test func peersAuthenticateByCertificate() async throws {
         let authority = try PeerAuthority()
         let one = try await PeerRig.start(try authority.identity(1))
