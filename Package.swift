@@ -209,7 +209,7 @@ let moduleTests = [
     suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(
         "Tests/Modules/Cluster/ReplicaDriverTests",
-        uses: ["Primitives", "RaftCore", "ReplicaDriver", "TestSupport"]
+        uses: ["Primitives", "RaftCore", "ReplicaDriver"]
     ),
     suite(
         "Tests/Modules/Cluster/ReplicationLogTests",
