@@ -183,7 +183,7 @@ class Build(Group):
         return sorted({line for line in super().excerpt() if re.search("error:|warning:", line)})
 
     def run_tests(self):
-        print(f"building, about 9 minutes the first time: see {os.path.relpath(self.log)}", flush=True)
+        print(f"building, about 7 minutes the first time: see {os.path.relpath(self.log)}", flush=True)
         trouble = self.execute(["Deploy/Scripts/build-debug"])
         self.has_programs = not trouble
         # A warning is an error here, and not for users who build with a later compiler.
