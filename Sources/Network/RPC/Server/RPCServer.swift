@@ -86,6 +86,7 @@ package final class RPCServer: Sendable {
 
     /// Shuts down gracefully. Stops accepting connections, sends GOAWAY twice on each open
     /// connection and waits for its calls. Aborts the connections that are still open after `time`.
+    /// The port is free when it returns.
     package func drain(within time: TimeAmount) async {
         // It is harmless if the listener is already closed.
         channel.close(promise: nil)
@@ -93,6 +94,9 @@ package final class RPCServer: Sendable {
         let timer = channel.eventLoop.scheduleTask(in: time) { [registry] in registry.abort() }
         await registry.emptied()
         timer.cancel()
+        await withCheckedContinuation { continuation in
+            channel.closeFuture.whenComplete { _ in continuation.resume() }
+        }
     }
 }
 
