@@ -2,8 +2,9 @@
 import shutil
 
 import pytest
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import sync_playwright
 
+from office import furnish
 from stage import Floor, Node, Screen
 
 
@@ -30,18 +31,15 @@ def node(cluster):
 
 
 @pytest.fixture
-def samples(node, browser):
-    """The admin adds the sample people and cases. Returns the sign-in links of the agent Eva and the supervisor Sam."""
-    admin = Screen(browser, f"{node.address}/signin#{node.token}")
-    admin.page.locator("form[action='/people/samples'] button").click()
-    expect(admin.page.locator("#links a")).to_have_count(2, timeout=30_000)
-    with admin.context:
-        return [link.get_attribute("href") for link in admin.page.locator("#links a").all()]
+def samples(node):
+    """People and cases, independent of the product's own samples. Returns the sign-in links of the agent Eva and the supervisor Sam."""
+    furnish(node)
+    return [node.link("eva"), node.link("sam")]
 
 
 @pytest.fixture
 def outbox(node, samples, relay):
-    """The sample queue sends email. Returns the relay's list of it."""
+    """The support queue sends email. Returns the relay's list of it."""
     node.ctl("queue", "set", "support", "--address", "support@example.com")
     node.ctl("settings", "set", "mail-relay", relay.url)
     node.ctl("settings", "set", "desk-address", node.address)

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 
 from cluster import until
 from mailsystem import CLIENT_SECRET, IMAP, PASSWORD, PORT, PROVIDER, SMTP, Provider, letter, picture
+from office import furnish
 from stage import Screen
 
 TRAP = f"http://127.0.0.1:{PORT + 3}/trap"
@@ -77,9 +78,9 @@ def sign_in(browser, link, **options):
 
 def first_answer(post, node, browser, pictures):
     began = time.monotonic()
+    furnish(node)
     admin = sign_in(browser, f"{node.address}/signin#{node.token}")
-    admin.page.locator("[action='/people/samples'] button").click()
-    eva = sign_in(browser, admin.page.locator("#links a").first.get_attribute("href"))
+    eva = sign_in(browser, node.link("eva"))
     admin.page.get_by_role("link", name="Mailboxes").click()
     fill(admin, "Other provider (OAuth)", address="help@example.com", imap=IMAP, smtp=SMTP, provider="local", scopes="mail",
          authorize=f"{PROVIDER}/authorize", token=f"{PROVIDER}/token", client="desk", secret=CLIENT_SECRET)
