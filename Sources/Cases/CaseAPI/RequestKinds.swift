@@ -26,6 +26,7 @@ extension SetSettingRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}
 extension SetPresenceRequest: KeyedRequest {}
 extension IssueTokenRequest: KeyedRequest {}
+extension InviteRequest: KeyedRequest {}
 extension SignInRequest: KeyedRequest {}
 extension SignOutRequest: KeyedRequest {}
 extension PutReplyRequest: KeyedRequest {}

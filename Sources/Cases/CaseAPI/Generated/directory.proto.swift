@@ -55,6 +55,29 @@ public enum Obstacle: UInt8, ProtoEnumeration {
     }
 }
 
+/// The reason why a sign-in link was not emailed.
+public enum EmailObstacle: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The person has no email address.
+    case noAddress = 1
+    /// Neither a mailbox nor a relay is set up.
+    case noMailbox = 2
+    /// The setting `desk-address` is empty, so the link would have no host.
+    case noDeskAddress = 3
+    /// The mail server could not be reached, or refused the email.
+    case sendingFailed = 4
+
+    public var label: String {
+        switch self {
+        case .noAddress: "no-address"
+        case .noMailbox: "no-mailbox"
+        case .noDeskAddress: "no-desk-address"
+        case .sendingFailed: "sending-failed"
+        }
+    }
+}
+
 /// The purpose of a token.
 public enum TokenKind: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
@@ -99,10 +122,14 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var switchedAtMs: Int64 = 0
         internal var restoreStage: RestoreStage?
         internal var problems: [Problem] = []
+        internal var admin: Bool = false
+        internal var email: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(51, self.email)
+            writer.plain(50, self.admin)
             writer.repeated(30, self.problems)
             writer.optional(24, self.restoreStage)
             writer.plain(23, self.switchedAtMs)
@@ -142,6 +169,8 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.switchedAtMs = try reader.plain(23)
             self.restoreStage = try reader.known(24)
             self.problems = try reader.allKnown(30)
+            self.admin = try reader.plain(50)
+            self.email = try reader.plain(51)
         }
     }
 
@@ -245,6 +274,19 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.problems }
         _modify { Box.makeUnique(&box); yield &box.value.problems }
     }
+    /// True if an agent, supervisor or reviewer has the admin permission, and so may also do all that
+    /// the role admin may. Needs cluster version 5.
+    public var admin: Bool {
+        get { box.value.admin }
+        _modify { Box.makeUnique(&box); yield &box.value.admin }
+    }
+    /// The address that gets a staff member's invitation and sign-in links. Another staff member's
+    /// address is refused with `exists`, and a queue's or mailbox's with `in-use`. Needs cluster
+    /// version 5.
+    public var email: String {
+        get { box.value.email }
+        _modify { Box.makeUnique(&box); yield &box.value.email }
+    }
 
     public init(
     ) {
@@ -257,7 +299,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email"] }
 }
 
 /// No options yet.
@@ -1234,6 +1276,70 @@ public struct IssueTokenResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "secret", 3: "expires_at"] }
 }
 
+/// A request to invite a staff member who is in the directory.
+public struct InviteRequest: Hashable, Sendable, CallMessage {
+    /// See CreateRequest. A repeated call returns the same link, and may send the email again.
+    public var idempotencyKey: String = ""
+    /// The staff member's name. Required.
+    public var name: String = ""
+    /// The email's language, such as "sv". Empty selects the company's.
+    public var language: String = ""
+    /// If true, no email is sent, and the caller passes the link on.
+    public var withoutEmail: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.withoutEmail)
+        writer.plain(3, self.language)
+        writer.plain(2, self.name)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.language = try reader.plain(3)
+        self.withoutEmail = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "language", 4: "without_email"] }
+}
+
+/// An invitation.
+public struct InviteResponse: Hashable, Sendable, CallMessage {
+    /// True if the mail server has accepted the email. Then `secret` and `link` are empty.
+    public var emailed: Bool = false
+    /// The reason why the email was not sent. Not set if none was asked for.
+    public var obstacle: EmailObstacle?
+    /// The one-time sign-in token.
+    public var secret: String = ""
+    /// `DESK-ADDRESS/signin#SECRET`. Empty if the setting `desk-address` is.
+    public var link: String = ""
+    /// The time at which the link expires.
+    package var expiresAtMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.expiresAtMs)
+        writer.plain(4, self.link)
+        writer.plain(3, self.secret)
+        writer.optional(2, self.obstacle)
+        writer.plain(1, self.emailed)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.emailed = try reader.plain(1)
+        self.obstacle = try reader.known(2)
+        self.secret = try reader.plain(3)
+        self.link = try reader.plain(4)
+        self.expiresAtMs = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "emailed", 2: "obstacle", 3: "secret", 4: "link", 5: "expires_at"] }
+}
+
 /// A request to start a session.
 public struct SignInRequest: Hashable, Sendable, CallMessage {
     /// A retry with the same key returns the same session, so a lost response does not waste a
@@ -1380,6 +1486,7 @@ package enum DirectoryMethods {
     package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
     package static let signIn = ProtocolMethod<SignInRequest, SignInResponse>(path: "/casecluster.v1.Directory/SignIn")
     package static let signOut = ProtocolMethod<SignOutRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SignOut")
+    package static let invite = ProtocolMethod<InviteRequest, InviteResponse>(path: "/casecluster.v1.Directory/Invite")
     package static let listTokens = ProtocolMethod<ListDirectoryRequest, ListTokensResponse>(path: "/casecluster.v1.Directory/ListTokens")
     package static let changes = ProtocolMethod<ChangesRequest, ChangesResponse>(path: "/casecluster.v1.Directory/Changes")
     package static let verifyChanges = ProtocolMethod<VerifyChangesRequest, VerifyChangesResponse>(path: "/casecluster.v1.Directory/VerifyChanges")

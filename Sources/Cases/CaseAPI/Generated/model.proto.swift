@@ -58,7 +58,8 @@ public enum Role: UInt8, ProtoEnumeration {
     case reviewer = 4
     /// A program that handles incoming cases. It never makes the final decision.
     case aiAgent = 5
-    /// An admin manages the cluster and its directory, but has no access to cases.
+    /// Manages the cluster and its directory, but has no access to cases: the role of a node's
+    /// `admin.token` and of scripts. People get `Principal.admin` in addition to their role instead.
     case admin = 6
     /// The role in which the cluster itself acts, for example when a timer fires. No token ever has
     /// this role.

@@ -19,18 +19,15 @@ extension SystemCommand {
 /// They are checked before a command is proposed and again when it is applied, because the
 /// directory may change in between.
 package enum SystemAccess {
-    /// Returns whether a principal with this role may run the command. The cluster's own commands
-    /// have no principal and are not checked.
-    package static func permits(
-        _ command: SystemCommand,
-        by principal: PrincipalID,
-        role: Role
-    ) -> Bool {
-        switch command {
+    /// Returns whether the principal may run the command. The cluster's own commands have no
+    /// principal and are not checked.
+    package static func permits(_ command: SystemCommand, by entry: DirectoryEntry) -> Bool {
+        let (principal, role) = (entry.id, entry.role)
+        return switch command {
         case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
             .raiseClusterVersion, .issueToken, .revokeToken, .putBackup, .stopBackup, .requestDrill,
             .openCluster:
-            role == .admin
+            entry.isAdmin
         case .setPresence(let subject, _):
             role == .supervisor
                 || role.mayOwn && TextKey(subject.rawValue) == TextKey(principal.rawValue)
@@ -38,7 +35,10 @@ package enum SystemAccess {
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
         // Commands that edit no item are the cluster's own.
-        default: DirectoryEdit(command)?.target.type.kind.editors.contains(role) ?? false
+        default:
+            DirectoryEdit(command)?.target.type.kind.editors.contains {
+                $0 == .admin ? entry.isAdmin : $0 == role
+            } ?? false
         }
     }
 }
@@ -50,7 +50,6 @@ extension SystemState {
         guard let entry = self.principal(principal) else {
             return .notFound(field: "principal", id: principal.rawValue)
         }
-        return SystemAccess.permits(command, by: principal, role: entry.role)
-            ? nil : .forbidden(role: entry.role)
+        return SystemAccess.permits(command, by: entry) ? nil : .forbidden(role: entry.role)
     }
 }

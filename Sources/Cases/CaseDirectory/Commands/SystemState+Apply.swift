@@ -96,6 +96,7 @@ extension SystemState {
             if let refusal = refusal(of: stamped.command, by: stamped.by) { throw refusal }
             if let epoch = stamped.command.epoch { try check(epoch, term: term) }
             if let condition = stamped.condition { try check(condition, for: stamped.command) }
+            try checkOwnAccess(stamped.command, by: stamped.by)
             let row = stamped.by == nil ? nil : auditedRow(of: stamped.command)
             let role = stamped.by.flatMap { principal($0)?.role } ?? .system
             let subject = try perform(

@@ -24,6 +24,10 @@ extension SystemState {
         store(.principal(entry))
         if returns { erase(.formerName(entry.id)) }
         if let known, known.role != entry.role { endTokens(of: entry.id) }
+        // An invitation may have gone to the old address, which may be a stranger's.
+        if let known, !known.email.isEmpty, TextKey(known.email) != TextKey(entry.email) {
+            endTokens(of: entry.id) { $0.kind == .signIn }
+        }
         if known?.role == .supervisor, entry.role != .supervisor { dropHelper(entry.id) }
         noteOwner(entry.id, was: known?.role.mayOwn ?? false, is: entry.role.mayOwn, index)
         meta.directoryVersion += 1
@@ -43,6 +47,22 @@ extension SystemState {
         meta.directoryVersion += 1
         assert(tokens(of: id).isEmpty)
         return id.rawValue
+    }
+
+    /// Refuses a command by which the only person with the admin permission would lock themselves
+    /// out. A change of role counts, because it ends their sessions. The role admin may still make
+    /// such a change: its token is a way back in.
+    func checkOwnAccess(_ command: SystemCommand, by id: PrincipalID?) throws(SystemRefusal) {
+        guard let (type, name) = DirectoryEdit(command)?.target, type == DirectoryEntry.self,
+            let me = id.flatMap(principal), me.hasAdminPermission,
+            TextKey(name) == TextKey(me.name)
+        else { return }
+        if case .putPrincipal(let new) = command, new.hasAdminPermission, new.role == me.role,
+            !new.email.isEmpty || me.email.isEmpty
+        {
+            return
+        }
+        guard principalTable.count(where: \.hasAdminPermission) > 1 else { throw .lastAdmin }
     }
 
     private func checkLoss(ofAdmin id: PrincipalID) throws(SystemRefusal) {

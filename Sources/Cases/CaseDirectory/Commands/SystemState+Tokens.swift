@@ -113,13 +113,13 @@ extension SystemState {
         }
     }
 
-    /// Revokes all tokens of a principal whose role changed, so that they stay invalid if the old
-    /// role is restored.
-    mutating func endTokens(of principal: PrincipalID) {
-        for var token in tokens(of: principal) where token.revokedAt == nil {
-            token.revokedAt = meta.now
-            store(.token(token))
-        }
+    /// Revokes a principal's tokens, by default all. After a change of role they thus stay invalid
+    /// if the old role is restored.
+    mutating func endTokens(
+        of principal: PrincipalID,
+        where isEnded: (AccessToken) -> Bool = { _ in true }
+    ) {
+        end(tokens(of: principal).filter { $0.revokedAt == nil && isEnded($0) })
     }
 }
 

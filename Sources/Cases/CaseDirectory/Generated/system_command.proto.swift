@@ -623,8 +623,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             break
         case .putReply(_):
             break
-        case .putPrincipal(_):
-            break
+        case .putPrincipal(let value14):
+            needed = max(needed, value14.versionNeeded)
         case .removePrincipal(_):
             break
         case .setPresence(_, _):

@@ -163,8 +163,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             break
         case .queue(_):
             break
-        case .principal(_):
-            break
+        case .principal(let value8):
+            needed = max(needed, value8.versionNeeded)
         case .presence(_):
             break
         case .token(_):
@@ -732,6 +732,11 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     package var skills: [String]
     /// The maximum number of assigned and open cases at a time. 0 if not configured.
     package var caseMaximum: UInt32
+    /// True if an agent, supervisor or reviewer may also do all that the role admin may.
+    package var hasAdminPermission: Bool
+    /// The address that gets a staff member's sign-in links, with ASCII letters in lower case. It is
+    /// unique among staff, and is never a queue's or a mailbox's. May be empty.
+    package var email: String
 
     package init(
         id: PrincipalID,
@@ -741,7 +746,9 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         queues: [QueueID] = [],
         contacts: [String] = [],
         skills: [String] = [],
-        caseMaximum: UInt32 = 0
+        caseMaximum: UInt32 = 0,
+        hasAdminPermission: Bool = false,
+        email: String = ""
     ) {
         self.id = id
         self.role = role
@@ -751,9 +758,13 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.contacts = contacts
         self.skills = skills
         self.caseMaximum = caseMaximum
+        self.hasAdminPermission = hasAdminPermission
+        self.email = email
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(51, self.email)
+        writer.plain(50, self.hasAdminPermission)
         writer.plain(8, self.caseMaximum)
         writer.repeated(7, self.skills)
         writer.repeated(6, self.contacts)
@@ -773,6 +784,8 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.contacts = try reader.repeated(6)
         self.skills = try reader.repeated(7)
         self.caseMaximum = try reader.plain(8)
+        self.hasAdminPermission = try reader.plain(50)
+        self.email = try reader.plain(51)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -784,7 +797,16 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         guard left.contacts.hasSameBytes(as: right.contacts) else { return false }
         guard left.skills.hasSameBytes(as: right.skills) else { return false }
         guard left.caseMaximum == right.caseMaximum else { return false }
+        guard left.hasAdminPermission == right.hasAdminPermission else { return false }
+        guard left.email.hasSameBytes(as: right.email) else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.hasAdminPermission.isProtoDefault { needed = max(needed, 5) }
+        if !self.email.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 

@@ -36,7 +36,7 @@ package struct DirectoryKind: Sendable {
     /// The field that a refusal names if there would be more than `countMax` items.
     let plural: String
     let countMax: Int
-    /// The roles that may put and remove items.
+    /// The roles that may put and remove items. `.admin` includes staff with the admin permission.
     var editors: [Role] = [.admin]
     /// Whether a change raises the directory's version, by which clients notice it.
     var isVersioned = true

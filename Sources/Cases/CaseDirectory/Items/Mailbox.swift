@@ -96,6 +96,7 @@ extension SystemState {
         }
         guard var queue = queue(id) else { throw .notFound(field: "queue", id: id.rawValue) }
         try mailbox.validate(in: self)
+        try checkIsNotStaffEmail(uri, field: "address")
         try checkCapacity(for: mailbox)
         if !queue.recipients.contains(uri) {
             queue.recipients.append(uri)

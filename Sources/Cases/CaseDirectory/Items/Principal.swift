@@ -26,6 +26,8 @@ extension DirectoryEntry: DirectoryItem {
             ("principal.contacts", contacts.isEmpty || role == .requester),
             ("principal.skills", skills.isEmpty || role.mayOwn),
             ("principal.case_maximum", caseMaximum == 0 || role.mayOwn),
+            ("principal.admin", !hasAdminPermission || role.hasTeams),
+            ("principal.email", email.isEmpty || role.hasTeams || role == .admin),
         ] where !isAllowed {
             throw .invalid(field: field, reason: "does not go with the role \(role)")
         }
@@ -57,6 +59,22 @@ extension DirectoryEntry: DirectoryItem {
             if let owner = state.principalID(ofContact: contact), owner != id {
                 throw .exists(field: "principal.contacts", id: owner.rawValue)
             }
+        }
+        if !email.isEmpty { try validateEmail(in: state) }
+    }
+
+    private mutating func validateEmail(in state: SystemState) throws(SystemRefusal) {
+        let field = "principal.email"
+        guard let uri = ContactURI.mail(email), let address = ContactURI.address(in: uri) else {
+            throw .invalid(field: field, reason: "is not an email address")
+        }
+        email = address
+        if let other = state.staff(withEmail: email), TextKey(other.name) != TextKey(name) {
+            throw .exists(field: field, id: other.name)
+        }
+        // A sign-in link that is sent to such an address would become a case.
+        if let reader = state.reader(ofEmail: email) {
+            throw .inUse(field: field, id: email, by: reader)
         }
     }
 }

@@ -27,6 +27,7 @@ extension WorkQueue: DirectoryItem {
             if let owner = state.queueID(ofRecipient: recipient), owner != id {
                 throw .exists(field: "queue.recipients", id: owner.rawValue)
             }
+            try state.checkIsNotStaffEmail(recipient, field: "queue.recipients")
         }
         requiredSkills = try Validation.skills(requiredSkills, field: "queue.required_skills")
         try Validation.size(

@@ -4,6 +4,8 @@ import Primitives
 extension DirectoryEntry {
     /// The effective case limit: `caseMaximum`, or the default if that is not set.
     package var maximum: UInt32 { caseMaximum == 0 ? SystemLimits.caseMaximumDefault : caseMaximum }
+    /// True for the role admin, and for staff who have the admin permission.
+    package var isAdmin: Bool { hasAdminPermission || role == .admin }
 }
 
 extension Role {

@@ -42,6 +42,8 @@ package struct SystemState: Sendable, Equatable {
     /// customer, sorted. The list is cached because it is attached to every case command.
     package private(set) var queuesWhereCommentPends: [QueueID] = []
     private var principalByContact = Table<TextKey, PrincipalID>()
+    /// Maps a staff member's email address to their id.
+    private(set) var staffByEmail = Table<TextKey, PrincipalID>()
     /// Maps a secret's hexadecimal hash to its token id.
     private var tokenByHash = Table<TextKey, String>()
     private var tokensByPrincipal = Table<TextKey, [String]>()
@@ -181,6 +183,7 @@ package struct SystemState: Sendable, Equatable {
         principalTable[key] = entry
         principalsByRole[Int(entry.role.rawValue)] += 1
         for contact in entry.contacts { principalByContact[TextKey(contact)] = entry.id }
+        if !entry.email.isEmpty { staffByEmail[TextKey(entry.email)] = entry.id }
     }
 
     private mutating func erasePrincipal(_ entry: DirectoryEntry) {
@@ -192,6 +195,7 @@ package struct SystemState: Sendable, Equatable {
         principalsByRole[Int(entry.role.rawValue)] -= 1
         assert(principalsByRole[Int(entry.role.rawValue)] >= 0)
         for contact in entry.contacts { principalByContact[TextKey(contact)] = nil }
+        staffByEmail[TextKey(entry.email)] = nil
     }
 
     private mutating func storeToken(_ token: AccessToken) {

@@ -232,7 +232,24 @@ extension CaseClient {
             _ = try await client.command(DirectoryMethods.signOut, .init(), options)
         }
 
-        /// Lists changes to the directory and the settings, with their authors. Requires the admin role.
+        /// Emails a staff member a link that signs them in once, in any browser, within 7 days. If no
+        /// email can be sent, the response has the link instead. Requires an admin.
+        /// - Parameters:
+        ///   - name: The staff member's name. Required.
+        ///   - language: The email's language, such as "sv". Empty selects the company's.
+        ///   - withoutEmail: If true, no email is sent, and the caller passes the link on.
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func invite(
+            _ name: String,
+            language: String = "",
+            withoutEmail: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> InviteResponse {
+            try await client.command(DirectoryMethods.invite, .with { $0.name = name; $0.language = language; $0.withoutEmail = withoutEmail }, options)
+        }
+
+        /// Lists changes to the directory and the settings, with their authors. Requires an admin.
         /// - Parameters:
         ///   - below: Returns only changes with a lower number. 0 starts at the latest change.
         ///   - limit: The maximum number of changes, from 1 to 500. 0 selects the default of 100.
@@ -247,7 +264,7 @@ extension CaseClient {
         }
 
         /// Verifies the hash chain that protects the log of directory changes against tampering. Requires
-        /// the admin role.
+        /// an admin.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
         public func verifyChanges(

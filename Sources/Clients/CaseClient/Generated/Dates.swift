@@ -227,6 +227,14 @@ extension IssueTokenResponse {
     }
 }
 
+extension InviteResponse {
+    /// The time at which the link expires.
+    public var expiresAt: Date {
+        get { Date(milliseconds: expiresAtMs) }
+        set { expiresAtMs = newValue.milliseconds }
+    }
+}
+
 extension SignInResponse {
     /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
     /// A session started from a mail link ends after 12 hours.

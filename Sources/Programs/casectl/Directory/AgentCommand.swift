@@ -97,6 +97,15 @@ private struct AgentOptions: EntryOptions {
     @Option(help: "The name that people see.")
     var displayName: String?
 
+    @Option(help: "The address that gets their invitation and sign-in links.")
+    var email: String?
+
+    @Flag(
+        inversion: .prefixedNo,
+        help: "Whether an agent, supervisor or reviewer may also change settings and people."
+    )
+    var admin: Bool?
+
     func validate() throws {
         switch role {
         case .requester:
@@ -113,6 +122,8 @@ private struct AgentOptions: EntryOptions {
         if let maximum { entry.maximum = maximum }
         if !skill.isEmpty { entry.skills = skill.given }
         if let displayName { entry.displayName = displayName }
+        if let email { entry.email = email }
+        if let admin { entry.admin = admin }
     }
 
     func complete(_ entry: inout Principal, _ client: CaseClient) async throws {
@@ -132,7 +143,16 @@ private struct AgentOptions: EntryOptions {
 
     static func list(_ session: Session) async throws {
         let staff = try await session.client.directory.principals().filter { $0.role != .requester }
-        var table = Table("NAME", "ROLE", "TEAMS", "QUEUES", "PRESENCE", "DISPLAY NAME")
+        var table = Table(
+            "NAME",
+            "ROLE",
+            "TEAMS",
+            "QUEUES",
+            "PRESENCE",
+            "DISPLAY NAME",
+            "EMAIL",
+            "ADMIN"
+        )
         for person in staff {
             table.add(
                 person.name,
@@ -140,7 +160,9 @@ private struct AgentOptions: EntryOptions {
                 person.teams.joined(separator: ", "),
                 person.queues.joined(separator: ", "),
                 person.presence.label,
-                person.displayName
+                person.displayName,
+                person.email,
+                person.isAdmin ? "yes" : ""
             )
         }
         try session.show(rows: staff.map(\.json), table)

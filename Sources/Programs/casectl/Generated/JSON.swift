@@ -366,7 +366,9 @@ extension Principal: JSONConvertible {
             "addresses": addresses,
             "phones": phones,
             "maximum": JSONValue.optional(maximum),
-            "skills": skills
+            "skills": skills,
+            "admin": admin,
+            "email": JSONValue.optional(email)
         ]
     }
 }

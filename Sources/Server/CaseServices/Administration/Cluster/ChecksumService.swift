@@ -24,7 +24,7 @@ struct ChecksumService: Sendable {
         _ reply: MessageReply<ChecksumsResponse>
     ) {
         context.answering(reply) { actor throws(WireError) in
-            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            try context.requireAdmin(actor)
             let count = context.shards.count
             for (position, shard) in request.shards.enumerated() where Int(shard) >= count {
                 throw WireError.invalid("shards[\(position)]", "there are \(count) shards")

@@ -132,7 +132,7 @@ package struct ClusterService: Sendable {
         _ reply: MessageReply<JudgeClockResponse>
     ) {
         context.answering(reply) { [context, logger] actor throws(WireError) in
-            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            try context.requireAdmin(actor)
             let ahead = TimeSpan(milliseconds: request.aheadMs)
             guard let time = context.clock.judge(isRight: request.right, ahead: ahead) else {
                 throw .noClockStep
@@ -154,7 +154,7 @@ package struct ClusterService: Sendable {
     @Sendable
     private func answerLoad(_ request: LoadRequest, _ reply: MessageReply<LoadResponse>) {
         context.answering(reply) { [load] actor throws(WireError) in
-            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            try context.requireAdmin(actor)
             // Start a task, because `load` is asynchronous. One task per call is cheap enough,
             // because each client polls only once a second.
             Task {

@@ -18,7 +18,7 @@ struct Upgrades: Sendable {
     func register(in router: inout RPCRouter) {
         context.change(&router, ClusterMethods.upgrade) {
             [context] request, actor throws(WireError) in
-            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            try context.requireAdmin(actor)
             let (state, version) = (
                 context.system.machine.state, ClusterVersion(rawValue: request.version)
             )

@@ -56,6 +56,16 @@ extension ServiceContext {
         return actor
     }
 
+    /// True if the caller has the role admin or the admin permission. `Actor` does not carry the
+    /// permission, because shards store actors and no rule of cases depends on it.
+    func isAdmin(_ actor: Actor) -> Bool {
+        actor.role != .requester && system.machine.state.principal(actor.id)?.isAdmin == true
+    }
+
+    func requireAdmin(_ actor: Actor) throws(WireError) {
+        guard isAdmin(actor) else { throw .forbidden(actor.role, needs: "an admin") }
+    }
+
     /// True if this node's copy of the directory is recent enough to authorise calls.
     package var isDirectoryCurrent: Bool {
         guard let age = system.replica.ageMilliseconds else { return false }

@@ -48,8 +48,8 @@ extension ServiceContext {
     /// again.
     func authenticated(_ call: RPCContext, asAdmin: Bool) async throws -> Actor {
         try await withCheckedThrowingContinuation { continuation in
-            attempt(call) { actor throws(WireError) in
-                if asAdmin, actor.role != .admin { throw .forbidden(actor.role, needs: "an admin") }
+            attempt(call) { [self] actor throws(WireError) in
+                if asAdmin { try requireAdmin(actor) }
                 continuation.resume(returning: actor)
             } orElse: { error in
                 continuation.resume(throwing: error)

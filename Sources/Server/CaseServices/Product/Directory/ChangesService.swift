@@ -57,7 +57,7 @@ struct ChangesService: Sendable {
         _ body: @escaping @Sendable (SystemMachine) throws -> Response
     ) {
         context.answering(reply) { actor throws(WireError) in
-            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            try context.requireAdmin(actor)
             readStore(body) { reply.answer($0) { $0 } }
         }
     }
@@ -84,7 +84,7 @@ struct ChangesService: Sendable {
     @Sendable
     private func restore(_ request: RestoreRequest, _ reply: MessageReply<DirectoryReceipt>) {
         context.answering(reply) { actor throws(WireError) in
-            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            try context.requireAdmin(actor)
             guard let subject = DirectoryChangeRecord.Subject(restorable: request.subject) else {
                 throw WireError.invalid("subject", "must be team, queue or principal")
             }

@@ -37,6 +37,8 @@ extension Principal {
         phones = entry.contacts.compactMap { Self.stripped($0, "tel:") }
         maximum = entry.caseMaximum
         skills = entry.skills
+        admin = entry.hasAdminPermission
+        email = entry.email
     }
 
     private static func stripped(_ uri: String, _ scheme: String) -> String? {

@@ -57,7 +57,7 @@ extension DirectoryService {
         // admins and supervisors may see tokens and other people's addresses.
         let isForStaff = method.path != DirectoryMethods.listTokens.path
         context.lookUp(&router, method) { request, actor throws(WireError) in
-            let isManager = actor.role == .admin || actor.role == .supervisor
+            let isManager = context.isAdmin(actor) || actor.role == .supervisor
             guard isManager || isForStaff && (actor.role.isStaff || actor.role == .reviewer) else {
                 throw WireError.forbidden(actor.role, needs: "an admin or a supervisor")
             }

@@ -76,7 +76,7 @@ struct DirectoryService: Sendable {
         }
         router.unary(DirectoryMethods.board) { _, reply in
             context.answering(reply) { actor throws(WireError) in
-                guard actor.role.isStaff || actor.role == .admin || actor.role == .reviewer else {
+                guard actor.role.isStaff || context.isAdmin(actor) || actor.role == .reviewer else {
                     throw .forbidden(actor.role, needs: "staff, or an admin")
                 }
                 assignments.board { reply.answer($0) { BoardResponse($0) } }
@@ -135,7 +135,9 @@ struct DirectoryService: Sendable {
                 queues: found.queues.map { QueueID($0) },
                 contacts: contacts,
                 skills: found.skills,
-                caseMaximum: found.maximum
+                caseMaximum: found.maximum,
+                hasAdminPermission: found.admin,
+                email: found.email
             )
         )
     }
@@ -212,6 +214,7 @@ extension DirectoryEntry {
     fileprivate var asColleague: DirectoryEntry {
         var entry = self
         entry.contacts = []
+        entry.email = ""
         return entry
     }
 }

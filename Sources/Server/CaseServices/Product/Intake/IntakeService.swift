@@ -33,7 +33,7 @@ struct IntakeService: Sendable {
     @Sendable
     private func refused(_ request: RefusedRequest, _ reply: MessageReply<RefusedResponse>) {
         context.answering(reply) { actor throws(WireError) in
-            guard actor.role == .supervisor || actor.role == .admin else {
+            guard actor.role == .supervisor || context.isAdmin(actor) else {
                 throw .forbidden(actor.role, needs: "a supervisor or an admin")
             }
             guard request.limit <= Self.refusedMax else {
@@ -53,7 +53,7 @@ struct IntakeService: Sendable {
         _ request: SubmitRequest,
         _ actor: Actor
     ) async throws -> SubmitResponse {
-        guard [.intake, .supervisor, .admin].contains(actor.role) else {
+        guard [.intake, .supervisor].contains(actor.role) || context.isAdmin(actor) else {
             throw WireError.forbidden(actor.role, needs: "intake, a supervisor or an admin")
         }
         guard let (way, data) = request.contact?.parts else {

@@ -22,8 +22,8 @@ struct MailService: Sendable {
         router.unary(CasesMethods.retryMails, calling: retry)
     }
 
-    private static func require(_ actor: Actor) throws(WireError) {
-        guard actor.role == .supervisor || actor.role == .admin else {
+    private func require(_ actor: Actor) throws(WireError) {
+        guard actor.role == .supervisor || cases.context.isAdmin(actor) else {
             throw .forbidden(actor.role, needs: "a supervisor or an admin")
         }
     }
@@ -31,7 +31,7 @@ struct MailService: Sendable {
     @Sendable
     private func mails(_ request: MailsRequest, _ reply: MessageReply<MailsResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
-            try Self.require(actor)
+            try require(actor)
             guard request.limit <= Self.pageMax else {
                 throw WireError.invalid("limit", "must be at most \(Self.pageMax)")
             }
@@ -55,7 +55,7 @@ struct MailService: Sendable {
     @Sendable
     private func retry(_ request: RetryMailsRequest, _ reply: MessageReply<RetryMailsResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
-            try Self.require(actor)
+            try require(actor)
             var (id, shards): (CaseID?, _) = (nil, cases.context.shards[...])
             if !request.caseIDText.isEmpty {
                 let (found, shard) = try cases.locate(request.caseIDText)

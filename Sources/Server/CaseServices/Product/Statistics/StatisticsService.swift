@@ -26,7 +26,7 @@ struct StatisticsService: Sendable {
     @Sendable
     private func figures(_ request: FiguresRequest, _ reply: MessageReply<FiguresResponse>) {
         context.answering(reply) { actor throws(WireError) in
-            guard [.supervisor, .reviewer, .admin].contains(actor.role) else {
+            guard [.supervisor, .reviewer].contains(actor.role) || context.isAdmin(actor) else {
                 throw .forbidden(actor.role, needs: "a supervisor, a reviewer or an admin")
             }
             guard request.days <= Self.daysMax else {

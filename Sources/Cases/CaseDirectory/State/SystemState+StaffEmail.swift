@@ -1,0 +1,33 @@
+import CaseModel
+import Primitives
+
+// Staff addresses and the help desk's own addresses never overlap, because a sign-in link that is
+// sent to one of the help desk's addresses would become a case.
+extension SystemState {
+    /// Returns the staff member who has this address, ignoring the case of ASCII letters.
+    package func staff(withEmail address: String) -> DirectoryEntry? {
+        ContactURI.mail(address).flatMap(ContactURI.address(in:))
+            .flatMap { staffByEmail[TextKey($0)] }.flatMap(principal)
+    }
+
+    /// Names the queue or mailbox that receives email to `address`, such as "queue sales". Nil if
+    /// the address is not the help desk's.
+    package func reader(ofEmail address: String) -> String? {
+        guard let uri = ContactURI.mail(address) else { return nil }
+        if let queue = queueID(serving: uri) { return "queue \(queue)" }
+        let spellings = [uri, ContactURI.withoutTag(uri) ?? uri]
+        return mailboxTable.first { ContactURI.mail($0.address).map(spellings.contains) == true }
+            .map { "mailbox \($0.address)" }
+    }
+
+    /// Refuses a normalized recipient that would receive a staff member's email, also by a plus
+    /// address.
+    func checkIsNotStaffEmail(_ recipient: String, field: String) throws(SystemRefusal) {
+        for email in staffByEmail.sortedKeys {
+            guard let uri = ContactURI.mail(email.text), let id = staffByEmail[email],
+                uri == recipient || ContactURI.withoutTag(uri) == recipient
+            else { continue }
+            throw .inUse(field: field, id: email.text, by: "principal \(id)")
+        }
+    }
+}
