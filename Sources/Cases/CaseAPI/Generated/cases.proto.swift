@@ -41,6 +41,11 @@ public enum ListOrder: UInt8, ProtoEnumeration {
     case due = 5
     /// Active cases, newest first, followed by ended cases, most recently ended first.
     case liveFirst = 6
+    /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest SLA target, the
+    /// highest priority and the oldest case. The last stage has the most recently changed case first.
+    /// Staff only. Below cluster version 5, unassigned cases come in queue order, and any other list
+    /// has the most recently changed case first.
+    case work = 7
 
     public var label: String {
         switch self {
@@ -50,6 +55,7 @@ public enum ListOrder: UInt8, ProtoEnumeration {
         case .changedDescending: "changed-descending"
         case .due: "due"
         case .liveFirst: "live-first"
+        case .work: "work"
         }
     }
 }
@@ -760,10 +766,12 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var needsHelpFrom: String = ""
         internal var words: String = ""
         internal var mayBeOver: Bool = false
+        internal var channel: CaseChannel?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(70, self.channel)
             writer.plain(15, self.needsHelpFrom)
             writer.plain(14, self.unread)
             writer.plain(13, self.mayBeOver)
@@ -797,6 +805,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             self.mayBeOver = try reader.plain(13)
             self.unread = try reader.plain(14)
             self.needsHelpFrom = try reader.plain(15)
+            self.channel = try reader.known(70)
         }
     }
 
@@ -806,8 +815,8 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     /// cases, and only while those cases can be restored.
     ///
     /// In a work list, an empty value also excludes archived cases. A request is a work list if it
-    /// filters by queue, team or owner, or sorts in queue or deadline order. A request with `words` or
-    /// `requester` is never a work list.
+    /// filters by queue, team or owner, or sorts in queue, deadline or work order. A request with
+    /// `words` or `requester` is never a work list.
     public var statuses: [CaseStatus] {
         get { box.value.statuses }
         _modify { Box.makeUnique(&box); yield &box.value.statuses }
@@ -895,6 +904,11 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.mayBeOver }
         _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
     }
+    /// Matches only cases whose first contact arrived through this channel.
+    public var channel: CaseChannel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
 
     public init(
     ) {
@@ -907,7 +921,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over", 70: "channel"] }
 }
 
 /// A request to count cases.
@@ -1782,10 +1796,13 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     public var entries: UInt64 = 0
     /// The maximum number of cases to list for the customer of the displayed case.
     public var customersCases: UInt32 = 0
+    /// The cases that `waiting` counts in each queue. Default: the new and escalated ones.
+    public var perQueue: ListRequest?
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(70, self.perQueue)
         writer.plain(6, self.customersCases)
         writer.plain(5, self.entries)
         writer.plain(4, self.caseIDText)
@@ -1801,9 +1818,10 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
         self.caseIDText = try reader.plain(4)
         self.entries = try reader.plain(5)
         self.customersCases = try reader.plain(6)
+        self.perQueue = try reader.optional(70)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue"] }
 
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
     /// caller is viewing the case.
@@ -1929,7 +1947,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
 public struct QueueCount: Hashable, Sendable, CallMessage {
     /// The queue's name.
     public var queue: String = ""
-    /// The number of new and escalated cases in the queue.
+    /// The number of the queue's cases that match `DeskRequest.per_queue`.
     public var count: UInt64 = 0
 
     public init() {}

@@ -104,6 +104,38 @@ public enum Priority: UInt8, ProtoEnumeration {
     }
 }
 
+/// The group in which a work list shows a case. It tells whose turn it is.
+public enum WorkStage: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case is new or escalated.
+    case unassigned = 1
+    /// The customer waits for the owner's reply.
+    case toAnswer = 2
+    /// The owner must accept the case before the offer expires.
+    case offered = 3
+    /// The customer has had a reply, and the case is still open.
+    case toFollowUp = 4
+    /// The case waits for the customer or a third party.
+    case pending = 5
+    /// The case is parked.
+    case parked = 6
+    /// The case is resolved, closed, archived or deleted.
+    case done = 7
+
+    public var label: String {
+        switch self {
+        case .unassigned: "unassigned"
+        case .toAnswer: "to-answer"
+        case .offered: "offered"
+        case .toFollowUp: "to-follow-up"
+        case .pending: "pending"
+        case .parked: "parked"
+        case .done: "done"
+        }
+    }
+}
+
 /// The channel through which a customer's message arrived.
 public enum CaseChannel: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
@@ -619,10 +651,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var messageIsOptional: Bool = false
         internal var senders: [Sender] = []
         internal var review: Review?
+        internal var stage: WorkStage?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(70, self.stage)
             writer.optional(56, self.review)
             writer.repeated(55, self.senders)
             writer.repeated(54, self.helpCalls)
@@ -720,6 +754,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.helpCalls = try reader.repeated(54)
             self.senders = try reader.allKnown(55)
             self.review = try reader.optional(56)
+            self.stage = try reader.known(70)
         }
     }
 
@@ -980,6 +1015,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.review }
         _modify { Box.makeUnique(&box); yield &box.value.review }
     }
+    /// Tells whose turn it is. Staff only.
+    public var stage: WorkStage? {
+        get { box.value.stage }
+        _modify { Box.makeUnique(&box); yield &box.value.stage }
+    }
 
     public init(
     ) {
@@ -992,7 +1032,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

@@ -23,6 +23,8 @@ package enum CaseSort: UInt8, ProtoEnumeration {
     case due = 6
     /// Active cases, newest first, followed by ended cases, most recently ended first.
     case liveFirst = 7
+    /// By `CaseRecord.stage`, and by urgency within a stage. See `v1.ListOrder`.
+    case work = 8
 
     package var label: String {
         switch self {
@@ -33,6 +35,14 @@ package enum CaseSort: UInt8, ProtoEnumeration {
         case .queue: "queue"
         case .due: "due"
         case .liveFirst: "live-first"
+        case .work: "work"
+        }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        switch self {
+        case .work: 5
+        default: .first
         }
     }
 }
@@ -162,6 +172,12 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.limit == right.limit else { return false }
             return true
         }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.sort.versionNeeded)
+            return needed
+        }
     }
 
     var box: Box<Fields>
@@ -287,6 +303,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A case's position in a sorted list. It is used in page tokens and to merge the results of several

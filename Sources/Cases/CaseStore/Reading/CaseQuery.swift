@@ -13,6 +13,7 @@ extension CaseSortKey: Comparable {
         case .updatedDescending: parts = [-updatedAt, -id]
         case .due: parts = [record.slaDueAt?.rawValue ?? .max, id]
         case .liveFirst: self = CaseSortKey(endedAt: record.closedAt, record.id)
+        case .work: self = CaseSortKey(of: record, at: record.stage)
         case .queue:
             parts = [
                 -Int64(record.priority.rawValue), -Int64(record.turn),
@@ -20,6 +21,21 @@ extension CaseSortKey: Comparable {
             ]
         }
     }
+
+    /// Creates the key that a record would have in the `work` order if it were at `stage`.
+    init(of record: CaseRecord, at stage: WorkStage) {
+        let (id, first) = (Int64(record.id.rawValue), Int64(stage.rawValue) * 2)
+        parts =
+            stage == .done
+            ? [first, -record.updatedAt.rawValue, -id]
+            : [
+                first + (record.priority == .urgent ? 0 : 1), record.slaDueAt?.rawValue ?? .max,
+                -Int64(record.priority.rawValue), id,
+            ]
+    }
+
+    /// The raw value of the key's `WorkStage`. Applies only to the `work` order.
+    var stageNumber: Int64 { (parts.first ?? 0) / 2 }
 
     /// Creates a key for the `liveFirst` order. `endedAt` is nil for a case that has not ended.
     init(endedAt: Timestamp?, _ id: CaseID) {

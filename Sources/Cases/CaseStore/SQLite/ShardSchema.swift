@@ -81,6 +81,16 @@ enum ShardSchema {
             CREATE INDEX uploads_unattached ON uploads (file) WHERE attached = 0
             """
         ),
+        // Without this index, each page of a work list would sort all live cases.
+        (
+            5,
+            """
+            CREATE INDEX cases_by_urgency ON cases (
+                status, priority <> 4, ifnull(promised_at, 9223372036854775807), priority DESC, id,
+                queue, team, owner, shared
+            ) WHERE status BETWEEN 1 AND 6
+            """
+        ),
     ]
 
     /// The tables of the first version.

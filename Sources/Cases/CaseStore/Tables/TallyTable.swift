@@ -47,13 +47,18 @@ struct TallyTable {
 
 extension CaseQuery {
     /// True if the `tallies` table can count this query: it filters only by queue, team and status,
-    /// and matches only unowned cases.
+    /// and matches only live cases.
     var isTallied: Bool {
-        let waiting: Set<CaseStatus> = [.new, .escalated]
-        return isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
+        isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
             && channel == nil && updatedSince == nil && needsHelpIn == nil && !isUnread
-            && (sort == .queue || !statuses.isEmpty && waiting.isSuperset(of: statuses))
+            && (sort == .queue || !statuses.isEmpty && statuses.allSatisfy(\.isLive))
             && sort != .due && [nil, .supervisor, .agent].contains(scope?.role)
+    }
+
+    /// True if the query matches only cases that have no owner.
+    package var isOfUnowned: Bool {
+        sort == .queue
+            || !statuses.isEmpty && statuses.allSatisfy(WorkStage.unassigned.statuses.contains)
     }
 }
 
@@ -64,7 +69,7 @@ extension ShardReader {
         _ query: CaseQuery,
         in queues: [QueueID]
     ) throws(StoreError) -> [QueueID: UInt64] {
-        var conditions = ["status IN (1, 2)"]
+        var conditions = query.sort == .queue ? ["status IN (1, 2)"] : []
         var names: [String] = []
         func narrow(_ column: String, _ texts: [String]) {
             let marks = texts.map { _ in "?" }.joined(separator: ", ")

@@ -78,7 +78,7 @@ struct ListCommand: SessionCommand {
         abstract: "List cases that you may see.",
         discussion: """
             Without --status, lists all cases except deleted ones, which supervisors find with \
-            --status deleted. Work lists (by queue, team or owner, or with --order queue or due) \
+            --status deleted. Work lists (by queue, team or owner, or with --order work, queue or due) \
             also omit archived cases. --find and --requester list closed cases last, with their closing \
             date. An agent who searches by a customer's address or number also sees the title and \
             date of that customer's cases in other teams. JSON: one case per line.
@@ -104,13 +104,17 @@ struct ListCommand: SessionCommand {
     @Option(help: "Only with this tag.")
     var tag: String = ""
 
+    @Option(help: "Only cases that arrived through this channel.", transform: CaseChannel.parse)
+    var channel: CaseChannel?
+
     /// Withdrawn in cluster version 5.
     @Flag(help: .private)
     var mayBeOver = false
 
     @Option(
         help: """
-            newest, oldest, queue (next to be served first) or due (earliest SLA \
+            newest, oldest, updated (latest change first), work (as the desk: by whose turn it is, \
+            urgent and overdue first), queue (next to be served first) or due (earliest SLA \
             target first). Default: newest; --find and --requester list closed cases last.
             """
     )
@@ -129,6 +133,8 @@ struct ListCommand: SessionCommand {
     enum Order: String, ExpressibleByArgument, CaseIterable {
         case newest
         case oldest
+        case updated
+        case work
         case queue
         case due
     }
@@ -140,6 +146,7 @@ struct ListCommand: SessionCommand {
     var query: ListRequest {
         var query = filter.query
         query.tag = tag
+        query.channel = channel
         query.words = find
         query.mayBeOver = mayBeOver
         query.pageSize = all ? 500 : UInt32(min(limit, 500))
@@ -148,6 +155,8 @@ struct ListCommand: SessionCommand {
             case nil: nil
             case .newest: .createdDescending
             case .oldest: .created
+            case .updated: .changedDescending
+            case .work: .work
             case .queue: .queue
             case .due: .due
             }

@@ -224,6 +224,12 @@ package struct ListCases: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.query = try reader.plain(1)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.query.versionNeeded)
+        return needed
+    }
 }
 
 /// Counts the cases in one shard that match each query.
@@ -242,6 +248,12 @@ package struct CountCases: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.queries = try reader.repeated(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.queries { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 }
 

@@ -21,6 +21,7 @@ extension Case {
         answerDueMs = record.slaDueAt(.answer)?.rawValue ?? 0
         solutionDueMs = record.slaDueAt(.solution)?.rawValue ?? 0
         unread = record.isUnread
+        stage = record.stage
         turn = UInt32(record.turn)
         helpCalls = record.openAlerts.map { SupervisorAlert($0) }
         if case .external(let party, let reason) = record.pendingReason {

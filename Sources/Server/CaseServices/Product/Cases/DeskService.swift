@@ -68,7 +68,7 @@ struct DeskService: Sendable {
 
         async let first = list(request.lists.first, reply)
         async let second = list(request.lists.dropFirst().first, reply)
-        async let counts = count(request.counts, waitingIn: queues, reply)
+        async let counts = count(request, in: queues, reply)
         var page = try await open(request, by: actor, reply)
         page.lists = try await first + second
         page.counts = Array(try await counts.prefix(request.counts.count))
@@ -92,15 +92,17 @@ struct DeskService: Sendable {
     }
 
     private func count(
-        _ own: [ListRequest],
-        waitingIn queues: [String],
+        _ request: DeskRequest,
+        in queues: [String],
         _ reply: Reply
     ) async throws -> [UInt64] {
-        guard !own.isEmpty else { return [] }
-        let waiting = queues.map { name in
-            ListRequest.with { ($0.queue, $0.order) = (name, .queue) }
+        guard !request.counts.isEmpty else { return [] }
+        let each = queues.map { name in
+            var list = request.perQueue ?? .with { $0.order = .queue }
+            list.queue = name
+            return list
         }
-        return try await reply.part(lists.count, .with { $0.lists = own + waiting }).counts
+        return try await reply.part(lists.count, .with { $0.lists = request.counts + each }).counts
     }
 
     /// Reads the selected case, its latest history entries, its current viewers and its customer's

@@ -242,7 +242,7 @@ extension ListRequest {
     fileprivate var isOfWork: Bool {
         let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty || mayBeOver
         return words.isEmpty && requester.isEmpty
-            && (isNarrowed || order == .queue || order == .due)
+            && (isNarrowed || order == .queue || order == .due || order == .work)
     }
 
     /// True if the request searches for a customer or a case ID and has no other filter.
@@ -272,6 +272,7 @@ extension ServiceContext {
     func query(_ request: ListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         var query = CaseQuery(scope: actor)
         (query.statuses, query.priorities) = (request.statuses, request.priorities)
+        query.channel = request.channel
         if request.changedSinceMs != 0 {
             query.updatedSince = Timestamp(rawValue: request.changedSinceMs)
         }
@@ -295,6 +296,12 @@ extension ServiceContext {
         case .liveFirst: query.sort = .liveFirst
         case .created: query.sort = .created
         case .changedDescending: query.sort = .updatedDescending
+        case .work:
+            guard actor.role != .requester else {
+                throw WireError.invalid("order", "is for staff: a case's stage is internal")
+            }
+            let older: CaseSort = query.isOfUnowned ? .queue : .updatedDescending
+            query.sort = clusterVersion >= 5 ? .work : older
         case .due:
             guard actor.role != .requester else {
                 throw WireError.invalid(

@@ -138,10 +138,11 @@ final class WatchService: ShardListener {
 
     private func list(_ request: ListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         let query = try context.query(request, actor)
-        guard query.isByColumns, query.updatedSince == nil, request.order == nil,
+        guard query.isByColumns, query.updatedSince == nil, query.channel == nil,
+            request.order == nil,
             request.pageSize == 0, request.pageToken.isEmpty
         else {
-            let reason = "takes no order, page, tag, words or time"
+            let reason = "takes no order, page, tag, channel, words or time"
             throw WireError.invalid("list", reason)
         }
         return query

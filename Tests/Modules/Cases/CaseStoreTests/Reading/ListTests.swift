@@ -27,10 +27,13 @@ import Testing
         }
         var query = CaseQuery(scope: actors.randomElement(using: &random) ?? nil)
         query.sort = CaseSort.allCases.randomElement(using: &random) ?? .created
-        // Only staff may sort by service level deadline.
-        if query.scope?.role == .requester, query.sort == .due { query.sort = .created }
+        // Only staff may sort by service level deadline or by stage.
+        if query.scope?.role == .requester, [.due, .work].contains(query.sort) {
+            query.sort = .created
+        }
         if Bool.random(using: &random) {
             query.statuses = CaseStatus.allCases.filter { _ in Bool.random(using: &random) }
+            if Bool.random(using: &random) { query.statuses.removeAll { !$0.isLive } }
         }
         query.queue = maybe([People.queue.id, People.otherQueue.id], &random)
         query.team = maybe([People.team, People.otherTeam], &random)
@@ -98,6 +101,14 @@ import Testing
                 left.slaDueAt ?? .distantFuture, right.slaDueAt ?? .distantFuture
             )
             return (one, left.id) < (other, right.id)
+        case .work:
+            if left.stage != right.stage { return left.stage.rawValue < right.stage.rawValue }
+            if left.stage == .done { return precedes(left, right, .updatedDescending) }
+            if (left.priority == .urgent) != (right.priority == .urgent) {
+                return left.priority == .urgent
+            }
+            if left.slaDueAt != right.slaDueAt { return precedes(left, right, .due) }
+            return (right.priority.rawValue, left.id) < (left.priority.rawValue, right.id)
         case .liveFirst:
             guard let one = left.closedAt, let other = right.closedAt else {
                 return left.closedAt == nil && (right.closedAt != nil || left.id > right.id)
@@ -138,6 +149,28 @@ import Testing
                 "SIM_SEED=\(seed) round=\(round) in pages"
             )
         }
+    }
+
+    /// Random filters leave few cases, so this test pages through all of them.
+    @Test(arguments: [1, 2, 5, 16])
+    func workListPagesCrossTheStages(limit: Int) throws {
+        let log = RandomLog(seed: 9, count: 600)
+        let (directory, store) = try store(log)
+        defer { withExtendedLifetime(directory) {} }
+        var query = CaseQuery(scope: People.anna)
+        (query.sort, query.limit) = (.work, limit)
+        let expected = plainly(query, log.naive.cases)
+        #expect(Set(expected.map(\.stage)).count >= 4)
+        var found: [CaseID] = []
+        repeat {
+            let page = try store.read { reader throws(StoreError) in try reader.list(query) }
+            found += page.records.map(\.id)
+            query.after = page.next
+        } while query.after != nil
+        #expect(found == expected.map(\.id))
+        (query.statuses, query.sort) = (CaseStatus.allCases.filter(\.isLive), .created)
+        #expect(query.isTallied)
+        try checkCounts(of: query, store, log.naive.cases, "live cases")
     }
 
     /// Checks the request that counts the cases of several queues at once, which the web UI uses.
@@ -284,5 +317,10 @@ import Testing
         }
         let inTurn = try plan(try #require(CaseSelection(waiting, of: .all)).sql)
         #expect(inTurn.contains("cases_in_turn") && !inTurn.contains("TEMP B-TREE"))
+        try fixture.apply(.raiseVersion(5))
+        var work = CaseQuery(scope: People.anna)
+        (work.sort, work.queue) = (.work, People.queue.id)
+        let stage = try plan(try #require(CaseSelection(work, of: .stage(.toAnswer, .open))).sql)
+        #expect(stage.contains("cases_by_urgency") && !stage.contains("TEMP B-TREE"), "\(stage)")
     }
 }
