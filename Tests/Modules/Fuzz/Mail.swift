@@ -1,3 +1,4 @@
+import CaseModel
 import Mail
 
 /// Parses libFuzzer's input as a mail, a chat, a call and a reply's markup.
@@ -7,7 +8,7 @@ func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> Int32 {
     // A refusal is a correct answer. The fuzzer looks for traps, slow inputs and large allocations.
     _ = try? ChatParser.parse(bytes)
     _ = try? CallParser.parse(bytes)
-    _ = AnswerFormat.html(String(decoding: bytes, as: UTF8.self))
+    _ = ReplyFormat.html(String(decoding: bytes, as: UTF8.self))
     guard let (contact, _) = try? MailParser.parse(bytes, centre: MailCentre(), keptBytesMax: 2_048)
     else {
         return 0

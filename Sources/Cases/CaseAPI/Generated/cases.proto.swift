@@ -1042,6 +1042,90 @@ public struct RetryMailsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count"] }
 }
 
+/// Selects an email to preview, and settings to try without saving them.
+public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
+    /// The case. Empty selects a sample reply by the caller.
+    package var caseIDText: String = ""
+    /// The number of a reply's history entry. 0 selects the latest reply. The call works also if no
+    /// email was sent because none is set up.
+    public var number: UInt64 = 0
+    /// Values for the settings `centre-name`, `sender-name`, `signature`, `language` and
+    /// `satisfaction-question`. A signature given here also replaces a queue's own.
+    public var settings: [NamedValue] = []
+    /// The queue of the sample reply. Empty selects the default queue.
+    public var queue: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.queue)
+        writer.repeated(3, self.settings)
+        writer.plain(2, self.number)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.number = try reader.plain(2)
+        self.settings = try reader.repeated(3)
+        self.queue = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "settings", 4: "queue"] }
+
+    /// The case. Empty selects a sample reply by the caller.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
+}
+
+/// An email as its recipient gets it.
+public struct EmailPreview: Hashable, Sendable, CallMessage {
+    /// The name in From. May be empty.
+    public var fromName: String = ""
+    /// The address in From. Empty if there is no address to send from yet.
+    public var fromAddress: String = ""
+    /// The name in To. May be empty.
+    public var toName: String = ""
+    /// The address in To. Empty if the customer has none.
+    public var toAddress: String = ""
+    /// The subject.
+    public var subject: String = ""
+    /// The text part.
+    public var text: String = ""
+    /// The HTML part, a whole document with inline styles. Show it in a sandboxed frame.
+    public var html: String = ""
+    /// The attachments.
+    public var attachments: [Attachment] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(8, self.attachments)
+        writer.plain(7, self.html)
+        writer.plain(6, self.text)
+        writer.plain(5, self.subject)
+        writer.plain(4, self.toAddress)
+        writer.plain(3, self.toName)
+        writer.plain(2, self.fromAddress)
+        writer.plain(1, self.fromName)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.fromName = try reader.plain(1)
+        self.fromAddress = try reader.plain(2)
+        self.toName = try reader.plain(3)
+        self.toAddress = try reader.plain(4)
+        self.subject = try reader.plain(5)
+        self.text = try reader.plain(6)
+        self.html = try reader.plain(7)
+        self.attachments = try reader.repeated(8)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "from_name", 2: "from_address", 3: "to_name", 4: "to_address", 5: "subject", 6: "text", 7: "html", 8: "attachments"] }
+}
+
 /// The other staff who are viewing a case.
 public struct LookersResponse: Hashable, Sendable, CallMessage {
     /// The viewers' names in the directory.
@@ -2131,5 +2215,6 @@ package enum CasesMethods {
     package static let getFile = ProtocolMethod<GetFileRequest, GetFileResponse>(path: "/casecluster.v1.Cases/GetFile")
     package static let mails = ProtocolMethod<MailsRequest, MailsResponse>(path: "/casecluster.v1.Cases/Mails")
     package static let retryMails = ProtocolMethod<RetryMailsRequest, RetryMailsResponse>(path: "/casecluster.v1.Cases/RetryMails")
+    package static let previewEmail = ProtocolMethod<PreviewEmailRequest, EmailPreview>(path: "/casecluster.v1.Cases/PreviewEmail")
     package static let watch = ProtocolMethod<WatchRequest, WatchEvent>(path: "/casecluster.v1.Cases/Watch")
 }

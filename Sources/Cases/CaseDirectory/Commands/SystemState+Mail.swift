@@ -3,12 +3,31 @@ import CaseModel
 // Chooses the sender of outgoing mail.
 extension SystemState {
     /// The outgoing mail settings attached to case commands. Nil if sending mail is not configured.
+    ///
+    /// Without an address to send from, emails still enter the outbox. They wait there, and their
+    /// cases show why.
     package var mailFacts: MailFacts? {
-        guard !settings.mailRelay.isEmpty || mailboxTable.count > 0, let cluster,
-            let address = mailSender(for: settings.defaultQueue)?.address,
-            let domain = address.split(separator: "@").last
-        else { return nil }
-        return MailFacts(domain: String(domain), incarnation: cluster.incarnation)
+        guard !settings.mailRelay.isEmpty || mailboxTable.count > 0, let cluster else { return nil }
+        let domain = mailSender(for: settings.defaultQueue)?.address.split(separator: "@").last
+        return MailFacts(
+            domain: domain.map(String.init) ?? Self.unknownMailDomain,
+            incarnation: cluster.incarnation
+        )
+    }
+
+    /// The domain in the stored Message-ID of an email that was written before there was an address
+    /// to send from. The sender replaces it.
+    package static let unknownMailDomain = "unknown.invalid"
+
+    /// The name by which customers know the company. May be empty.
+    package var companyName: String { companyName(for: settings.defaultQueue) }
+
+    /// The setting `centre-name`, else the display name of the queue, else that of the queue whose
+    /// address it uses. May be empty.
+    package func companyName(for id: QueueID) -> String {
+        guard settings.centreName.isEmpty else { return settings.centreName }
+        let title = queue(id)?.title ?? ""
+        return title.isEmpty ? mailSender(for: id)?.queue.title ?? "" : title
     }
 
     /// The help desk's own mail domains, in lower case.
@@ -22,7 +41,7 @@ extension SystemState {
     ///
     /// Uses the first queue that has a mail address: the given queue, then the default queue, then
     /// any other. Among that queue's addresses, prefers one in `writtenTo` and otherwise uses the
-    /// first. Returns nil if no queue has an address; then no mail is sent.
+    /// first. Falls back to a connected mailbox that no queue lists. Returns nil if there is none.
     package func mailSender(
         for id: QueueID,
         writtenTo: [String] = []
@@ -41,6 +60,8 @@ extension SystemState {
                 }
             }
         }
-        return nil
+        guard let mailbox = mailboxes.first, let queue = queue(id) ?? queue(settings.defaultQueue)
+        else { return nil }
+        return (queue, mailbox.address)
     }
 }

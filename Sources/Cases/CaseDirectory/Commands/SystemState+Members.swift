@@ -286,10 +286,9 @@ extension SystemState {
         }
         var changed = settings
         for pair in pairs {
-            // Reject `erase-after` as an unknown setting until the cluster is at version 4.
-            // Replicas with older software do not know it, and all replicas must reach the same
-            // result.
-            if pair.name == ClusterSettings.eraseAfter, clusterVersion < 4 {
+            // Reject a later version's setting as unknown. Replicas with older software do not
+            // know it, and all replicas must reach the same result.
+            if clusterVersion < ClusterSettings.version(of: pair.name) {
                 throw .notFound(field: "setting", id: pair.name)
             }
             // Older programs take no directory. Refusals are stored, so their words must match too.

@@ -74,6 +74,14 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var deskAddress = ""
     /// The help desk's name as shown to customers.
     package private(set) var centreName = ""
+    /// The name in the From of a person's reply, with placeholders. Empty for the usual one.
+    package private(set) var senderName = ""
+    /// The signature of the queues that have none of their own, with placeholders.
+    package private(set) var signature = ""
+    /// The code of the language of emails to customers whose own language is not known.
+    package private(set) var language = "en"
+    /// Whether a solution's email asks if it helped, and the customer's page asks for a rating.
+    package private(set) var asksSatisfaction = true
     /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
     /// limit.
     package private(set) var mailRate: Int64 = 0
@@ -113,6 +121,8 @@ package struct ClusterSettings: Hashable, Sendable {
 
     private struct Row: Sendable {
         let description: Description
+        /// The first cluster version whose programs know the setting.
+        let since: ClusterVersion
         let read: @Sendable (ClusterSettings) -> String
         /// Parses and stores a value. Returns false if the value is invalid.
         let write: @Sendable (inout ClusterSettings, String) -> Bool
@@ -121,9 +131,6 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The maximum length of a time zone name in bytes. The longest name in the zone database has
     /// 32.
     static let zoneBytesMax = 64
-    /// The name of the setting for how long closed cases are kept. It requires cluster version 4 or
-    /// later.
-    package static let eraseAfter = "erase-after"
     /// The values that `mail-relay` takes below cluster version 5.
     static let relayURLForm =
         "smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing"
@@ -226,9 +233,50 @@ package struct ClusterSettings: Hashable, Sendable {
             "centre-name",
             "a name of at most 256 bytes, or nothing",
             "",
-            "What customers know the centre by: it stands above their pages.",
+            "The company name, in emails and on the customers' pages.",
             { $0.centreName },
             { assign($1.utf8.count <= 256 ? $1 : nil, to: &$0.centreName) }
+        ),
+        row(
+            "sender-name",
+            "one line of at most 256 bytes, or nothing",
+            "",
+            "The sender of a person's reply; may hold {agent}, {company} and {queue}. Empty: as in Eva at Tallvik Fibre.",
+            since: 5,
+            { $0.senderName },
+            { assign(line($1), to: &$0.senderName) }
+        ),
+        row(
+            "signature",
+            "a text of at most \(SystemLimits.signatureBytesMax) bytes, or nothing",
+            "",
+            "The signature below replies by email, unless the queue has its own; may hold {agent}, {company} and {queue}.",
+            since: 5,
+            { $0.signature },
+            {
+                assign(
+                    $1.utf8.count <= SystemLimits.signatureBytesMax ? $1 : nil,
+                    to: &$0.signature
+                )
+            }
+        ),
+        row(
+            "language",
+            "a language's code, as sv",
+            "en",
+            "The language of emails to customers whose own language is not known.",
+            since: 5,
+            { $0.language },
+            { assign(languageCode($1), to: &$0.language) }
+        ),
+        row(
+            "satisfaction-question",
+            "on or off",
+            "on",
+            "A solution's email asks whether it solved the problem, and the customer's page asks for a satisfaction rating.",
+            since: 5,
+            { $0.asksSatisfaction ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.asksSatisfaction) }
         ),
         row(
             "mail-rate",
@@ -287,10 +335,11 @@ package struct ClusterSettings: Hashable, Sendable {
             { assign(words($1) { ContactURI.mail($0) != nil }, to: &$0.mailForms) }
         ),
         row(
-            eraseAfter,
+            "erase-after",
             "whole years from 1y to 100y, or never",
             "never",
             "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) nightly runs.",
+            since: 4,
             { $0.eraseAfterYears == 0 ? "never" : "\($0.eraseAfterYears)y" },
             { assign(years($1), to: &$0.eraseAfterYears) }
         ),
@@ -319,6 +368,7 @@ package struct ClusterSettings: Hashable, Sendable {
         _ form: String,
         _ defaultValue: String,
         _ purpose: String,
+        since: ClusterVersion = .first,
         _ read: @escaping @Sendable (ClusterSettings) -> String,
         _ write: @escaping @Sendable (inout ClusterSettings, String) -> Bool
     ) -> Row {
@@ -329,6 +379,7 @@ package struct ClusterSettings: Hashable, Sendable {
                 defaultValue: defaultValue,
                 purpose: purpose
             ),
+            since: since,
             read: read,
             write: write
         )
@@ -346,6 +397,16 @@ package struct ClusterSettings: Hashable, Sendable {
         if text == "never" { return 0 }
         guard text.hasSuffix("y"), let years = UInt32(text.dropLast()) else { return nil }
         return yearBounds.contains(years) ? years : nil
+    }
+
+    private static func line(_ text: String) -> String? {
+        text.utf8.count <= 256 && text.utf8.allSatisfy { $0 >= 0x20 } ? text : nil
+    }
+
+    /// Checks only the form, because replicas must agree and programs differ in their languages.
+    private static func languageCode(_ text: String) -> String? {
+        let fits = text.utf8.allSatisfy { (0x61...0x7A).contains($0 | 0x20) || $0 == 0x2D }
+        return fits && (2...16).contains(text.utf8.count) ? text : nil
     }
 
     private static func rate(_ text: String) -> Int64? {
@@ -423,6 +484,11 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The descriptions of all settings, in the order of `rows`.
     package static var descriptions: [Description] { rows.map(\.description) }
 
+    /// The first cluster version in which a setting can be set. `.first` for an unknown name.
+    package static func version(of name: String) -> ClusterVersion {
+        rows.first { TextKey($0.description.name) == TextKey(name) }?.since ?? .first
+    }
+
     /// Changes one setting. An empty value restores the default.
     /// - Throws: `.notFound` for an unknown name, or `.invalid` with the setting's name and
     ///   expected format. `SystemState` and the node check separately whether a queue or time zone
@@ -451,9 +517,11 @@ package struct ClusterSettings: Hashable, Sendable {
 
 extension ClusterSettings: ProtoWrapper {
     package var rawValue: SettingValues {
-        // Omit `erase-after` unless it is set. Nodes older than cluster version 4 would reject it
-        // as an unknown setting.
-        SettingValues(values: rendered.filter { $0.name != Self.eraseAfter || eraseAfterYears > 0 })
+        // Omit a later version's setting unless it is set. Older nodes would reject it as unknown.
+        let stored = Self.rows.filter {
+            $0.since == .first || $0.read(self) != $0.description.defaultValue
+        }
+        return SettingValues(values: stored.map { NamedValue($0.description.name, $0.read(self)) })
     }
 
     /// Returns nil if a setting is unknown to this program or has an invalid value.

@@ -458,6 +458,18 @@ extension CaseClient {
         ) async throws(CaseClientError) -> UInt64 {
             try await client.write(CasesMethods.retryMails, .with { $0.caseID = caseID }, options).count
         }
+
+        /// Composes an email as its recipient gets it, without sending it. Its links open nothing. For
+        /// staff, reviewers and admins.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func previewEmail(
+            _ request: PreviewEmailRequest = .init(),
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> EmailPreview {
+            try await client.read(CasesMethods.previewEmail, request, options)
+        }
     }
 }
 

@@ -40,7 +40,7 @@ extension CaseEntry {
             if !LayoutCost.isAffordable(html) { html = "" }
         }
         if entry.role.isStaff, html.isEmpty, kind == .comment || kind == .note {
-            html = AnswerFormat.html(text) ?? ""
+            html = ReplyFormat.html(text) ?? ""
         }
     }
 }

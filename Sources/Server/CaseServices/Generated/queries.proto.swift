@@ -508,18 +508,24 @@ package struct ReadOutboundMessage: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     package var entry: UInt64
     package var copy: UInt32
+    /// The staff member who wants a preview. Then entry 0 selects the latest reply, and a reply that
+    /// was not mailed counts too.
+    package var viewer: Actor?
 
     package init(
         id: CaseID,
         entry: UInt64 = 0,
-        copy: UInt32 = 0
+        copy: UInt32 = 0,
+        viewer: Actor? = nil
     ) {
         self.id = id
         self.entry = entry
         self.copy = copy
+        self.viewer = viewer
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(55, self.viewer)
         writer.plain(3, self.copy)
         writer.plain(2, self.entry)
         writer.plain(1, self.id)
@@ -529,6 +535,13 @@ package struct ReadOutboundMessage: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(1)
         self.entry = try reader.plain(2)
         self.copy = try reader.plain(3)
+        self.viewer = try reader.optional(55)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if self.viewer != nil { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -549,6 +562,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var forwarded: ForwardedMessage?
         internal var subject: String
         internal var history: [ForwardedMessage]
+        internal var by: PrincipalID
+        internal var answered: ForwardedMessage?
 
         internal init(
             record: CaseRecord,
@@ -564,7 +579,9 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             language: String? = nil,
             forwarded: ForwardedMessage? = nil,
             subject: String = "",
-            history: [ForwardedMessage] = []
+            history: [ForwardedMessage] = [],
+            by: PrincipalID = PrincipalID(""),
+            answered: ForwardedMessage? = nil
         ) {
             self.record = record
             self.text = text
@@ -580,9 +597,13 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.forwarded = forwarded
             self.subject = subject
             self.history = history
+            self.by = by
+            self.answered = answered
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(56, self.answered)
+            writer.plain(55, self.by)
             writer.repeated(14, self.history)
             writer.plain(13, self.subject)
             writer.optional(12, self.forwarded)
@@ -614,6 +635,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.forwarded = try reader.optional(12)
             self.subject = try reader.plain(13)
             self.history = try reader.repeated(14)
+            self.by = try reader.plain(55)
+            self.answered = try reader.optional(56)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -631,6 +654,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             guard left.forwarded == right.forwarded else { return false }
             guard left.subject.hasSameBytes(as: right.subject) else { return false }
             guard left.history == right.history else { return false }
+            guard left.by == right.by else { return false }
+            guard left.answered == right.answered else { return false }
             return true
         }
 
@@ -684,7 +709,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.isAutomatic }
         _modify { Box.makeUnique(&box); yield &box.value.isAutomatic }
     }
-    /// The notice that an AI agent wrote the mail. Nil if a human wrote it.
+    /// Set if an AI agent wrote the mail. Older nodes append this English notice; newer ones translate
+    /// their own.
     package var notice: String? {
         get { box.value.notice }
         _modify { Box.makeUnique(&box); yield &box.value.notice }
@@ -714,6 +740,16 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.history }
         _modify { Box.makeUnique(&box); yield &box.value.history }
     }
+    /// The author of the message.
+    package var by: PrincipalID {
+        get { box.value.by }
+        _modify { Box.makeUnique(&box); yield &box.value.by }
+    }
+    /// The message that this one answers, if the recipient may read it.
+    package var answered: ForwardedMessage? {
+        get { box.value.answered }
+        _modify { Box.makeUnique(&box); yield &box.value.answered }
+    }
 
     package init(
         record: CaseRecord,
@@ -729,9 +765,11 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         language: String? = nil,
         forwarded: ForwardedMessage? = nil,
         subject: String = "",
-        history: [ForwardedMessage] = []
+        history: [ForwardedMessage] = [],
+        by: PrincipalID = PrincipalID(""),
+        answered: ForwardedMessage? = nil
     ) {
-        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history))
+        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

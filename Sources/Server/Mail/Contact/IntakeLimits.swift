@@ -1,3 +1,5 @@
+import CaseModel
+
 /// The limits on incoming mails, chats and calls.
 ///
 /// The limits on text, title, name, key and attachments equal those of a case, so an accepted
@@ -91,7 +93,7 @@ package enum IntakeLimits {
     /// The maximum size of a name field in a chat or call record, in UTF-8 bytes.
     package static let recordNameBytesMax = 320
     /// The maximum size of a recording's or link's URL.
-    package static let urlBytesMax = 2_048
+    package static let urlBytesMax = ReplyFormat.urlBytesMax
     /// The longest accepted call duration: one week.
     package static let callSecondsMax: Int64 = 604_800
 

@@ -1,3 +1,4 @@
+import CaseModel
 import Primitives
 
 /// Sanitizes a mail's HTML so that it can be embedded in a page.
@@ -161,7 +162,7 @@ final class CleanHTML {
         if link == nil { adjoining = [] }
         // The reader does not see control characters, because `escape` drops them.
         if byte >= 32 || byte == 9 || byte == 10 { link?.text.append(byte) }
-        Self.escape(byte, into: &output)
+        ReplyFormat.escape(byte, into: &output)
     }
 
     /// Keeps the rules of a style sheet whose selector is a class, as Apple Mail and Google Docs write them.
@@ -195,7 +196,7 @@ final class CleanHTML {
         var written = ""
         if tag == "a" {
             let target = attributes["href"] ?? ""
-            guard let attributes = Self.linkAttributes(target), link == nil else { return }
+            guard let attributes = ReplyFormat.linkAttributes(target), link == nil else { return }
             written = attributes
             (textStyle.color, textStyle.isUnderlined) = (nil, false)
         } else if tag == "div", name == "p" || name.hasPrefix("h") {
@@ -340,7 +341,7 @@ final class CleanHTML {
                 let host = LinkHost.warning(text: text, target: target)
             else { continue }
             adjoining = []
-            write(" <bdi data-host>[\(Self.escaped(host))]</bdi>")
+            write(" <bdi data-host>[\(ReplyFormat.escaped(host.utf8))]</bdi>")
         }
     }
 
@@ -397,20 +398,20 @@ final class CleanHTML {
             let type = files[attachments[index].digest].flatMap(MailFile.viewableType)
             // A browser can't draw this file, so name it in its place.
             guard type?.hasPrefix("image/") == true else {
-                return write(Self.escaped("[\(attachments[index].fileName)]"))
+                return write(ReplyFormat.escaped("[\(attachments[index].fileName)]".utf8))
             }
             tagRange = "data-file=\"\(index)\""
             if !isFolded { isMarked = true }
         } else if Self.isURL(source, schemes: ["https://", "http://"]) {
-            tagRange = "data-src=\"\(Self.escaped(source))\""
+            tagRange = "data-src=\"\(ReplyFormat.escaped(source.utf8))\""
         } else {
-            return write(Self.escaped(description))
+            return write(ReplyFormat.escaped(description.utf8))
         }
         if !isFolded { isFormatted = true }
         let size = ["width", "height"].compactMap { name in
             Self.pixels(name, in: attributes).map { " \(name)=\"\($0)\"" }
         }
-        write("<img \(tagRange) alt=\"\(Self.escaped(description))\"\(size.joined())>")
+        write("<img \(tagRange) alt=\"\(ReplyFormat.escaped(description.utf8))\"\(size.joined())>")
     }
 
     /// Returns a picture's width or height, from its style or else from its attribute.
@@ -445,27 +446,5 @@ final class CleanHTML {
     private static func isURL(_ text: String, schemes: [String]) -> Bool {
         text.utf8.count <= IntakeLimits.urlBytesMax
             && schemes.contains { text.utf8.lazy.map(ASCII.lowercased).starts(with: $0.utf8) }
-    }
-
-    /// Returns the HTML attributes for a link, or nil if its URL scheme is not allowed. The `title`
-    /// attribute shows the real target to the reader.
-    static func linkAttributes(_ target: String) -> String? {
-        guard isURL(target, schemes: ["https://", "http://", "mailto:", "tel:"]) else { return nil }
-        return
-            " href=\"\(escaped(target))\" title=\"\(escaped(target))\" target=\"_blank\" rel=\"noreferrer\""
-    }
-
-    static func escaped(_ text: some StringProtocol) -> String {
-        var bytes: [UInt8] = []
-        for byte in text.utf8 { escape(byte, into: &bytes) }
-        return String(decoding: bytes, as: UTF8.self)
-    }
-
-    private static func escape(_ byte: UInt8, into output: inout [UInt8]) {
-        switch Unicode.Scalar(byte) {
-        case "<", ">", "&", "\"": output += "&#\(byte);".utf8
-        case "\n", "\t", " "...: output.append(byte)
-        default: break
-        }
     }
 }

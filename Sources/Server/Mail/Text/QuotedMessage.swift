@@ -1,4 +1,3 @@
-import Foundation
 import Primitives
 
 /// An earlier message that an outgoing email carries along, with its author and date.
@@ -17,36 +16,6 @@ package struct QuotedMessage: Sendable {
 extension OutgoingMail {
     static func contentID(ofFile index: Int) -> String { "file-\(index)@casecluster" }
 
-    /// Adds quotations and the case's tag below the text. The tag stays out of the subject, because
-    /// Gmail begins a new conversation when the subject changes.
-    ///
-    /// The caller adds the files. Those of the quoted message begin at the index `firstFile`.
-    package mutating func finish(
-        quoting quotes: [QuotedMessage],
-        firstFile: Int = 0,
-        caseID: CaseID
-    ) {
-        let tag = "[Case \(caseID)]"
-        if html != nil || quotes.contains(where: { !$0.html.isEmpty }) {
-            var whole = html ?? AnswerFormat.html(text) ?? Self.lines(text)
-            for quote in quotes {
-                let content =
-                    quote.html.isEmpty ? Self.lines(quote.text) : embedded(quote.html, firstFile)
-                whole += "<br>\(Self.lines(quote.heading.joined(separator: "\n")))"
-                whole += "<blockquote type=\"cite\">\(content)</blockquote>"
-            }
-            html = "\(whole)<br><div>\(tag)</div>"
-        }
-        for quote in quotes {
-            text += "\n\(quote.heading.joined(separator: "\n"))\n"
-            for line in quote.text.split(separator: "\n", omittingEmptySubsequences: false) {
-                text += "\n> \(line)"
-            }
-            text += "\n"
-        }
-        text += "\n\(tag)\n"
-    }
-
     /// Returns the email without the secrets of sign-in links, for readers other than the customer.
     package func withoutLinkSecrets() -> OutgoingMail {
         var mail = self
@@ -64,29 +33,6 @@ extension OutgoingMail {
     private static func mayHoldLink(_ file: MailFile) -> Bool {
         MailFile.viewableType(of: file.content) == nil && !file.content.starts(with: "PK".utf8)
             && !file.mediaType.hasPrefix("video/") && !file.mediaType.hasPrefix("audio/")
-    }
-
-    private static func lines(_ text: String) -> String {
-        text.split(separator: "\n", omittingEmptySubsequences: false)
-            .map { "<div>\($0.isEmpty ? "<br>" : CleanHTML.escaped($0))</div>" }.joined()
-    }
-
-    /// Turns the desk's form of sanitized HTML into that of an email. The searches match only real
-    /// attributes, because the sanitizer has escaped every quotation mark in the text.
-    private mutating func embedded(_ clean: String, _ firstFile: Int) -> String {
-        let pieces = clean.replacingOccurrences(of: " data-src=\"", with: " src=\"")
-            .replacingOccurrences(of: "<details><summary>…</summary>", with: "<div>")
-            .replacingOccurrences(of: "</details>", with: "</div>")
-            .replacingOccurrences(of: "<div data-p", with: "<div style=\"margin:1em 0\" data-p")
-            .components(separatedBy: " data-file=\"")
-        var html = pieces[0]
-        for piece in pieces.dropFirst() {
-            let digits = piece.prefix(while: \.isNumber)
-            let index = firstFile + Int(UInt16(digits) ?? 0)
-            pictures.insert(index)
-            html += " src=\"cid:\(Self.contentID(ofFile: index))\(piece.dropFirst(digits.count))"
-        }
-        return html
     }
 }
 

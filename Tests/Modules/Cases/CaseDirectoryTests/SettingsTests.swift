@@ -13,6 +13,7 @@ import Testing
                 "reopen-window=7d", "night=02:00", "zone=Etc/UTC", "key-retention=1d",
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
                 "requester-rate=50", "mail-relay=", "desk-address=", "centre-name=",
+                "sender-name=", "signature=", "language=en", "satisfaction-question=on",
                 "mail-rate=0", "mail-return-tags=on", "automatic-mails=4", "acknowledgements=200",
                 "trusted-mail-server=", "mail-domains=", "mail-forms=", "erase-after=never",
             ]

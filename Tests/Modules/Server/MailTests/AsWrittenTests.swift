@@ -1,3 +1,4 @@
+import CaseModel
 import Foundation
 import Testing
 
@@ -124,7 +125,7 @@ struct AsWrittenTests {
             "\nThis:\n[cid:a.png@01]\nAnn\n[Logo Description automatically generated]<https://a.example/>\n\n\(quote)"
         let html =
             "<p>This:<p><img src=cid:a.png@01><p>Ann<p><img src=cid:a.png@01 width=9><div>"
-            + CleanHTML.escaped(quote).replacing("\n", with: "<br>")
+            + ReplyFormat.escaped(quote.utf8).replacing("\n", with: "<br>")
         let contact = try parse(
             multipart(
                 "related",

@@ -41,11 +41,11 @@ struct CostTests {
     }
 
     @Test(arguments: ["http://", "[a](", "**a", "[", "- \n"])
-    func answerFormatCostGrowsWithItsSize(unit: String) {
+    func replyFormatCostGrowsWithItsSize(unit: String) {
         expectLinear(bytes: 500) {
             repeated(unit, $0)
         } _: {
-            _ = AnswerFormat.html($0)
+            _ = ReplyFormat.html($0)
         }
     }
 

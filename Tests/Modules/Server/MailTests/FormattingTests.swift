@@ -1,3 +1,4 @@
+import CaseModel
 import Testing
 
 @testable import Mail
@@ -41,6 +42,6 @@ import Testing
         ] as [(String, String?)]
     )
     func answersAreFormatted(text: String, expected: String?) {
-        #expect(AnswerFormat.html(text) == expected)
+        #expect(ReplyFormat.html(text) == expected)
     }
 }

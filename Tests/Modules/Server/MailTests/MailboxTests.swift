@@ -64,7 +64,9 @@ import Testing
             text: "Dark",
             html: #"<b>Dark</b><img data-file="0" alt="">"#
         )
-        forward.finish(quoting: [quote], firstFile: 1, caseID: id)
+        var layout = EmailLayout(company: "", languageCode: "en", [.text("Known?"), .quote(quote)])
+        (layout.firstQuotedFile, layout.footer) = (1, "[Case \(id)]")
+        forward.setBody(layout)
         forward.files = ["own.txt", "lamp.gif"].map { MailFile(name: $0, content: [1]) }
         #expect(forward.text.hasSuffix("> Dark\n\n[Case \(id)]\n") && forward.pictures == [1])
         #expect(forward.html?.contains(#"<img src="cid:file-1@casecluster" alt="">"#) == true)

@@ -199,6 +199,8 @@ package struct ClusterService: Sendable {
         {
             throw WireError(CaseRefusal.needsVersion(5))
         }
+        let needed = ClusterSettings.version(of: request.name)
+        if context.clusterVersion < needed { throw WireError(CaseRefusal.needsVersion(needed)) }
         let command = SystemCommand.setSettings([NamedValue(request.name, request.value)])
         return SystemChange(command: command) { [context] _ in
             let settings = context.system.machine.state.settings

@@ -62,9 +62,6 @@ extension OutboundMessage {
             composed.subject = "Fwd: \(topic)"
             composed.references = []
         }
-        if isAnswer, AnswerFormat.html(text) != nil {
-            composed.html = AnswerFormat.html(composed.text)
-        }
         if !isAnswer {
             // The sender's address may be forged, so the acknowledgement could reach an unrelated
             // person. It therefore repeats nothing from the incoming mail, not even the Message-ID.
@@ -73,11 +70,14 @@ extension OutboundMessage {
             composed.subject = Acknowledgement.subject(of: text)
             composed.references = references.filter { SentMail(messageID: $0)?.isSigned == true }
         }
-        composed.finish(
-            quoting: quotes(state, team: queue.title.isEmpty ? address : queue.title),
-            firstFile: mail.attachments.count,
-            caseID: record.id
+        let quotes = quotes(state, team: queue.title.isEmpty ? address : queue.title)
+        var layout = EmailLayout(
+            company: state.companyName,
+            languageCode: language ?? "en",
+            [.text(composed.text)] + quotes.map { .quote($0) }
         )
+        (layout.footer, layout.firstQuotedFile) = ("[Case \(record.id)]", mail.attachments.count)
+        composed.setBody(layout)
         return composed
     }
 
