@@ -34,6 +34,14 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
+    /// Sends a comment, question or solution to these addresses in Bcc too. Only staff can read
+    /// them, and later replies do not go to them. Cc and Bcc together have at most 20 addresses.
+    public func inBlindCopy(to addresses: [String]) -> CaseOperation {
+        var wire = wire
+        wire.bcc = addresses
+        return CaseOperation(wire)
+    }
+
     /// Copies a comment, question or solution only to the addresses that `inCopy` added. Use it to
     /// send to exactly the recipients that a person has seen, whatever arrived meanwhile.
     public func withoutOtherCopies() -> CaseOperation {

@@ -354,7 +354,7 @@ struct NaiveShard {
         retime(step.record, after: old)
         for (position, event) in step.events.enumerated() {
             guard let mail = event.outgoingMail?.mail else { continue }
-            deliveries += (0...mail.copies.count).map { copy in
+            deliveries += (0...mail.allCopies.count).map { copy in
                 Delivery(
                     caseID: id,
                     entry: (old?.entryCount ?? 0) + UInt64(position) + 1,

@@ -77,10 +77,14 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         internal var asOwner: Bool = false
         internal var files: [String] = []
         internal var send: Bool = false
+        internal var copyTo: [String] = []
+        internal var bcc: [String] = []
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(61, self.bcc)
+            writer.repeated(60, self.copyTo)
             writer.plain(14, self.send)
             writer.repeated(13, self.files)
             writer.plain(12, self.asOwner)
@@ -112,6 +116,8 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
             self.asOwner = try reader.plain(12)
             self.files = try reader.repeated(13)
             self.send = try reader.plain(14)
+            self.copyTo = try reader.repeated(60)
+            self.bcc = try reader.repeated(61)
         }
     }
 
@@ -193,6 +199,16 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.send }
         _modify { Box.makeUnique(&box); yield &box.value.send }
     }
+    /// The Cc addresses of the message, as in `ExecuteRequest`. Needs `send`.
+    public var copyTo: [String] {
+        get { box.value.copyTo }
+        _modify { Box.makeUnique(&box); yield &box.value.copyTo }
+    }
+    /// The Bcc addresses of the message, as in `ExecuteRequest`. Needs `send`.
+    public var bcc: [String] {
+        get { box.value.bcc }
+        _modify { Box.makeUnique(&box); yield &box.value.bcc }
+    }
 
     public init(
     ) {
@@ -205,7 +221,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send", 60: "copy_to", 61: "bcc"] }
 }
 
 /// One action on a case.
@@ -348,10 +364,15 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
     /// If true, only the addresses in `copy_to` get a copy. An address that joined the customer's CC
     /// list since the caller read it then gets none. Ignored below cluster version 5.
     public var onlyCopyTo: Bool = false
+    /// Bcc addresses for this one comment, question or solution. Only staff can read them, and they
+    /// count towards the limit of `copy_to`. An address that is also in Cc is removed from there.
+    /// Needs cluster version 5.
+    public var bcc: [String] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(60, self.bcc)
         switch self.action {
         case .comment(let value): writer.put(10, value)
         case .answerWithoutTaking(let value): writer.put(45, value)
@@ -453,9 +474,10 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
         default: break
         }
         try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52])
+        self.bcc = try reader.repeated(60)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {

@@ -1146,8 +1146,8 @@ public struct PendingDelivery: Hashable, Sendable, CallMessage {
     package var caseIDText: String = ""
     /// When the text was written.
     package var sinceMs: Int64 = 0
-    /// 0 for the mail to the customer. Otherwise the recipient's position in the CC list, starting at
-    /// 1.
+    /// 0 for the mail to the customer. Otherwise the recipient's position among the Cc addresses and
+    /// then the Bcc addresses, starting at 1.
     public var copy: UInt32 = 0
 
     public init() {}
@@ -1372,7 +1372,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
     /// Details of the mail, chat or call in which the message arrived, such as its channel and
-    /// Message-ID.
+    /// Message-ID. An email has one `to`, `cc` or, for staff only, `bcc` for each recipient.
     public var interaction: [NamedValue] {
         get { box.value.interaction }
         _modify { Box.makeUnique(&box); yield &box.value.interaction }

@@ -4,7 +4,7 @@ extension MailFacts {
     /// Builds the metadata of the outgoing mail for a history entry.
     func interaction(
         to address: String,
-        copies: [String] = [],
+        copies: [NamedValue] = [],
         of id: CaseID,
         entry: UInt64,
         at: Timestamp
@@ -13,7 +13,7 @@ extension MailFacts {
             channel: .email,
             externalKey: "\(id).\(entry).\(incarnation)@\(domain)",
             sentAt: at,
-            info: copies.map { NamedValue(Interaction.copy, $0) },
+            info: copies,
             sentTo: address
         )
     }
@@ -33,8 +33,8 @@ package struct SentMail: Hashable, Sendable {
     /// The number of the history entry that was mailed. A Message-ID with entry 0 stands for the
     /// case's whole mail thread, and every mail of the case references it.
     package let entry: UInt64
-    /// 0 for the mail to the customer, otherwise the 1-based index of the Cc recipient. If the mail
-    /// bounces, this number shows which recipient did not get it.
+    /// 0 for the mail to the customer, otherwise the 1-based index in `Interaction.allCopies`. If
+    /// the mail bounces, this number shows which recipient did not get it.
     package var copy: UInt32
     /// The cluster's incarnation number when the history entry was written. The number changes when
     /// the cluster is restored from a backup.

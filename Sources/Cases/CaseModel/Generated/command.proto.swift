@@ -1627,18 +1627,23 @@ package struct CopyChoice: Hashable, Sendable, ProtoMessage {
     package var removed: [String]
     /// If true, the reply is copied to `added` alone, whatever the case's CC list holds by now.
     package var isExact: Bool
+    /// The Bcc addresses of this reply alone.
+    package var blind: [String]
 
     package init(
         added: [String] = [],
         removed: [String] = [],
-        isExact: Bool = false
+        isExact: Bool = false,
+        blind: [String] = []
     ) {
         self.added = added
         self.removed = removed
         self.isExact = isExact
+        self.blind = blind
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(60, self.blind)
         writer.plain(3, self.isExact)
         writer.repeated(2, self.removed)
         writer.repeated(1, self.added)
@@ -1648,18 +1653,21 @@ package struct CopyChoice: Hashable, Sendable, ProtoMessage {
         self.added = try reader.repeated(1)
         self.removed = try reader.repeated(2)
         self.isExact = try reader.plain(3)
+        self.blind = try reader.repeated(60)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.added.hasSameBytes(as: right.added) else { return false }
         guard left.removed.hasSameBytes(as: right.removed) else { return false }
         guard left.isExact == right.isExact else { return false }
+        guard left.blind.hasSameBytes(as: right.blind) else { return false }
         return true
     }
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         if !self.isExact.isProtoDefault { needed = max(needed, 5) }
+        if !self.blind.isEmpty { needed = max(needed, 5) }
         return needed
     }
 }

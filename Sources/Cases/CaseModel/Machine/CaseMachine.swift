@@ -41,6 +41,7 @@ package enum CaseMachine {
                 guard let newID else { throw .missing(field: "id") }
                 let events = try create(new, command, id: newID, at: at)
                 try check(events, facts)
+                try command.checkBlindCopies(of: events)
                 return .success(try command.attachingFiles(to: events))
             }
             guard let record, command.target == record.id else { throw .notFound }
@@ -57,6 +58,7 @@ package enum CaseMachine {
             let events = try context.mailed(try context.events(of: row))
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
+            try command.checkBlindCopies(of: events)
             return .success(try command.attachingFiles(to: events))
         } catch {
             return .failure(error)
@@ -131,7 +133,13 @@ package enum CaseMachine {
         var (new, message) = (new, new.firstMessage)
         (new.firstMessage, new.sendsMessage) = (CaseMessage(text: ""), false)
         if let address = record.mailAddress {
-            message.interaction = command.mail?.interaction(to: address, of: id, entry: 2, at: at)
+            message.interaction = command.mail?.interaction(
+                to: address,
+                copies: try command.copies.recipients(besides: address),
+                of: id,
+                entry: 2,
+                at: at
+            )
         }
         return [.created(new), .commentAdded(message, byThirdParty: false)]
     }

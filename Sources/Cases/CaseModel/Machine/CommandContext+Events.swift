@@ -44,7 +44,10 @@ extension CommandContext {
                 || !events.contains(where: \.isPublicText)
         else { throw .noWay(action: command.action.name) }
         guard let mail = command.mail, let address = record.mailAddress else { return events }
-        let copies = copies(besides: address)
+        // Automatic and AI replies go only to the customer.
+        let copies =
+            actor.role.isPerson
+            ? try command.copies.recipients(besides: address, inherited: record.copies) : []
         var number = record.entryCount
         return events.map { event in
             number += 1
@@ -58,20 +61,6 @@ extension CommandContext {
             )
             return .commentAdded(message, byThirdParty: false)
         }
-    }
-
-    /// Returns a reply's Cc recipients: the case's Cc list with the agent's additions and removals.
-    /// Automatic and AI replies go only to the customer.
-    private func copies(besides customer: String) -> [String] {
-        guard actor.role.isPerson else { return [] }
-        var known = Set((command.copies.removed + [customer]).compactMap { ContactURI.mail($0) })
-        return Array(
-            (command.copies.added + (command.copies.isExact ? [] : record.copies)).filter {
-                address in
-                ContactURI.mail(address).map { known.insert($0).inserted } ?? false
-            }
-            .prefix(CaseLimits.copiesMax)
-        )
     }
 
     /// Resolves a transition's destination to a status for this case.

@@ -13,9 +13,9 @@ enum ContentCheck {
             throw .invalid(field: "reopenWindow", reason: "negative")
         }
         let copies = command.copies
-        try count(copies.added.count, "copy_to", CaseLimits.copiesMax)
-        try count(copies.removed.count, "without", CaseLimits.copiesMax)
-        for (field, addresses) in [("copy_to", copies.added), ("without", copies.removed)] {
+        let lists = [("copy_to", copies.added), ("without", copies.removed), ("bcc", copies.blind)]
+        for (field, addresses) in lists { try count(addresses.count, field, CaseLimits.copiesMax) }
+        for (field, addresses) in lists {
             for address in addresses where ContactURI.mail(address) == nil {
                 throw .invalid(field: field, reason: "not a mail address: \(address)")
             }

@@ -2,6 +2,8 @@ extension Interaction {
     /// The `info` key for a Cc recipient. It appears once for each recipient other than the
     /// customer and the help desk.
     package static let copy = "cc"
+    /// The `info` key for a Bcc recipient of an outgoing mail. Only staff may read it.
+    package static let blindCopy = "bcc"
     /// The `info` key that marks a mail to a third party. Its value is the number of the forwarded
     /// history entry, or 0 if there is none.
     package static let forwards = "forwards"
@@ -11,6 +13,11 @@ extension Interaction {
 
     /// The Cc addresses in `info`.
     package var copies: [String] { info.filter { $0.name == Self.copy }.map(\.value) }
+
+    /// The Cc and then the Bcc addresses. Each gets an email of its own, numbered from 1.
+    package var allCopies: [String] {
+        copies + info.filter { $0.name == Self.blindCopy }.map(\.value)
+    }
 
     /// The `info` key for the sender's authentication status. It is set only if the sender is not
     /// verified.

@@ -1,7 +1,7 @@
 // Decides which data a requester may read.
 //
-// Requesters cannot see notes, closing notes, reasons, escalation summaries, tags, custom fields or
-// third-party messages. They also cannot see a call's summary, recording, recording URL or notes.
+// Requesters cannot see notes, closing notes, reasons, escalation summaries, tags, custom fields, Bcc
+// recipients or third-party messages, nor a call's summary, recording, recording URL or notes.
 // Nor do they see the entries up to `CaseRecord.publicAfter`, which the store leaves out.
 // When in doubt, hide an event: a customer can ask for missing information, but a leak cannot be
 // undone.
@@ -58,11 +58,12 @@ extension NewCase {
 }
 
 extension CaseMessage {
-    /// Removes the text and internal details of a phone call. They are notes by staff, which the
-    /// customer must not see.
+    /// Removes the Bcc recipients, and the text and internal details of a phone call, which are
+    /// notes by staff.
     fileprivate func redactedForRequester() -> CaseMessage {
-        guard let interaction, interaction.channel == .call else { return self }
         var shown = self
+        shown.interaction?.info.removeAll { $0.name == Interaction.blindCopy }
+        guard let interaction, interaction.channel == .call else { return shown }
         shown.text = ""
         shown.interaction = Interaction(
             channel: .call,

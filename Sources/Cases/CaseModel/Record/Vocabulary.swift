@@ -46,7 +46,7 @@ package enum CaseLimits {
     package static let alsoForMax = 8
     /// The maximum number of links per case. Links to follow-ups are counted separately.
     package static let linksMax = 256
-    /// The maximum number of Cc recipients. More would amount to a mass mailing.
+    /// The maximum number of Cc and Bcc recipients. More would amount to a mass mailing.
     package static let copiesMax = 20
     /// The maximum number of mail addresses that staff can classify on one case, for example as
     /// participants. It is twice the Cc limit, to leave room for senders who are not on Cc.

@@ -19,7 +19,7 @@ extension ShardWriter {
         for event in step.events {
             number += 1
             guard let mail = event.outgoingMail?.mail else { continue }
-            for copy in 0...UInt32(mail.copies.count) {
+            for copy in 0...UInt32(mail.allCopies.count) {
                 try deliveries.save(
                     Delivery(
                         caseID: step.record.id,

@@ -28,13 +28,16 @@ struct CopyOptions: ParsableArguments {
     @Option(help: "Also send it to this email address. Repeatable.")
     var cc: [String] = []
 
+    @Option(help: "Also send it to this email address, which only staff can see. Repeatable.")
+    var bcc: [String] = []
+
     @Option(help: "Leave out this address of the customer's Cc list. Repeatable.")
     var without: [String] = []
 }
 
 extension CaseOperation {
     func inCopy(_ options: CopyOptions) -> CaseOperation {
-        inCopy(to: options.cc, without: options.without)
+        inCopy(to: options.cc, without: options.without).inBlindCopy(to: options.bcc)
     }
 }
 

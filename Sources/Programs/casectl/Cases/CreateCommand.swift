@@ -22,6 +22,12 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
     @Flag(help: "As staff, send the message to the customer.")
     var send = false
 
+    @Option(help: "With --send: also send it to this email address. Repeatable.")
+    var cc: [String] = []
+
+    @Option(help: "As --cc, but only staff can see the address. Repeatable.")
+    var bcc: [String] = []
+
     @Option(
         help: "The title, which the customer sees. Default, for staff: the message's first line."
     )
@@ -84,6 +90,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
             new.links = links
             new.asOwner = asOwner
             new.send = send
+            (new.copyTo, new.bcc) = (cc, bcc)
             let who = Requester(
                 principal: .init(requester),
                 name: requesterName,

@@ -55,6 +55,10 @@ extension CaseEntry {
         }
         if !text.isEmpty { parts.append(text) }
         if !doubts.isEmpty { parts.append("[\(doubts.joined(separator: ", "))]") }
+        for name in ["cc", "bcc"] {
+            let addresses = interaction.filter { $0.name == name }.map(\.value)
+            if !addresses.isEmpty { parts.append("[\(name) \(addresses.joined(separator: ", "))]") }
+        }
         if let folded = interaction.first(where: { $0.name == "folded" })?.value {
             parts.append("[\(folded) lines folded]")
         }

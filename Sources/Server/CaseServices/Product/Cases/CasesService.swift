@@ -38,6 +38,11 @@ struct CasesService: Sendable {
             } catch { throw WireError(error) }
             let scope = try context.scope(actor, CasesMethods.create.path, request)
             var command = context.command(actor, target: nil, action: .create(new))
+            guard request.send || request.copyTo.isEmpty else {
+                throw WireError.invalid("copy_to", "needs a message that is sent")
+            }
+            if request.send { try requireOutside([new.requester.address], "requester.address") }
+            command.copies = try copies(to: request.copyTo, bcc: request.bcc)
             let shard = context.shard(of: scope)
             try context.follow(shard, reply.context)
             command.files = try context.files(request.files, of: actor, in: shard)
@@ -65,12 +70,9 @@ struct CasesService: Sendable {
                 action: action,
                 expectedVersion: request.expectedVersion
             )
-            command.copies = CopyChoice(added: request.copyTo, removed: request.without)
+            command.copies = try copies(to: request.copyTo, bcc: request.bcc)
+            command.copies.removed = request.without
             if request.onlyCopyTo { command.copies.isExact = context.clusterVersion >= 5 }
-            for address in request.copyTo where context.system.machine.state.isOwn(address: address)
-            {
-                throw WireError.invalid("copy_to", "\(address) is an address of the centre")
-            }
             if case .forward(let address, _, _) = action,
                 context.system.machine.state.isOwn(address: address)
             {
@@ -91,6 +93,20 @@ struct CasesService: Sendable {
             }
             command.files = try context.files(request.files, of: actor, in: shard)
             finish(command, scope, shard, reply)
+        }
+    }
+
+    private func copies(to copyTo: [String], bcc: [String]) throws(WireError) -> CopyChoice {
+        try requireOutside(copyTo, "copy_to")
+        try requireOutside(bcc, "bcc")
+        return CopyChoice(added: copyTo, blind: bcc)
+    }
+
+    /// Refuses the help desk's own addresses as recipients: the email would come back as a case.
+    private func requireOutside(_ addresses: [String], _ field: String) throws(WireError) {
+        let state = context.system.machine.state
+        for address in addresses where state.isOwn(address: address) {
+            throw .invalid(field, "\(address) is an address of the centre")
         }
     }
 

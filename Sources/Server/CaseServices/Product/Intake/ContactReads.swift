@@ -86,12 +86,13 @@ extension ReadLatestMail: ShardQuery {
         var latest: Interaction?
         // Read one case at a time, because the texts of all cases may not fit in memory.
         for record in cases {
+            // Only staff's version of a reply has its Bcc recipients, whose copy may bounce too.
             let entries = try shard.entries(
                 of: record.id,
                 after: record.entryCount - min(record.entryCount, Self.entriesMax),
                 limit: Int(Self.entriesMax),
-                includeStaff: false
-            )
+                includeStaff: true
+            ).filter { !$0.isStaffOnly && $0.number > record.publicAfter }
             for mail in entries.lazy.compactMap({ $0.event.outgoingMail?.mail })
             where mail.sentAt >= max(since, latest?.sentAt ?? .zero) && isFor(mail) {
                 latest = mail
@@ -102,7 +103,7 @@ extension ReadLatestMail: ShardQuery {
 
     private func isFor(_ mail: Interaction) -> Bool {
         addresses.isEmpty
-            || ([mail.sentTo] + mail.copies).contains { addresses.contains($0.lowercased()) }
+            || ([mail.sentTo] + mail.allCopies).contains { addresses.contains($0.lowercased()) }
     }
 }
 

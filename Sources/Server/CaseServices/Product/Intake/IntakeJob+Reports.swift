@@ -56,7 +56,7 @@ extension IntakeJob {
         else { return nil }
         // Use the first match: the report lists the failed recipient before the addresses from the
         // mail's headers.
-        let addresses = ([latest.sentTo] + latest.copies).map { $0.lowercased() }
+        let addresses = ([latest.sentTo] + latest.allCopies).map { $0.lowercased() }
         let index = report.recipients.compactMap { addresses.firstIndex(of: $0) }.first
         mail.copy = UInt32(index ?? 0)
         return mail

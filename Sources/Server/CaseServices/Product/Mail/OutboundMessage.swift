@@ -5,11 +5,11 @@ import Mail
 import Primitives
 
 extension OutboundMessage {
-    /// The address to send to: the main recipient if `copy` is 0, otherwise the Cc address with
-    /// that number. Empty if there is no such Cc address.
+    /// The address to send to: the main recipient if `copy` is 0, otherwise the Cc or Bcc address
+    /// with that number. Empty if there is no such address.
     var recipient: String {
         guard copy > 0 else { return mail.sentTo }
-        return copy <= mail.copies.count ? mail.copies[Int(copy) - 1] : ""
+        return copy <= mail.allCopies.count ? mail.allCopies[Int(copy) - 1] : ""
     }
 
     /// False for a forward, and for an email that was still waiting when the customer was changed.

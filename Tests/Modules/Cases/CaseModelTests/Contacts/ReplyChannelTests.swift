@@ -49,6 +49,31 @@ import Testing
         )
     }
 
+    @Test func bccIsForOneReplyAndHiddenFromTheCustomer() throws {
+        var record = Fixture.record(.open)
+        record.copies = ["ben@x.example", "cia@x.example"]
+        let choice = CopyChoice(blind: ["Cia@x.example", "anna@example.com", "boss@x.example"])
+        let sent = try #require(step(record, answer, by: .owner, copies: choice).value)
+        let event = try #require(sent.events.first)
+        #expect(
+            event.outgoingMail?.mail.allCopies
+                == ["ben@x.example", "Cia@x.example", "boss@x.example"]
+        )
+        #expect(event.redactedForRequester()?.interaction?.allCopies == ["ben@x.example"])
+        #expect(sent.record.copies == ["ben@x.example"])
+        let many = CopyChoice(blind: (1..<CaseLimits.copiesMax).map { "\($0)@x.example" })
+        #expect(
+            step(record, answer, by: .owner, copies: many).refusal
+                == .tooLong(field: "bcc", limit: UInt32(CaseLimits.copiesMax))
+        )
+        for (action, who) in [(.note("Hm."), Fixture.Who.owner), (answer, .requester)] {
+            #expect(
+                step(record, action, by: who, copies: choice).refusal
+                    == .invalid(field: "bcc", reason: "needs an agent's reply by email")
+            )
+        }
+    }
+
     @Test func aiReplyHasNoCcRecipients() throws {
         var record = Fixture.record(.open, owner: .ai)
         record.copies = ["ben@x.example"]

@@ -118,6 +118,43 @@ extension MailTests {
         }
     }
 
+    /// An agent starts an email with a Cc and a Bcc recipient. The Bcc recipient's copy bounces.
+    @Test func bccGetsACopyThatNoOtherRecipientLearnsOf() async throws {
+        try await withNode { scene in
+            try await scene.node.set("mail-rate", to: "0")
+            func start(bcc: String) async throws -> Receipt {
+                try await scene.node.call(CasesMethods.create, token: scene.agent) {
+                    $0.requester = Requester(address: "rolf@kund.example")
+                    ($0.title, $0.message, $0.send, $0.asOwner) = ("Lampa", "Hej", true, true)
+                    ($0.copyTo, $0.bcc) = (["ben@kund.example"], [bcc])
+                }
+            }
+            let refused = await refusal { _ = try await start(bcc: "help@example.com") }
+            #expect(refused?.detail.field == "bcc")
+            let made = try await start(bcc: "boss@firm.example")
+            _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
+            let mails = try taken(scene)
+            #expect(
+                mails.keys.sorted() == [
+                    "ben@kund.example", "boss@firm.example", "rolf@kund.example",
+                ]
+            )
+            #expect(!scene.relay.mails.contains { $0.contains("boss@") })
+            let copy = try #require(mails["boss@firm.example"])
+            #expect(copy.text.hasPrefix("Hej") && !copy.text.contains("desk.example.com"))
+            let thread = try #require(copy.references.first)
+            let bounce = try await submit(
+                scene,
+                "4@firm.example",
+                "X-Failed-Recipients: boss@firm.example\r\nReferences: <\(thread)>\r\n",
+                from: "MAILER-DAEMON <mailer-daemon@firm.example>",
+                text: "Mailbox full"
+            )
+            #expect(bounce.caseIDText == made.caseIDText)
+            #expect(try await deliveries(scene, made.caseIDText).last?.to == "boss@firm.example")
+        }
+    }
+
     /// A queue with two addresses replies from the address that the customer wrote to.
     @Test func replyIsSentFromTheAddressTheCustomerUsed() async throws {
         try await withNode { scene in
