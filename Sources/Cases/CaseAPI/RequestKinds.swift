@@ -23,19 +23,20 @@ package protocol DirectoryPage: CallMessage {
 extension CreateRequest: KeyedRequest {}
 extension ExecuteRequest: KeyedRequest {}
 extension SetSettingRequest: KeyedRequest {}
+extension SetSettingsRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}
 extension SetPresenceRequest: KeyedRequest {}
 extension IssueTokenRequest: KeyedRequest {}
 extension InviteRequest: KeyedRequest {}
 extension SignInRequest: KeyedRequest {}
 extension SignOutRequest: KeyedRequest {}
-extension PutReplyRequest: KeyedRequest {}
 extension NameRequest: KeyedRequest {}
 extension RestoreRequest: KeyedRequest {}
 
 extension PutPrincipalRequest: PutRequest {}
 extension PutTeamRequest: PutRequest {}
 extension PutQueueRequest: PutRequest {}
+extension PutReplyRequest: PutRequest {}
 
 extension ListPrincipalsResponse: DirectoryPage {}
 extension ListTeamsResponse: DirectoryPage {}

@@ -380,6 +380,33 @@ public struct SetSettingResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "setting"] }
 }
 
+/// A request to change several settings together.
+public struct SetSettingsRequest: Hashable, Sendable, CallMessage {
+    /// See CreateRequest in cases.proto.
+    public var idempotencyKey: String = ""
+    /// The new values, at most 64. An empty value restores the default.
+    public var settings: [NamedValue] = []
+    /// Values that the caller has read, at most 64. If a setting has another value by now, the call is
+    /// refused with `directory-changed`. Ignored below cluster version 5.
+    public var expected: [NamedValue] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.expected)
+        writer.repeated(2, self.settings)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.settings = try reader.repeated(2)
+        self.expected = try reader.repeated(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "settings", 3: "expected"] }
+}
+
 /// Selects the replicas to checksum.
 public struct ChecksumsRequest: Hashable, Sendable, CallMessage {
     /// The shards to checksum. Empty selects all.
@@ -980,6 +1007,7 @@ package enum ClusterMethods {
     package static let status = ProtocolMethod<StatusRequest, StatusResponse>(path: "/casecluster.v1.Cluster/Status")
     package static let getSettings = ProtocolMethod<GetSettingsRequest, GetSettingsResponse>(path: "/casecluster.v1.Cluster/GetSettings")
     package static let setSetting = ProtocolMethod<SetSettingRequest, SetSettingResponse>(path: "/casecluster.v1.Cluster/SetSetting")
+    package static let setSettings = ProtocolMethod<SetSettingsRequest, GetSettingsResponse>(path: "/casecluster.v1.Cluster/SetSettings")
     package static let nights = ProtocolMethod<NightsRequest, NightsResponse>(path: "/casecluster.v1.Cluster/Nights")
     package static let checksums = ProtocolMethod<ChecksumsRequest, ChecksumsResponse>(path: "/casecluster.v1.Cluster/Checksums")
     package static let addNode = ProtocolMethod<AddNodeRequest, AddNodeResponse>(path: "/casecluster.v1.Cluster/AddNode")

@@ -449,53 +449,129 @@ public struct ChangesResponse: Hashable, Sendable, CallMessage {
 }
 
 /// A change of the directory or the settings.
-public struct DirectoryChange: Hashable, Sendable, CallMessage {
+public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var number: UInt64 = 0
+        internal var atMs: Int64 = 0
+        internal var by: String = ""
+        internal var role: Role?
+        internal var origin: String = ""
+        internal var subject: String = ""
+        internal var name: String = ""
+        internal var fields: [FieldChange] = []
+        internal var removed: Bool = false
+        internal var added: Bool = false
+        internal var displayName: String = ""
+        internal var token: Token?
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(77, self.token)
+            writer.plain(76, self.displayName)
+            writer.plain(75, self.added)
+            writer.plain(9, self.removed)
+            writer.repeated(8, self.fields)
+            writer.plain(7, self.name)
+            writer.plain(6, self.subject)
+            writer.plain(5, self.origin)
+            writer.optional(4, self.role)
+            writer.plain(3, self.by)
+            writer.plain(2, self.atMs)
+            writer.plain(1, self.number)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.number = try reader.plain(1)
+            self.atMs = try reader.plain(2)
+            self.by = try reader.plain(3)
+            self.role = try reader.known(4)
+            self.origin = try reader.plain(5)
+            self.subject = try reader.plain(6)
+            self.name = try reader.plain(7)
+            self.fields = try reader.repeated(8)
+            self.removed = try reader.plain(9)
+            self.added = try reader.plain(75)
+            self.displayName = try reader.plain(76)
+            self.token = try reader.optional(77)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// A consecutive number, starting at 1. The last 20,000 changes are kept.
-    public var number: UInt64 = 0
+    public var number: UInt64 {
+        get { box.value.number }
+        _modify { Box.makeUnique(&box); yield &box.value.number }
+    }
     /// The time of the change.
-    package var atMs: Int64 = 0
+    package var atMs: Int64 {
+        get { box.value.atMs }
+        _modify { Box.makeUnique(&box); yield &box.value.atMs }
+    }
     /// The author of the change.
-    public var by: String = ""
+    public var by: String {
+        get { box.value.by }
+        _modify { Box.makeUnique(&box); yield &box.value.by }
+    }
     /// The author's role.
-    public var role: Role?
+    public var role: Role? {
+        get { box.value.role }
+        _modify { Box.makeUnique(&box); yield &box.value.role }
+    }
     /// The author's network address.
-    public var origin: String = ""
+    public var origin: String {
+        get { box.value.origin }
+        _modify { Box.makeUnique(&box); yield &box.value.origin }
+    }
     /// The kind of entry that changed: settings, team, queue, principal, token, reply or node.
-    public var subject: String = ""
+    public var subject: String {
+        get { box.value.subject }
+        _modify { Box.makeUnique(&box); yield &box.value.subject }
+    }
     /// The name of the changed entry. Empty for settings and for customer data.
-    public var name: String = ""
+    public var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
     /// The fields that changed. Customer data is omitted.
-    public var fields: [FieldChange] = []
+    public var fields: [FieldChange] {
+        get { box.value.fields }
+        _modify { Box.makeUnique(&box); yield &box.value.fields }
+    }
     /// True if the change removed the entry.
-    public var removed: Bool = false
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(9, self.removed)
-        writer.repeated(8, self.fields)
-        writer.plain(7, self.name)
-        writer.plain(6, self.subject)
-        writer.plain(5, self.origin)
-        writer.optional(4, self.role)
-        writer.plain(3, self.by)
-        writer.plain(2, self.atMs)
-        writer.plain(1, self.number)
+    public var removed: Bool {
+        get { box.value.removed }
+        _modify { Box.makeUnique(&box); yield &box.value.removed }
+    }
+    /// True if the change added the entry. False for customer data.
+    public var added: Bool {
+        get { box.value.added }
+        _modify { Box.makeUnique(&box); yield &box.value.added }
+    }
+    /// The display name that the team, queue or principal had at the time. May be empty.
+    public var displayName: String {
+        get { box.value.displayName }
+        _modify { Box.makeUnique(&box); yield &box.value.displayName }
+    }
+    /// The token, if a token of the staff changed.
+    public var token: Token? {
+        get { box.value.token }
+        _modify { Box.makeUnique(&box); yield &box.value.token }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.number = try reader.plain(1)
-        self.atMs = try reader.plain(2)
-        self.by = try reader.plain(3)
-        self.role = try reader.known(4)
-        self.origin = try reader.plain(5)
-        self.subject = try reader.plain(6)
-        self.name = try reader.plain(7)
-        self.fields = try reader.repeated(8)
-        self.removed = try reader.plain(9)
+    public init(
+    ) {
+        box = Box(Fields())
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "at", 3: "by", 4: "role", 5: "origin", 6: "subject", 7: "name", 8: "fields", 9: "removed"] }
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "at", 3: "by", 4: "role", 5: "origin", 6: "subject", 7: "name", 8: "fields", 9: "removed", 75: "added", 76: "display_name", 77: "token"] }
 }
 
 /// One value that was changed.
@@ -565,7 +641,7 @@ public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
 public struct RestoreRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The kind of entry: "team", "queue" or "principal". Required.
+    /// The kind of entry: "team", "queue", "reply" or "principal". Required.
     public var subject: String = ""
     /// The entry's name. Required.
     public var name: String = ""
@@ -1024,10 +1100,16 @@ public struct PutReplyRequest: Hashable, Sendable, CallMessage {
     public var idempotencyKey: String = ""
     /// The complete reply. An empty text removes the reply. Required.
     public var reply: SavedReply = .init()
+    /// See PutPrincipalRequest.
+    public var onlyNew: Bool = false
+    /// See PutPrincipalRequest.
+    public var directoryVersion: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.directoryVersion)
+        writer.plain(3, self.onlyNew)
         writer.unlessEmpty(2, self.reply)
         writer.plain(1, self.idempotencyKey)
     }
@@ -1035,9 +1117,11 @@ public struct PutReplyRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: SavedReply = try reader.optional(2) { self.reply = value }
+        self.onlyNew = try reader.plain(3)
+        self.directoryVersion = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply", 3: "only_new", 4: "directory_version"] }
 }
 
 /// A page of canned replies.

@@ -129,6 +129,11 @@ extension SystemState {
             guard version == meta.directoryVersion else {
                 throw .directoryChanged(current: meta.directoryVersion)
             }
+        case (.settings(let read), _):
+            let isCurrent = read.values.allSatisfy {
+                settings.value(of: $0.name)?.hasSameBytes(as: $0.value) == true
+            }
+            guard isCurrent else { throw .directoryChanged(current: meta.directoryVersion) }
         case (.isNew, _):
             // No other command overwrites an entry.
             if case .put = DirectoryEdit(command), let row = auditedRow(of: command),

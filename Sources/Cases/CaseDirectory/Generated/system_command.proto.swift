@@ -60,6 +60,7 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomRef
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
+            if let item = self.condition { needed = max(needed, item.versionNeeded) }
             needed = max(needed, self.command.versionNeeded)
             return needed
         }
@@ -696,6 +697,8 @@ package enum SystemCondition: Hashable, Sendable, ProtoMessage {
     /// Requires that an entry with this name was removed and has not been added again. Used when
     /// restoring the entry.
     case wasRemoved
+    /// These settings still have the values that the caller read.
+    case settings(SettingValues)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -703,6 +706,7 @@ package enum SystemCondition: Hashable, Sendable, ProtoMessage {
         case .isNew: 1
         case .directoryVersion: 2
         case .wasRemoved: 3
+        case .settings: 4
         }
     }
 
@@ -716,6 +720,8 @@ package enum SystemCondition: Hashable, Sendable, ProtoMessage {
         case .wasRemoved:
             let end = writer.count
             writer.nest(3, since: end)
+        case .settings(let value4):
+            writer.put(4, value4)
         }
     }
 
@@ -733,8 +739,25 @@ package enum SystemCondition: Hashable, Sendable, ProtoMessage {
             self = .wasRemoved
             try reader.leave(outer)
             try reader.advance()
+        case 4:
+            self = .settings(try reader.take())
         default: throw reader.unexpected
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .isNew:
+            break
+        case .directoryVersion(_):
+            break
+        case .wasRemoved:
+            break
+        case .settings(_):
+            needed = 5
+        }
+        return needed
     }
 }
 

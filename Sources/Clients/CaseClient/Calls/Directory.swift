@@ -55,6 +55,16 @@ extension CaseClient.Directory {
         try await put(DirectoryMethods.putQueue, condition, options) { $0.queue = queue }
     }
 
+    /// Adds or replaces a saved reply. An empty text removes it. Supervisors may also call this.
+    @discardableResult
+    public func put(
+        _ reply: SavedReply,
+        if condition: DirectoryCondition = .always,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> UInt64 {
+        try await put(DirectoryMethods.putReply, condition, options) { $0.reply = reply }
+    }
+
     /// All saved replies, sorted by name.
     public func replies(
         options: CaseCallOptions = CaseCallOptions()

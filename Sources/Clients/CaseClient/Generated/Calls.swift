@@ -176,19 +176,6 @@ extension CaseClient {
             try await client.command(DirectoryMethods.issueToken, .with { $0.principal = principal; $0.lifetime = lifetime; $0.signsInOnce = signsInOnce }, options)
         }
 
-        /// Adds or replaces a canned reply. Supervisors may also call this.
-        /// - Parameters:
-        ///   - reply: The complete reply. An empty text removes the reply. Required.
-        ///   - options: The idempotency key, deadline and token of this call.
-        /// - Returns: The directory's version after the change.
-        @discardableResult
-        public func put(
-            _ reply: SavedReply,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(DirectoryMethods.putReply, .with { $0.reply = reply }, options).directoryVersion
-        }
-
         /// Returns each agent's case load and the waiting cases. All staff and admins may call this.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
@@ -273,9 +260,10 @@ extension CaseClient {
             try await client.read(DirectoryMethods.verifyChanges, .init(), options)
         }
 
-        /// Restores a removed queue, team or staff member with all of its data except tokens.
+        /// Restores a removed queue, team, saved reply or staff member with all of its data except tokens.
+        /// Supervisors may restore saved replies.
         /// - Parameters:
-        ///   - subject: The kind of entry: "team", "queue" or "principal". Required.
+        ///   - subject: The kind of entry: "team", "queue", "reply" or "principal". Required.
         ///   - name: The entry's name. Required.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
@@ -620,6 +608,22 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> Setting {
             try await client.command(ClusterMethods.setSetting, .with { $0.name = name; $0.value = value }, options).setting
+        }
+
+        /// Changes several settings together: all of them, or none.
+        /// - Parameters:
+        ///   - settings: The new values, at most 64. An empty value restores the default.
+        ///   - expected: Values that the caller has read, at most 64. If a setting has another value by now, the call is
+        ///     refused with `directory-changed`. Ignored below cluster version 5.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: Sorted by name.
+        @discardableResult
+        public func setSettings(
+            _ settings: [NamedValue],
+            if expected: [NamedValue] = [],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Setting] {
+            try await client.command(ClusterMethods.setSettings, .with { $0.settings = settings; $0.expected = expected }, options).settings
         }
 
         /// Lists past and upcoming nightly runs.

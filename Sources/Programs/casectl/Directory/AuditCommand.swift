@@ -10,8 +10,8 @@ struct AuditCommand: AsyncParsableCommand {
         abstract: "The audit log: who changed settings, queues, people and tokens.",
         discussion: """
             The changes form a hash chain, like the entries of a case (see casectl case verify). \
-            To undo a removal, use casectl queue restore, team restore or agent restore. Needs an \
-            admin's token.
+            To undo a removal, use casectl queue restore, team restore, saved-reply restore or \
+            agent restore. Needs an admin's token.
 
             EXAMPLES
               casectl audit list
@@ -104,9 +104,10 @@ protocol RestorableEntry {
 
 extension TeamCommand: RestorableEntry { static let subject = "team" }
 extension QueueCommand: RestorableEntry { static let subject = "queue" }
+extension SavedReplyCommand: RestorableEntry { static let subject = "reply" }
 extension AgentCommand: RestorableEntry { static let subject = "principal" }
 
-/// Implements `team restore`, `queue restore` and `agent restore`.
+/// Implements `restore` for teams, queues, saved replies and staff.
 struct RestoreEntry<Entry: RestorableEntry>: AsyncParsableCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(

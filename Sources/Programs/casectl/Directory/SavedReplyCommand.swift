@@ -13,7 +13,7 @@ struct SavedReplyCommand: AsyncParsableCommand {
             EXAMPLES
               casectl saved-reply set Restart "Hello {customer}! Please restart it."
             """,
-        subcommands: [Set.self, List.self, Remove.self]
+        subcommands: [Set.self, List.self, Remove.self, RestoreEntry<Self>.self]
     )
 
     struct Set: AsyncParsableCommand, TextCommand {

@@ -91,6 +91,19 @@ import Testing
         #expect(again == .refused(.notFound(field: "name", id: "anna")))
     }
 
+    @Test func settingsChangeOnlyWhileTheyHaveTheValuesThatWereRead() {
+        var cluster = TestCluster.founded()
+        let read = SystemCondition.settings(SettingValues(values: [NamedValue("centre-name", "")]))
+        cluster.ask(.setSettings([NamedValue("centre-name", "First")]), key: "1", condition: read)
+        let late = cluster.ask(
+            .setSettings([NamedValue("centre-name", "Second")]),
+            key: "2",
+            condition: read
+        )
+        #expect(late == .refused(.directoryChanged(current: cluster.state.directoryVersion)))
+        #expect(cluster.state.settings.centreName == "First")
+    }
+
     @Test func oldestAuditEntriesAreDropped() throws {
         var cluster = TestCluster.founded()
         cluster.state.meta.changes = UInt64(SystemLimits.changesKept)

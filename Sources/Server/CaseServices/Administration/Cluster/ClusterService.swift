@@ -45,6 +45,7 @@ package struct ClusterService: Sendable {
         router.unary(ClusterMethods.status, calling: status)
         context.lookUp(&router, ClusterMethods.getSettings, settings)
         context.change(&router, ClusterMethods.setSetting, setSetting)
+        context.change(&router, ClusterMethods.setSettings, setSettings)
         context.lookUp(&router, ClusterMethods.nights, nights)
         router.unary(ClusterMethods.load, calling: answerLoad)
         router.unary(ClusterMethods.judgeClock, calling: judgeClock)
@@ -178,13 +179,7 @@ package struct ClusterService: Sendable {
         _ actor: Actor
     ) throws(WireError) -> @Sendable (SystemState) -> GetSettingsResponse {
         try Self.requireStaff(actor)
-        return { state in
-            GetSettingsResponse.with {
-                $0.settings = ClusterSettings.descriptions
-                    .map { Setting($0, in: state.settings) }
-                    .sorted { $0.name < $1.name }
-            }
-        }
+        return { GetSettingsResponse($0.settings) }
     }
 
     @Sendable
@@ -192,16 +187,7 @@ package struct ClusterService: Sendable {
         _ request: SetSettingRequest,
         _ actor: Actor
     ) throws(WireError) -> SystemChange<SetSettingResponse> {
-        guard !request.name.isEmpty else { throw WireError.invalid("name", "is required") }
-        if request.name == "zone" { try checkZone(request.value) }
-        if request.name == "mail-relay", request.value.hasPrefix("/"),
-            context.system.machine.state.clusterVersion < 5
-        {
-            throw WireError(CaseRefusal.needsVersion(5))
-        }
-        let needed = ClusterSettings.version(of: request.name)
-        if context.clusterVersion < needed { throw WireError(CaseRefusal.needsVersion(needed)) }
-        let command = SystemCommand.setSettings([NamedValue(request.name, request.value)])
+        let command = try command(setting: [NamedValue(request.name, request.value)])
         return SystemChange(command: command) { [context] _ in
             let settings = context.system.machine.state.settings
             let row = ClusterSettings.descriptions.first { $0.name == request.name }
@@ -209,6 +195,35 @@ package struct ClusterService: Sendable {
                 if let row { $0.setting = Setting(row, in: settings) }
             }
         }
+    }
+
+    @Sendable
+    private func setSettings(
+        _ request: SetSettingsRequest,
+        _ actor: Actor
+    ) throws(WireError) -> SystemChange<GetSettingsResponse> {
+        let limit = SystemLimits.settingsPerCommandMax
+        for (field, list) in [("settings", request.settings), ("expected", request.expected)]
+        where list.count > limit {
+            throw WireError(SystemRefusal.tooMany(field: field, limit: UInt32(limit)))
+        }
+        let isChecked = !request.expected.isEmpty && context.clusterVersion >= 5
+        return SystemChange(
+            command: try command(setting: request.settings),
+            condition: isChecked ? .settings(SettingValues(values: request.expected)) : nil
+        ) { [context] _ in GetSettingsResponse(context.system.machine.state.settings) }
+    }
+
+    /// Returns the command that changes the settings, after the checks that only a node can make.
+    private func command(setting pairs: [NamedValue]) throws(WireError) -> SystemCommand {
+        for pair in pairs {
+            guard !pair.name.isEmpty else { throw WireError.invalid("name", "is required") }
+            if pair.name == "zone" { try checkZone(pair.value) }
+            let isFolder = pair.name == "mail-relay" && pair.value.hasPrefix("/")
+            let needed = isFolder ? 5 : ClusterSettings.version(of: pair.name)
+            if context.clusterVersion < needed { throw WireError(CaseRefusal.needsVersion(needed)) }
+        }
+        return .setSettings(pairs)
     }
 
     private func checkZone(_ name: String) throws(WireError) {
@@ -286,6 +301,14 @@ extension GroupStatus {
         guard let placement = state.placement(of: shard.shard) else { return }
         voters = placement.voters.sorted().map(\.rawValue)
         learners = placement.learners.map(\.rawValue)
+    }
+}
+
+extension GetSettingsResponse {
+    fileprivate init(_ all: ClusterSettings) {
+        self.init()
+        settings = ClusterSettings.descriptions.map { Setting($0, in: all) }
+            .sorted { $0.name < $1.name }
     }
 }
 

@@ -7,6 +7,8 @@ import RPC
 /// A command for the system group, and a function that builds the response once it is applied.
 struct SystemChange<Response> {
     let command: SystemCommand
+    /// Nil for the precondition that a `PutRequest` states, if any.
+    var condition: SystemCondition?
     let answer: @Sendable (SystemReceipt) -> Response
 }
 
@@ -27,7 +29,7 @@ extension ServiceContext {
                     change.command,
                     by: actor,
                     scope: scope,
-                    condition: request.condition
+                    condition: change.condition ?? request.condition
                 ) { reply.answer($0, change.answer) }
             }
         }

@@ -84,9 +84,11 @@ struct ChangesService: Sendable {
     @Sendable
     private func restore(_ request: RestoreRequest, _ reply: MessageReply<DirectoryReceipt>) {
         context.answering(reply) { actor throws(WireError) in
-            try context.requireAdmin(actor)
+            if actor.role != .supervisor || request.subject != "reply" {
+                try context.requireAdmin(actor)
+            }
             guard let subject = DirectoryChangeRecord.Subject(restorable: request.subject) else {
-                throw WireError.invalid("subject", "must be team, queue or principal")
+                throw WireError.invalid("subject", "must be team, queue, reply or principal")
             }
             let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
             readStore {
@@ -124,6 +126,7 @@ struct ChangesService: Sendable {
             switch try removal?.content.before {
             case .team(let team): return .putTeam(team)
             case .queue(let queue): return .putQueue(queue)
+            case .reply(let reply): return .putReply(reply)
             case .principal(let entry): return .putPrincipal(entry)
             default: break
             }
@@ -142,9 +145,8 @@ struct ChangesService: Sendable {
 
 extension DirectoryChangeRecord.Subject {
     fileprivate init?(restorable label: String) {
-        guard let found = [Self.team, .queue, .principal].first(where: { $0.label == label }) else {
-            return nil
-        }
+        let restorable = [Self.team, .queue, .reply, .principal]
+        guard let found = restorable.first(where: { $0.label == label }) else { return nil }
         self = found
     }
 
@@ -165,6 +167,9 @@ extension DirectoryChange {
         do {
             let (before, after) = try change.content
             let (old, new) = (before?.values ?? [:], after?.values ?? [:])
+            added = before == nil && after != nil
+            displayName = (after == nil ? old : new)["display_name"] ?? ""
+            if case .token(let stored) = after ?? before { token = Token(stored) }
             fields = Set(old.keys).union(new.keys).sorted().compactMap { name in
                 guard old[name] != new[name] else { return nil }
                 return .with {
