@@ -652,10 +652,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var senders: [Sender] = []
         internal var review: Review?
         internal var stage: WorkStage?
+        internal var ownerName: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(71, self.ownerName)
             writer.optional(70, self.stage)
             writer.optional(56, self.review)
             writer.repeated(55, self.senders)
@@ -755,6 +757,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.senders = try reader.allKnown(55)
             self.review = try reader.optional(56)
             self.stage = try reader.known(70)
+            self.ownerName = try reader.plain(71)
         }
     }
 
@@ -1020,6 +1023,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.stage }
         _modify { Box.makeUnique(&box); yield &box.value.stage }
     }
+    /// The owner's display name. Staff only.
+    public var ownerName: String {
+        get { box.value.ownerName }
+        _modify { Box.makeUnique(&box); yield &box.value.ownerName }
+    }
 
     public init(
     ) {
@@ -1032,7 +1040,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

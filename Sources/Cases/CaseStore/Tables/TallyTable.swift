@@ -52,7 +52,7 @@ extension CaseQuery {
         isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
             && channel == nil && updatedSince == nil && needsHelpIn == nil && !isUnread
             && (sort == .queue || !statuses.isEmpty && statuses.allSatisfy(\.isLive))
-            && sort != .due && [nil, .supervisor, .agent].contains(scope?.role)
+            && sort != .due && [nil, .supervisor, .agent, .reviewer].contains(scope?.role)
     }
 
     /// True if the query matches only cases that have no owner.
@@ -64,7 +64,7 @@ extension CaseQuery {
 
 extension ShardReader {
     /// Counts matching cases per queue from the `tallies` table. If `queues` is empty, returns the
-    /// total under an empty name. For an agent, counts only the cases of the agent's teams.
+    /// total under an empty name. For an agent or reviewer, counts only the cases of their teams.
     func tallies(
         _ query: CaseQuery,
         in queues: [QueueID]
@@ -82,7 +82,7 @@ extension ShardReader {
         }
         if !queues.isEmpty { narrow("queue", queues.map(\.rawValue)) }
         if let team = query.team { narrow("team", [team.rawValue]) }
-        if let scope = query.scope, scope.role == .agent {
+        if let scope = query.scope, scope.role != .supervisor {
             narrow("team", scope.teams.map(\.rawValue))
         }
         let queue = queues.isEmpty ? "''" : "queue"

@@ -94,7 +94,7 @@ extension GetCase {
             (answer.answersTo, answer.copies) = ("", [])
             answer.actions.removeAll { $0 == ActionName.forward.label }
         }
-        answer.nameLastSender(state)
+        answer.nameStaff(state)
         guard state.clusterVersion < .newest else { return }
         answer.actions.removeAll {
             ActionName(label: $0)?.versionNeeded ?? .first > state.clusterVersion
@@ -105,7 +105,9 @@ extension GetCase {
 extension Case {
     /// Fills in the display name of the last message's author from the directory, if the author is
     /// staff.
-    mutating func nameLastSender(_ state: SystemState) {
+    mutating func nameStaff(_ state: SystemState) {
+        // Only the copy for staff has a stage.
+        if stage != nil { ownerName = state.principal(PrincipalID(owner))?.title ?? owner }
         guard let last = lastMessage, !last.customers else { return }
         lastMessage?.fromName = state.principal(PrincipalID(last.from))?.title ?? ""
     }

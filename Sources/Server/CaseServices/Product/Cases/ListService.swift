@@ -77,7 +77,7 @@ struct ListService: Sendable {
                         $0.cases = page.records.map {
                             guard CaseMachine.maySee(actor, $0) else { return Case(outline: $0) }
                             var row = Case($0, forStaff: actor.role != .requester)
-                            row.nameLastSender(state)
+                            row.nameStaff(state)
                             return row
                         }
                         guard let next = page.next else { return }
