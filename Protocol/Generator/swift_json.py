@@ -50,6 +50,7 @@ KEYS = {
     "TestStep": "step=name milliseconds",
 
     "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills admin email?",
+    "InviteResponse": "emailed obstacle? secret? link? expires_at",
     "Team": "name display_name?",
     "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills offer_time ai_first ai_sends_unseen
         service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after reminder? silence_after silence_solves

@@ -27,7 +27,8 @@ extension SetSettingsRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}
 extension SetPresenceRequest: KeyedRequest {}
 extension IssueTokenRequest: KeyedRequest {}
-extension InviteRequest: KeyedRequest {}
+extension SetUpRequest: KeyedRequest {}
+extension OpenLinkRequest: KeyedRequest {}
 extension SignInRequest: KeyedRequest {}
 extension SignOutRequest: KeyedRequest {}
 extension NameRequest: KeyedRequest {}

@@ -107,6 +107,8 @@ package enum SystemLimits {
     /// The lifetime of a session. A user who signed in with a one-time link needs a new link
     /// afterwards.
     package static let sessionLife = TimeSpan.days(30)
+    /// A session that is renewed at all is renewed at most this often, because that is a write.
+    package static let sessionRenewalInterval = TimeSpan.days(1)
     /// An admin token can be invalidated only if another admin token stays valid for at least this
     /// long. Otherwise all admins could soon be locked out.
     package static let adminTokenLifeMin = TimeSpan.days(1)

@@ -59,8 +59,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
         return await serve(configuration)
     }
 
-    /// Runs a node until it is stopped. The startup message shows how to sign in with the admin
-    /// token, or with the token file `readerToken` if given.
+    /// Runs a node until it is stopped. The startup message names the file of the admin token,
+    /// or the token file `readerToken` if given.
     static func serve(_ configuration: NodeConfiguration, readerToken: String? = nil) async -> Int32
     {
         LoggingSystem.bootstrap { label in
@@ -78,7 +78,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
                 casenode listens on \(node.address), \(transport)
                 \(readerToken == nil ? "admin" : "reader") token: \(token)
                 \(operations(node))
-                desk: \(console.map { signInAddress($0, node, token) } ?? "off")
+                desk: \(console.map { address(of: $0, node) } ?? "off")
 
                 """
             // Services stop in reverse order. The web UI must stop first because it depends on the
@@ -138,19 +138,10 @@ struct CaseNodeCommand: AsyncParsableCommand {
         }
     }
 
-    /// Returns the web UI's URL. It includes the admin token only if the output is a terminal, so
-    /// that the token does not end up in a log.
-    private static func signInAddress(
-        _ console: DeskServer,
-        _ node: Node,
-        _ path: String
-    ) -> String {
-        guard isatty(STDOUT_FILENO) == 1,
-            let token = FileManager.default.contents(atPath: path)
-        else { return console.address }
-        let text = String(decoding: token, as: UTF8.self)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
-        return node.knows(token: text) ? "\(console.address)/signin#\(text)" : console.address
+    /// Returns the desk's URL, which is the setup link until the first account exists. No token is
+    /// ever printed, because the output may be a log.
+    private static func address(of desk: DeskServer, _ node: Node) -> String {
+        desk.address + (node.setupSecret.map { "/setup#\($0)" } ?? "")
     }
 
     private static func operations(_ node: Node) -> String {

@@ -303,12 +303,8 @@ package final class Node: Service, Sendable {
         operations.watch([livenessCheck, readerCheck])
     }
 
-    /// Returns whether a token is valid. Even the initial admin token may have been revoked.
-    package func knows(token text: String) -> Bool {
-        let hash = TokenSecret(text: text).hash
-        return context.system.machine.state.authenticate(tokenHash: hash, at: context.clock.now())
-            != nil
-    }
+    /// The secret of the setup link. Nil once the cluster has an account.
+    package var setupSecret: String? { context.setupSecret }
 
     /// Watches the certificates of TLS contexts created outside the node, such as the web UI's.
     /// Reloads them when they are renewed, and warns before they expire.

@@ -14,10 +14,10 @@ package final class Features: Sendable {
     package static let requestBytesMax = 1 << 20
     /// The maximum size of an intake request: the largest mail plus message overhead.
     package static let contactBytesMax = IntakeLimits.mailBytesMax + (64 << 10)
-    /// The services that need a token.
+    /// The services for clients.
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
-        MailboxService.name, BackupService.name,
+        MailboxService.name, BackupService.name, AccessService.name,
     ]
 
     package let backup: BackupJobs
@@ -107,6 +107,8 @@ package final class Features: Sendable {
             await filing
             await sentCopies.flush()
         }
+
+        AccessService(accounts: accounts, log: log).register(in: &router)
 
         let intake = IntakeService(context: context)
         let mailboxes = MailboxReaders(

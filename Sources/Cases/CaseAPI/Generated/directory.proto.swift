@@ -124,10 +124,12 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var problems: [Problem] = []
         internal var admin: Bool = false
         internal var email: String = ""
+        internal var sessionRenewedUntilMs: Int64 = 0
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(52, self.sessionRenewedUntilMs)
             writer.plain(51, self.email)
             writer.plain(50, self.admin)
             writer.repeated(30, self.problems)
@@ -171,6 +173,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.problems = try reader.allKnown(30)
             self.admin = try reader.plain(50)
             self.email = try reader.plain(51)
+            self.sessionRenewedUntilMs = try reader.plain(52)
         }
     }
 
@@ -287,6 +290,12 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.email }
         _modify { Box.makeUnique(&box); yield &box.value.email }
     }
+    /// The new end of the caller's session, if this call has renewed it. The session of somebody who
+    /// can't get a link by email is renewed once a day. Only the `Me` call sets this field.
+    package var sessionRenewedUntilMs: Int64 {
+        get { box.value.sessionRenewedUntilMs }
+        _modify { Box.makeUnique(&box); yield &box.value.sessionRenewedUntilMs }
+    }
 
     public init(
     ) {
@@ -299,7 +308,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until"] }
 }
 
 /// No options yet.
@@ -1360,10 +1369,8 @@ public struct IssueTokenResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "secret", 3: "expires_at"] }
 }
 
-/// A request to invite a staff member who is in the directory.
+/// A request to invite a staff member who is in the directory. Each call makes another link.
 public struct InviteRequest: Hashable, Sendable, CallMessage {
-    /// See CreateRequest. A repeated call returns the same link, and may send the email again.
-    public var idempotencyKey: String = ""
     /// The staff member's name. Required.
     public var name: String = ""
     /// The email's language, such as "sv". Empty selects the company's.
@@ -1374,20 +1381,18 @@ public struct InviteRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.withoutEmail)
-        writer.plain(3, self.language)
-        writer.plain(2, self.name)
-        writer.plain(1, self.idempotencyKey)
+        writer.plain(3, self.withoutEmail)
+        writer.plain(2, self.language)
+        writer.plain(1, self.name)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.idempotencyKey = try reader.plain(1)
-        self.name = try reader.plain(2)
-        self.language = try reader.plain(3)
-        self.withoutEmail = try reader.plain(4)
+        self.name = try reader.plain(1)
+        self.language = try reader.plain(2)
+        self.withoutEmail = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "language", 4: "without_email"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "language", 3: "without_email"] }
 }
 
 /// An invitation.
@@ -1449,7 +1454,7 @@ public struct SignInResponse: Hashable, Sendable, CallMessage {
     /// The session's token: the client sends it from now on.
     public var secret: String = ""
     /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
-    /// A session started from a mail link ends after 12 hours.
+    /// A customer's session from a link in an email ends after 12 hours.
     package var expiresAtMs: Int64 = 0
 
     public init() {}

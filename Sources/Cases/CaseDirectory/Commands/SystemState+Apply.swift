@@ -157,7 +157,7 @@ extension SystemState {
     /// Executes a command, or throws before changing anything. The flag `returns` allows the
     /// command to bring back a principal that was removed.
     /// - Returns: the id of the changed entry, or an empty string if there is none.
-    private mutating func perform(
+    mutating func perform(
         _ command: SystemCommand,
         by actor: PrincipalID?,
         index: LogIndex,
@@ -192,6 +192,8 @@ extension SystemState {
         case .issueToken(let token): try issue(token)
         case .revokeToken(let id): try revoke(id)
         case .beginSession(let token): try begin(session: token)
+        case .renewSession(let id): try renew(session: id)
+        case .setUp(let first): try setUp(first, index: index)
         case .endSession(let id, let token): try end(session: token, of: id)
         // Nothing to do here. `beginEpoch` only has to record the coordinator's epoch, which
         // happens for every accepted command that carries an epoch.

@@ -165,6 +165,21 @@ extension SystemState {
         return token.id
     }
 
+    /// True for a live session whose holder has no token to sign in with again.
+    package func isRenewable(_ session: AccessToken) -> Bool {
+        session.kind == .session && session.isLive(at: meta.now)
+            && token(session.begunWith)?.kind.isLasting != true
+    }
+
+    mutating func renew(session id: String) throws(SystemRefusal) -> String {
+        guard var session = token(id), isRenewable(session) else {
+            throw .notFound(field: "token.id", id: id)
+        }
+        session.expiresAt = meta.now + SystemLimits.sessionLife
+        store(.token(session))
+        return id
+    }
+
     mutating func end(session id: String, of principal: PrincipalID) throws(SystemRefusal) -> String
     {
         // The session was already ended by a duplicate of this command or by an admin.

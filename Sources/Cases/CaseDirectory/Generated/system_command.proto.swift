@@ -210,6 +210,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case openCluster(sendsWaiting: Bool)
     /// A node replaces the list of the problems that only it can see.
     case reportProblems(NodeID, [Problem])
+    /// Adds the first account with its one-time sign-in token, and the company's settings.
+    case setUp(FirstAccount)
+    /// Extends a session that a one-time token started to the full lifetime from now.
+    case renewSession(String)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -255,6 +259,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .restore: 39
         case .openCluster: 40
         case .reportProblems: 41
+        case .setUp: 50
+        case .renewSession: 51
         }
     }
 
@@ -401,6 +407,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.repeated(2, value2)
             writer.plain(1, value1)
             writer.nest(41, since: end)
+        case .setUp(let value50):
+            writer.put(50, value50)
+        case .renewSession(let value51):
+            writer.put(51, value51)
         }
     }
 
@@ -545,6 +555,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .reportProblems(try reader.plain(1), try reader.repeated(2))
             try reader.leave(outer)
             try reader.advance()
+        case 50:
+            self = .setUp(try reader.take())
+        case 51:
+            self = .renewSession(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -591,6 +605,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.restore(let left1, let left2, let left3, let left4), .restore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.openCluster(let left1), .openCluster(let right1)): return left1 == right1
         case (.reportProblems(let left1, let left2), .reportProblems(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.setUp(let left50), .setUp(let right50)): return left50 == right50
+        case (.renewSession(let left51), .renewSession(let right51)): return left51.hasSameBytes(as: right51)
         default: return true
         }
     }
@@ -682,6 +698,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .openCluster(_):
             needed = 4
         case .reportProblems(_, _):
+            needed = 5
+        case .setUp(let value50):
+            needed = 5
+            needed = max(needed, value50.versionNeeded)
+        case .renewSession(_):
             needed = 5
         }
         return needed
@@ -815,6 +836,93 @@ package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
         self.admin = try reader.plain(6)
         self.adminToken = try reader.plain(7)
     }
+}
+
+/// The first account of a cluster, from the setup link.
+package struct FirstAccount: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var account: DirectoryEntry
+        internal var token: NewToken
+        internal var settings: [NamedValue]
+        internal var queueTitle: String
+
+        internal init(
+            account: DirectoryEntry,
+            token: NewToken,
+            settings: [NamedValue] = [],
+            queueTitle: String = ""
+        ) {
+            self.account = account
+            self.token = token
+            self.settings = settings
+            self.queueTitle = queueTitle
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(4, self.queueTitle)
+            writer.repeated(3, self.settings)
+            writer.plain(2, self.token)
+            writer.plain(1, self.account)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.account = try reader.plain(1)
+            self.token = try reader.plain(2)
+            self.settings = try reader.repeated(3)
+            self.queueTitle = try reader.plain(4)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.account == right.account else { return false }
+            guard left.token == right.token else { return false }
+            guard left.settings == right.settings else { return false }
+            guard left.queueTitle.hasSameBytes(as: right.queueTitle) else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.account.versionNeeded)
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// The account. It joins the default queue's team.
+    package var account: DirectoryEntry {
+        get { box.value.account }
+        _modify { Box.makeUnique(&box); yield &box.value.account }
+    }
+    package var token: NewToken {
+        get { box.value.token }
+        _modify { Box.makeUnique(&box); yield &box.value.token }
+    }
+    package var settings: [NamedValue] {
+        get { box.value.settings }
+        _modify { Box.makeUnique(&box); yield &box.value.settings }
+    }
+    /// The display name for the default queue and its team, where they have none.
+    package var queueTitle: String {
+        get { box.value.queueTitle }
+        _modify { Box.makeUnique(&box); yield &box.value.queueTitle }
+    }
+
+    package init(
+        account: DirectoryEntry,
+        token: NewToken,
+        settings: [NamedValue] = [],
+        queueTitle: String = ""
+    ) {
+        box = Box(Fields(account: account, token: token, settings: settings, queueTitle: queueTitle))
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The target placement of one shard's voters.

@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
@@ -8,6 +9,18 @@ extension SystemState {
     package func staff(withEmail address: String) -> DirectoryEntry? {
         ContactURI.mail(address).flatMap(ContactURI.address(in:))
             .flatMap { staffByEmail[TextKey($0)] }.flatMap(principal)
+    }
+
+    /// The number of staff who have an email address.
+    package var staffEmailCount: Int { staffByEmail.count }
+
+    /// The reason why no sign-in link can be emailed to anybody, or nil if they can.
+    package var linkObstacle: EmailObstacle? {
+        let hasServer = !settings.mailRelay.isEmpty || mailboxTable.count > 0
+        guard hasServer, mailSender(for: settings.defaultQueue) != nil else { return .noMailbox }
+        guard !settings.deskAddress.isEmpty else { return .noDeskAddress }
+        // A restored cluster sends nothing until an admin opens it.
+        return isClosed ? .sendingFailed : nil
     }
 
     /// Names the queue or mailbox that receives email to `address`, such as "queue sales". Nil if

@@ -225,7 +225,7 @@ extension CaseClient {
         ///   - name: The staff member's name. Required.
         ///   - language: The email's language, such as "sv". Empty selects the company's.
         ///   - withoutEmail: If true, no email is sent, and the caller passes the link on.
-        ///   - options: The idempotency key, deadline and token of this call.
+        ///   - options: The deadline and token of this call.
         @discardableResult
         public func invite(
             _ name: String,
@@ -233,7 +233,7 @@ extension CaseClient {
             withoutEmail: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> InviteResponse {
-            try await client.command(DirectoryMethods.invite, .with { $0.name = name; $0.language = language; $0.withoutEmail = withoutEmail }, options)
+            try await client.write(DirectoryMethods.invite, .with { $0.name = name; $0.language = language; $0.withoutEmail = withoutEmail }, options.slow)
         }
 
         /// Lists changes to the directory and the settings, with their authors. Requires an admin.
@@ -564,6 +564,70 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> TestMailboxResponse {
             try await client.read(MailboxesMethods.test, .with { $0.address = address; $0.replyTo = replyTo; $0.key = key }, options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Access`.
+    public var access: Access { Access(client: self) }
+
+    /// Creates the first account, and signs staff and customers in by emailed links. These calls need no
+    /// token. Their links need cluster version 5.
+    public struct Access: Sendable {
+        let client: CaseClient
+
+        /// Returns the public facts that a sign-in page shows.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func welcome(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> WelcomeResponse {
+            try await client.read(AccessMethods.welcome, .init(), options)
+        }
+
+        /// Creates the first account, a supervisor with the admin permission, in the default queue's team.
+        /// Refused as `unauthenticated` if the secret is wrong, or if an account has ever been added.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The token.
+        @discardableResult
+        public func setUp(
+            _ request: SetUpRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> String {
+            try await client.command(AccessMethods.setUp, request, options).token
+        }
+
+        /// Emails a sign-in link that works once, for 10 minutes, and only together with `browser_secret`.
+        /// The response comes before any work is done, and is the same for an unknown address and above a
+        /// limit. An address gets at most three links an hour.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func requestLink(
+            _ request: RequestLinkRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(AccessMethods.requestLink, request, options)
+        }
+
+        /// Exchanges a requested link for a token. Refused as `unauthenticated`, here or by
+        /// Directory.SignIn, if the link has expired or was used. A wrong `browser_secret` is refused
+        /// likewise, and does not use the link up.
+        /// - Parameters:
+        ///   - secret: The text after `#` in the link. Required.
+        ///   - browserSecret: The value that the link was requested with. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The token.
+        @discardableResult
+        public func openLink(
+            _ secret: String,
+            browserSecret: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> String {
+            try await client.command(AccessMethods.openLink, .with { $0.secret = secret; $0.browserSecret = browserSecret }, options).token
         }
     }
 }

@@ -201,6 +201,13 @@ extension Principal {
         get { Date?(milliseconds: switchedAtMs) }
         set { switchedAtMs = newValue.milliseconds }
     }
+
+    /// The new end of the caller's session, if this call has renewed it. The session of somebody who
+    /// can't get a link by email is renewed once a day. Only the `Me` call sets this field.
+    public var sessionRenewedUntil: Date? {
+        get { Date?(milliseconds: sessionRenewedUntilMs) }
+        set { sessionRenewedUntilMs = newValue.milliseconds }
+    }
 }
 
 extension DirectoryChange {
@@ -237,7 +244,7 @@ extension InviteResponse {
 
 extension SignInResponse {
     /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
-    /// A session started from a mail link ends after 12 hours.
+    /// A customer's session from a link in an email ends after 12 hours.
     public var expiresAt: Date? {
         get { Date?(milliseconds: expiresAtMs) }
         set { expiresAtMs = newValue.milliseconds }

@@ -9,13 +9,15 @@ struct AgentCommand: AsyncParsableCommand {
         discussion: """
             EXAMPLES
               casectl agent add anna --maximum 5 --display-name "Anna Berg"
+              casectl agent set anna --email anna@example.com --admin
+              casectl agent invite anna
               casectl agent add triage-bot --role ai-agent --queue default
               casectl agent presence available
               casectl agent relieve anna "ill today"
               casectl token issue anna
             """,
         subcommands: AgentOptions.commands + [
-            PresenceCommand.self, Relieve.self,
+            InviteCommand.self, PresenceCommand.self, Relieve.self,
             RestoreEntry<Self>.self,
         ]
     )

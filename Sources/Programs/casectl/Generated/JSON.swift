@@ -373,6 +373,18 @@ extension Principal: JSONConvertible {
     }
 }
 
+extension InviteResponse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "emailed": emailed,
+            "obstacle": JSONValue.optional(obstacle.label),
+            "secret": JSONValue.optional(secret),
+            "link": JSONValue.optional(link),
+            "expires_at": Times.json(expiresAtMs)
+        ]
+    }
+}
+
 extension Team: JSONConvertible {
     var json: JSONValue {
         [

@@ -10,14 +10,18 @@ package enum IMAPFolder: Hashable, Sendable, CustomStringConvertible {
     package enum Use: Sendable {
         case junk
         case sent
+        case trash
 
-        fileprivate var attribute: Substring { self == .junk ? "\\junk" : "\\sent" }
+        fileprivate var attribute: Substring { "\\\(self)" }
 
         /// The usual names, for servers that state no purpose.
         fileprivate var names: [String] {
-            self == .junk
-                ? ["junk", "spam", "junk email", "junk e-mail", "junk-e-mail", "bulk", "bulk mail"]
-                : ["sent", "sent items", "sent messages", "sent mail"]
+            switch self {
+            case .junk:
+                ["junk", "spam", "junk email", "junk e-mail", "junk-e-mail", "bulk", "bulk mail"]
+            case .sent: ["sent", "sent items", "sent messages", "sent mail"]
+            case .trash: ["trash", "deleted items", "deleted messages"]
+            }
         }
     }
 
@@ -112,15 +116,35 @@ extension IMAPConnection {
         }
         let originals = uids.filter { copied.contains($0) }
         if !originals.isEmpty {
-            let set = Self.set(originals)
-            let kept = try refusal {
-                try run("UID STORE \(set) +FLAGS.SILENT (\\Deleted)")
-                if capabilities.contains("UIDPLUS") { try run("UID EXPUNGE \(set)") }
-            }
+            let kept = try refusal { try delete(originals) }
             failure = failure ?? kept
         }
         guard try !present(uids).isEmpty else { return }
         throw failure ?? refused("keeps the original: allow this user to delete in the folder")
+    }
+
+    /// Deletes the copy that the server has filed by itself of an email that we sent. `mark` is an
+    /// unguessable part of its Message-ID. Returns false if the Sent folder has no such email.
+    package func deleteSentCopy(marked mark: String) throws -> Bool {
+        let criteria = "UNDELETED HEADER Message-ID \"\(mark)\""
+        guard let sent = try folders(for: .sent).first else { return false }
+        try select(sent)
+        var uids = try search(criteria)
+        guard !uids.isEmpty else { return false }
+        // Gmail's folders are labels: only an email in the trash is deleted for good.
+        if let trash = try folders(for: .trash).first {
+            var copied: Set<UInt32> = []
+            try move(uids, to: trash, copied: &copied)
+            try select(trash)
+            uids = try search(criteria)
+        }
+        if !uids.isEmpty { try delete(uids) }
+        return true
+    }
+
+    private func delete(_ uids: [UInt32]) throws {
+        try run("UID STORE \(Self.set(uids)) +FLAGS.SILENT (\\Deleted)")
+        if capabilities.contains("UIDPLUS") { try run("UID EXPUNGE \(Self.set(uids))") }
     }
 
     /// Returns those of `uids` that are still in the open folder.

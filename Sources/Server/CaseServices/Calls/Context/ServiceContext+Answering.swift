@@ -43,6 +43,12 @@ extension ServiceContext {
             callers.remember(header, version, link.actor, until: link.expiresAt)
             return link.actor
         }
+        if let session = CustomerAccess(sessionIn: header, seal) {
+            guard session.expiresAt > now else { throw .unauthenticated }
+            let actor = session.actor(in: version.state)
+            callers.remember(header, version, actor, until: session.expiresAt)
+            return actor
+        }
         guard let hash = BearerToken.hash(in: header) else { throw .unauthenticated }
         let found = version.state.authenticate(tokenHash: hash, at: now, toSignIn: toSignIn)
         guard let actor = found, let token = version.state.token(ofHash: hash) else {

@@ -70,6 +70,12 @@ final class TokenSeal: Sendable {
     /// Decrypts `sealed`. Returns nil if no node of this cluster sealed it.
     func open(_ sealed: [UInt8]) -> [UInt8]? { SealedBytes.open(sealed, key: key()) }
 
+    /// The secret of the cluster's setup link. It is 128 bits, so that the link fits a line.
+    var setupSecret: TokenSecret {
+        let digest = SHA256Digest(hashing: key() + SHA256Digest(hashing: Array("setup".utf8)).bytes)
+        return TokenSecret(text: Hex.encode(Array(digest.bytes.prefix(16))))
+    }
+
     /// Derives the key that encrypts a user's drafts in the browser. It is unique to the user and
     /// the same on every node.
     func draftKey(of principal: PrincipalID) -> [UInt8] {

@@ -78,10 +78,12 @@ extension CreateRequest {
         let phone = try requester.phone.number("requester.phone", directory)
         if actor.role == .requester {
             let known = directory.details(of: actor.id)
+            // Anybody can prove an address of their own, and must not make us write to another.
+            let proved = ContactURI.address(in: actor.id.rawValue)
             return Requester(
                 principal: actor.id,
                 name: name.isEmpty ? known.name : name,
-                address: address.isEmpty ? known.address : address,
+                address: proved ?? (address.isEmpty ? known.address : address),
                 phone: phone
             )
         }

@@ -52,13 +52,23 @@ struct DirectoryService: Sendable {
             context.answering(reply) { actor throws(WireError) in
                 let state = context.system.machine.version.state
                 guard let only = actor.onlyCase else {
-                    guard let me = state.principal(actor.id) else { throw .unauthenticated }
+                    // A customer who has proved an address need not be in the directory.
+                    let customer = ContactURI.address(in: actor.id.rawValue).map { _ in
+                        DirectoryEntry(
+                            id: actor.id,
+                            role: .requester,
+                            contacts: [actor.id.rawValue]
+                        )
+                    }
+                    guard let me = state.principal(actor.id) ?? customer else {
+                        throw .unauthenticated
+                    }
                     var answer = Principal(me, state, context.presence)
                     answer.centre = state.settings.centreName
                     answer.restoreStage = state.restoreStage
                     if me.role != .requester { answer.problems = context.problems }
                     answer.draftKey = .init(context.seal.draftKey(of: me.id))
-                    return reply.complete(answer)
+                    return complete(reply, with: answer)
                 }
                 reply.complete(
                     Principal.with {

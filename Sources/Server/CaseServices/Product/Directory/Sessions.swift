@@ -23,6 +23,11 @@ extension DirectoryService {
                 link.expiresAt = min(link.expiresAt, now + Self.linkSessionLife)
                 return reply.complete(SignInResponse(link.token(context.seal), link.expiresAt))
             }
+            if let session = CustomerAccess(sessionIn: header, context.seal) {
+                return reply.complete(
+                    SignInResponse(session.token(context.seal), session.expiresAt)
+                )
+            }
             let state = context.system.machine.version.state
             guard let opener = BearerToken.secret(in: header),
                 let token = state.token(ofHash: opener.hash)
@@ -75,16 +80,37 @@ extension DirectoryService {
         }
     }
 
+    /// Completes a `Me` call. First renews the session of a person who could not get a new link by
+    /// email, so that nobody who keeps working is locked out.
+    func complete(_ reply: MessageReply<Principal>, with me: Principal) {
+        let (state, now) = (context.system.machine.state, context.clock.now())
+        let end = now + SystemLimits.sessionLife
+        guard me.role != .requester, state.clusterVersion >= 5,
+            let hash = reply.context.metadata["authorization"].flatMap(BearerToken.hash),
+            let session = state.token(ofHash: hash), let expiresAt = session.expiresAt,
+            expiresAt + SystemLimits.sessionRenewalInterval <= end, state.isRenewable(session),
+            me.email.isEmpty || state.linkObstacle != nil
+        else { return reply.complete(me) }
+        context.proposeSystem(.renewSession(session.id), by: nil, scope: nil) { result in
+            // After a failure the session is still valid, and the next call tries again.
+            var me = me
+            if case .success = result { me.sessionRenewedUntilMs = end.rawValue }
+            reply.complete(me)
+        }
+    }
+
     /// Ends the caller's session, at all nodes.
     @Sendable
     func signOut(_ request: SignOutRequest, _ reply: MessageReply<DirectoryReceipt>) {
         context.answering(reply) { actor throws(WireError) in
             let state = context.system.machine.version.state
-            guard !actor.isByLink else {
+            let header = reply.context.metadata["authorization"] ?? ""
+            guard !actor.isByLink, CustomerAccess(sessionIn: header, context.seal) == nil else {
                 return reply.complete(.with { $0.directoryVersion = state.directoryVersion })
             }
-            let hash = reply.context.metadata["authorization"].flatMap(BearerToken.hash)
-            guard let token = hash.flatMap(state.token(ofHash:)) else { throw .unauthenticated }
+            guard let token = BearerToken.hash(in: header).flatMap(state.token(ofHash:)) else {
+                throw .unauthenticated
+            }
             guard token.kind == .session else {
                 throw .invalid(
                     "authorization",

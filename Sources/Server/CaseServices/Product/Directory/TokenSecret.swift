@@ -1,3 +1,5 @@
+import CaseDirectory
+import CaseModel
 import Primitives
 
 /// A bearer token of 256 random bits. Only its SHA-256 hash is stored.
@@ -21,6 +23,22 @@ package struct TokenSecret {
 
     /// A token ID derived from the secret, so a retry after a crash produces the same ID.
     package var derivedID: String { "t-" + Hex.encode(Array(hash.bytes.prefix(8))) }
+
+    /// Derives a token that only somebody who knows both this secret and `more` can make.
+    func derived(_ more: String) -> TokenSecret {
+        TokenSecret(text: "cct_" + Hex.encode(TokenSecret(text: "token " + text + more).hash.bytes))
+    }
+
+    /// Describes this secret to the directory as a one-time sign-in token.
+    func signIn(_ principal: PrincipalID, until end: Timestamp) -> NewToken {
+        NewToken(
+            id: derivedID,
+            secretHash: hash,
+            principal: principal,
+            expiresAt: end,
+            kind: .signIn
+        )
+    }
 
     /// Derives a session token from this token and an idempotency key, so a retry gets the same
     /// session.

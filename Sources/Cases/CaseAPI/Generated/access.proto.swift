@@ -1,0 +1,180 @@
+// Written by Protocol/generate from casecluster/v1/access.proto. Do not edit.
+
+import Primitives
+
+/// No options.
+public struct WelcomeRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The facts about a help desk that anybody may know.
+public struct WelcomeResponse: Hashable, Sendable, CallMessage {
+    /// The name by which customers know the company. May be empty.
+    public var company: String = ""
+    /// True if sign-in links can be emailed: there is a mailbox or a relay, and a `desk-address`.
+    public var emailsLinks: Bool = false
+    /// True until the first account is added.
+    public var awaitsSetup: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.awaitsSetup)
+        writer.plain(2, self.emailsLinks)
+        writer.plain(1, self.company)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.company = try reader.plain(1)
+        self.emailsLinks = try reader.plain(2)
+        self.awaitsSetup = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "company", 2: "emails_links", 3: "awaits_setup"] }
+}
+
+/// A request to create the first account.
+public struct SetUpRequest: Hashable, Sendable, CallMessage {
+    /// A retry with the same key returns the same token. Use at least 16 random bytes.
+    public var idempotencyKey: String = ""
+    /// The text after `#` in the setup link that `casenode` prints. Required.
+    public var secret: String = ""
+    /// The person's name. Required.
+    public var displayName: String = ""
+    /// The person's email address. Required.
+    public var email: String = ""
+    /// The company's name, for the setting `centre-name`. Required.
+    public var company: String = ""
+    /// The code for the setting `language`. Empty keeps the setting.
+    public var language: String = ""
+    /// The time zone for the setting `zone`. Ignored if it is unknown, or if a zone is set already.
+    public var zone: String = ""
+    /// The display name for the default queue and its team, where they have none.
+    public var queueName: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.queueName)
+        writer.plain(7, self.zone)
+        writer.plain(6, self.language)
+        writer.plain(5, self.company)
+        writer.plain(4, self.email)
+        writer.plain(3, self.displayName)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.secret = try reader.plain(2)
+        self.displayName = try reader.plain(3)
+        self.email = try reader.plain(4)
+        self.company = try reader.plain(5)
+        self.language = try reader.plain(6)
+        self.zone = try reader.plain(7)
+        self.queueName = try reader.plain(8)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "secret", 3: "display_name", 4: "email", 5: "company", 6: "language", 7: "zone", 8: "queue_name"] }
+}
+
+/// A request for a sign-in link.
+public struct RequestLinkRequest: Hashable, Sendable, CallMessage {
+    /// The address that gets the link. Required.
+    public var email: String = ""
+    /// If true, the link opens the cases of the customer with this address. If false, it signs in the
+    /// staff member with this address.
+    public var forCustomer: Bool = false
+    /// 32 to 128 random characters that the browser keeps. Required.
+    public var browserSecret: String = ""
+    /// The email's language, such as "sv". Empty selects the company's.
+    public var language: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.language)
+        writer.plain(3, self.browserSecret)
+        writer.plain(2, self.forCustomer)
+        writer.plain(1, self.email)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.email = try reader.plain(1)
+        self.forCustomer = try reader.plain(2)
+        self.browserSecret = try reader.plain(3)
+        self.language = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "for_customer", 3: "browser_secret", 4: "language"] }
+}
+
+/// Acknowledges the request, and says nothing about the address.
+public struct RequestLinkResponse: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// A request to use a sign-in link.
+public struct OpenLinkRequest: Hashable, Sendable, CallMessage {
+    /// A retry with the same key succeeds again. Pass the same key to Directory.SignIn.
+    public var idempotencyKey: String = ""
+    /// The text after `#` in the link. Required.
+    public var secret: String = ""
+    /// The value that the link was requested with. Required.
+    public var browserSecret: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.browserSecret)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.secret = try reader.plain(2)
+        self.browserSecret = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "secret", 3: "browser_secret"] }
+}
+
+/// A token to pass to Directory.SignIn at once.
+public struct SignInToken: Hashable, Sendable, CallMessage {
+    /// The token.
+    public var token: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.token)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.token = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token"] }
+}
+
+/// The methods of `casecluster.v1.Access`.
+package enum AccessMethods {
+    package static let welcome = ProtocolMethod<WelcomeRequest, WelcomeResponse>(path: "/casecluster.v1.Access/Welcome")
+    package static let setUp = ProtocolMethod<SetUpRequest, SignInToken>(path: "/casecluster.v1.Access/SetUp")
+    package static let requestLink = ProtocolMethod<RequestLinkRequest, RequestLinkResponse>(path: "/casecluster.v1.Access/RequestLink")
+    package static let openLink = ProtocolMethod<OpenLinkRequest, SignInToken>(path: "/casecluster.v1.Access/OpenLink")
+}

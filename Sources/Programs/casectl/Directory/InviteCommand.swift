@@ -1,0 +1,52 @@
+import ArgumentParser
+import CaseClient
+
+struct InviteCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "invite",
+        abstract: "Email a member of staff a link that signs them in to the desk.",
+        discussion: """
+            The link works once, in any browser, for 7 days. If it can't be emailed, it is printed \
+            for you to pass on. Add the person first: casectl agent add anna --email anna@example.com
+            """
+    )
+
+    @Argument(help: "The person's name in the directory.")
+    var name: String
+
+    @Option(help: "The email's language, such as sv. Default: the setting language.")
+    var emailLanguage = ""
+
+    @Flag(help: "Send no email, and print the link.")
+    var withoutEmail = false
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        let invitation = try await session.client.directory.invite(
+            name,
+            language: emailLanguage,
+            withoutEmail: withoutEmail
+        )
+        var lines = ["invited \(name) by email"]
+        if !invitation.emailed {
+            let link = invitation.link
+            lines = invitation.obstacle.map { ["no email was sent: \(reason($0))"] } ?? []
+            lines.append("give this link to \(name); it works once, for 7 days:")
+            lines.append(link.isEmpty ? "DESK-ADDRESS/signin#\(invitation.secret)" : link)
+        }
+        try session.show(
+            invitation.json,
+            printable(lines.joined(separator: "\n") + "\n", keepLines: true)
+        )
+    }
+
+    private func reason(_ obstacle: EmailObstacle) -> String {
+        switch obstacle {
+        case .noAddress: "\(name) has no address (casectl agent set \(name) --email ADDRESS)"
+        case .noMailbox: "no mailbox is connected (casectl mailbox --help)"
+        case .noDeskAddress: "the setting desk-address is empty"
+        case .sendingFailed: "the mail server did not accept it"
+        }
+    }
+}

@@ -1,0 +1,208 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Access` and `Directory/Invite`: every way in for somebody who has no
+/// token yet.
+struct AccessService: Sendable {
+    static let name = "casecluster.v1.Access"
+    /// The size limit of a request without a token. It fits the setup form's fields several times.
+    private static let requestBytesMax = 8 << 10
+    private static let invitationLifetime = TimeSpan.days(7)
+    /// The longest address that SMTP carries (RFC 5321).
+    private static let addressBytesMax = 254
+
+    private let emails: SignInEmails
+    private let links: RequestedLinks
+
+    private var context: ServiceContext { emails.accounts.context }
+
+    init(accounts: MailAccounts, log: RateLimitedLogger) {
+        emails = SignInEmails(accounts: accounts, log: log)
+        links = RequestedLinks(emails: emails, log: log)
+    }
+
+    func register(in router: inout RPCRouter) {
+        context.serveAdmin(&router, DirectoryMethods.invite, invite)
+        let (gate, bytesMax) = (router.gate, router.messageBytesMax)
+        defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
+        (router.gate, router.messageBytesMax) = (nil, Self.requestBytesMax)
+        serve(&router, AccessMethods.welcome, welcome)
+        serve(&router, AccessMethods.setUp, setUp)
+        serve(&router, AccessMethods.requestLink, requestLink)
+        serve(&router, AccessMethods.openLink, openLink)
+    }
+
+    private func serve<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ handler: @escaping @Sendable (Request) async throws -> Response
+    ) {
+        router.unary(method) { (request, _: RPCContext) in
+            do {
+                return try await handler(request)
+            } catch let error as WireError {
+                throw RPCStatus(error)
+            }
+        }
+    }
+
+    @Sendable private func welcome(_: WelcomeRequest) -> WelcomeResponse {
+        let state = context.system.machine.state
+        return .with {
+            $0.company = state.companyName
+            $0.emailsLinks = state.clusterVersion >= 5 && state.linkObstacle == nil
+            $0.awaitsSetup = state.awaitsSetup
+        }
+    }
+
+    // MARK: The first account
+
+    @Sendable private func setUp(_ request: SetUpRequest) async throws -> SignInToken {
+        let state = context.system.machine.state
+        let secret = TokenSecret(text: request.secret)
+        guard state.cluster != nil, secret.hash == context.seal.setupSecret.hash else {
+            throw WireError.unauthenticated
+        }
+        let token = secret.derived(" " + Self.key(of: request))
+        let answer = SignInToken.with { $0.token = token.text }
+        if state.token(ofHash: token.hash) != nil { return answer }
+        guard state.awaitsSetup else { throw WireError.unauthenticated }
+        let first = try firstAccount(request, token: token, state)
+        do {
+            try await context.proposeSystem(.setUp(first))
+        } catch let error as WireError where error.detail.kind == ErrorKind.alreadyDone.rawValue {
+            // An earlier attempt of this request may have won. If not, SignIn refuses the token.
+        }
+        return answer
+    }
+
+    private func firstAccount(
+        _ request: SetUpRequest,
+        token: TokenSecret,
+        _ state: SystemState
+    ) throws(WireError) -> FirstAccount {
+        let title = try named(request.displayName, "display_name")
+        _ = try Self.contact(request.email)
+        var settings = [NamedValue("centre-name", try named(request.company, "company"))]
+        if !request.language.isEmpty { settings.append(NamedValue("language", request.language)) }
+        if state.settings.zone == ClusterSettings().zone, !request.zone.isEmpty,
+            ZoneFiles.rules(named: request.zone) != nil
+        {
+            settings.append(NamedValue("zone", request.zone))
+        }
+        let id = PrincipalID(Principal.suggestedName(forEmail: request.email, displayName: title))
+        return FirstAccount(
+            account: DirectoryEntry(
+                id: id,
+                role: .supervisor,
+                title: title,
+                hasAdminPermission: true,
+                email: request.email
+            ),
+            token: token.signIn(id, until: context.clock.now() + RequestedLink.lifetime),
+            settings: settings,
+            queueTitle: request.queueName
+        )
+    }
+
+    // MARK: Requested links
+
+    @Sendable private func requestLink(_ request: RequestLinkRequest) throws -> RequestLinkResponse
+    {
+        let contact = try Self.contact(request.email)
+        guard RequestedLink.browserSecretBytes.contains(request.browserSecret.utf8.count) else {
+            throw WireError.invalid("browser_secret", "takes 32 to 128 random characters")
+        }
+        links.start(request, contact: contact)
+        return RequestLinkResponse()
+    }
+
+    @Sendable private func openLink(_ request: OpenLinkRequest) async throws -> SignInToken {
+        guard let link = CustomerAccess(token: request.secret, context.seal) else {
+            // SignIn checks a staff member's token, and uses it up.
+            let token = RequestedLink.token(request.secret, browserSecret: request.browserSecret)
+            return .with { $0.token = token.text }
+        }
+        let now = context.clock.now()
+        guard let browser = link.browser, browser == TokenSecret(text: request.browserSecret).hash,
+            link.expiresAt > now
+        else { throw WireError.unauthenticated }
+        // Name the link by its content, because its text may have several spellings.
+        let name = Hex.encode(SHA256Digest(hashing: link.encodedBytes).bytes)
+        let claim = ShardRequest.claim(
+            key: name,
+            channel: PrincipalID("sign-in link"),
+            contentHash: TokenSecret(text: Self.key(of: request)).hash
+        )
+        guard case .success = try await context.propose(claim, to: context.shard(counting: name))
+        else { throw WireError.unauthenticated }
+        let session = CustomerAccess(
+            contact: link.contact,
+            expiresAt: now + DirectoryService.linkSessionLife
+        )
+        return .with { $0.token = session.token(context.seal) }
+    }
+
+    // MARK: Invitations
+
+    @Sendable
+    private func invite(_ request: InviteRequest, _ actor: Actor) async throws -> InviteResponse {
+        let state = context.system.machine.state
+        guard let person = state.principal(PrincipalID(try named(request.name, "name"))) else {
+            throw WireError(SystemRefusal.notFound(field: "name", id: request.name))
+        }
+        guard [.agent, .supervisor, .reviewer, .admin].contains(person.role) else {
+            throw WireError.invalid("name", "is not a person on the staff")
+        }
+        let (token, expiresAt) = (TokenSecret.make(), context.clock.now() + Self.invitationLifetime)
+        try await context.proposeSystem(
+            .issueToken(token.signIn(person.id, until: expiresAt)),
+            by: actor
+        )
+        let desk = state.settings.deskAddress
+        let link = desk.isEmpty ? "" : "\(desk)/signin#\(token.text)"
+        var response = InviteResponse.with { $0.expiresAtMs = expiresAt.rawValue }
+        if !request.withoutEmail {
+            response.obstacle =
+                person.email.isEmpty
+                ? .noAddress
+                : await emails.send(
+                    .invitation(from: state.principal(actor.id)?.title ?? ""),
+                    link: link,
+                    to: person.email,
+                    language: request.language
+                )
+            response.emailed = response.obstacle == nil
+        }
+        if !response.emailed { (response.secret, response.link) = (token.text, link) }
+        return response
+    }
+
+    /// A request without a key gets a random one, so that nobody can repeat it.
+    private static func key(of request: some KeyedRequest) -> String {
+        request.idempotencyKey.isEmpty ? TokenSecret.make().text : request.idempotencyKey
+    }
+
+    /// Returns a typed address as `mailto:…`. It must have a domain that email can reach.
+    private static func contact(_ address: String) throws(WireError) -> String {
+        let domain = try named(address, "email").drop { $0 != "@" }.dropFirst()
+        let labels = domain.split(separator: ".", omittingEmptySubsequences: false)
+        // Quotes and comments would give one mailbox many spellings, and each its own limit.
+        guard address.utf8.count <= addressBytesMax, labels.count > 1, !labels.contains(""),
+            !address.contains(where: { #""()[]\:"#.contains($0) }),
+            let contact = ContactURI.mail(address)
+        else { throw .invalid("email", "is not an email address") }
+        return contact
+    }
+}
+
+extension ServiceContext {
+    /// The secret of the setup link, or nil once that link has ended. Every node knows the same.
+    package var setupSecret: String? {
+        system.machine.state.awaitsSetup ? seal.setupSecret.text : nil
+    }
+}

@@ -1,0 +1,99 @@
+import CaseAPI
+import CaseDirectory
+import Mail
+import Primitives
+import ShardRuntime
+
+/// Sends invitations and sign-in links. They bypass the outbox, which stores what it sends, so each
+/// gets one attempt.
+struct SignInEmails: Sendable {
+    enum Kind: Sendable {
+        case invitation(from: String)
+        case staffLink
+        case customerLink
+    }
+
+    /// The pauses before each search for a copy that the mailbox's server has filed by itself.
+    private static let searchPauses: [Duration] = [.seconds(2), .seconds(10), .seconds(60)]
+
+    let accounts: MailAccounts
+    let log: RateLimitedLogger
+
+    /// Returns nil once the mail server has accepted the email.
+    func send(
+        _ kind: Kind,
+        link: String,
+        to address: String,
+        language: String
+    ) async -> EmailObstacle? {
+        let state = accounts.context.system.machine.state
+        if let obstacle = state.linkObstacle { return obstacle }
+        guard let sender = state.mailSender(for: state.settings.defaultQueue)?.address else {
+            return .noMailbox
+        }
+        let (from, to) = (OutgoingMail.ascii(sender), OutgoingMail.ascii(address))
+        let mark = "sign-in-" + Hex.encode(ServiceContext.randomBytes(12))
+        var mail = OutgoingMail(
+            sender: .init(name: state.companyName, address: from),
+            recipient: .init(name: "", address: to),
+            subject: "",
+            text: "",
+            messageID: mark + from.drop { $0 != "@" },
+            date: accounts.context.clock.now(),
+            isAutomatic: true
+        )
+        mail.write(kind, link: link, company: state.companyName, language: language)
+        let mailbox = state.mailbox(sender)
+        let ownServer = mailbox?.usesRelay == false ? mailbox : nil
+        let outcome: MailRelay.Outcome
+        do {
+            outcome = try await accounts.sending(from: mailbox) { [mail] relay in
+                // Ask for no bounce, which would bring the link back, unless the server may demand
+                // a return address.
+                try await blocking { relay.send(mail, from: ownServer == nil ? "" : from, to: to) }
+            }
+        } catch {
+            outcome = .unavailable("\(error)")
+        }
+        switch outcome {
+        case .taken:
+            if let ownServer { Task { await deleteSentCopy(marked: mark, in: ownServer) } }
+            return nil
+        case .unavailable, .denied: log.notice("failed to reach the mail server for a sign-in link")
+        // The server's words stay out of the log, because they may repeat the link or the address.
+        case .refused, .postponed: log.notice("the mail server refused a sign-in link")
+        }
+        return .sendingFailed
+    }
+
+    /// Some servers, such as Google's and Microsoft's, file all that they send. Everybody who reads
+    /// the shared mailbox could then accept an invitation.
+    private func deleteSentCopy(marked mark: String, in mailbox: MailboxRecord) async {
+        for time in Self.searchPauses {
+            guard await pause(time) else { return }
+            do {
+                let connection = try await accounts.connect(to: mailbox)
+                if try await blocking({ try connection.deleteSentCopy(marked: mark) }) { return }
+            } catch {
+                log.notice(
+                    "failed to check the Sent folder for a sign-in link",
+                    metadata: ["reason": "\(error)"]
+                )
+            }
+        }
+    }
+}
+
+extension OutgoingMail {
+    fileprivate mutating func write(
+        _ kind: SignInEmails.Kind,
+        link: String,
+        company: String,
+        language: String
+    ) {
+        subject = "Your sign-in link"
+        setBody(
+            EmailLayout(company: company, languageCode: "en", [.buttons([.init("Sign in", link)])])
+        )
+    }
+}
