@@ -18,7 +18,7 @@ KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread entry_count
-        first_response_at deliveries draft actions""",
+        first_response_at deliveries draft actions is_sample""",
     "Case.outline": "id is_outline title requester created_at closed_at",
     "Requester": "principal? name? address? phone?",
     "NamedValue": "name value",

@@ -22,6 +22,7 @@ package protocol DirectoryPage: CallMessage {
 
 extension CreateRequest: KeyedRequest {}
 extension ExecuteRequest: KeyedRequest {}
+extension SamplesRequest: KeyedRequest {}
 extension SetSettingRequest: KeyedRequest {}
 extension SetSettingsRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}

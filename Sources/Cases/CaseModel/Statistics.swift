@@ -149,6 +149,8 @@ extension CaseStep {
         after before: CaseRecord?,
         by actor: Actor
     ) -> [StatisticsKey: CaseStatistics] {
+        // A sample leaves no trace in the statistics, which erasing it would not correct.
+        if record.isSample { return [:] }
         // Fast path for the most common command, which changes no statistics: a plain comment on an
         // already answered case with no running deadline.
         if audit.action == .comment, audit.before == nil, events.count == 1, record.answers != 1,

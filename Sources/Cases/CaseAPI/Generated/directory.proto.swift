@@ -125,10 +125,12 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var admin: Bool = false
         internal var email: String = ""
         internal var sessionRenewedUntilMs: Int64 = 0
+        internal var setup: SetupProgress?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(80, self.setup)
             writer.plain(52, self.sessionRenewedUntilMs)
             writer.plain(51, self.email)
             writer.plain(50, self.admin)
@@ -174,6 +176,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.admin = try reader.plain(50)
             self.email = try reader.plain(51)
             self.sessionRenewedUntilMs = try reader.plain(52)
+            self.setup = try reader.optional(80)
         }
     }
 
@@ -296,6 +299,12 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.sessionRenewedUntilMs }
         _modify { Box.makeUnique(&box); yield &box.value.sessionRenewedUntilMs }
     }
+    /// The state of the setup checklist. Only the `Me` call sets this field, only for an admin, and
+    /// only while the setting setup-checklist is on.
+    public var setup: SetupProgress? {
+        get { box.value.setup }
+        _modify { Box.makeUnique(&box); yield &box.value.setup }
+    }
 
     public init(
     ) {
@@ -308,7 +317,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup"] }
 }
 
 /// No options yet.
@@ -1552,6 +1561,48 @@ public struct ListTokensResponse: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "tokens", 2: "more", 3: "directory_version"] }
+}
+
+/// The steps of setting up a help desk. Each is true if the directory and the settings show it done.
+public struct SetupProgress: Hashable, Sendable, CallMessage {
+    /// A mailbox is connected, or a queue has an address and a relay sends its email.
+    public var mailbox: Bool = false
+    /// The company or a queue has a signature.
+    public var signature: Bool = false
+    /// The setting desk-address is set.
+    public var publicAddress: Bool = false
+    /// A queue has business hours.
+    public var hours: Bool = false
+    /// A queue has an SLA target.
+    public var sla: Bool = false
+    /// There are at least two agents or supervisors.
+    public var teammates: Bool = false
+    /// A backup has been started.
+    public var backup: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.backup)
+        writer.plain(6, self.teammates)
+        writer.plain(5, self.sla)
+        writer.plain(4, self.hours)
+        writer.plain(3, self.publicAddress)
+        writer.plain(2, self.signature)
+        writer.plain(1, self.mailbox)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.mailbox = try reader.plain(1)
+        self.signature = try reader.plain(2)
+        self.publicAddress = try reader.plain(3)
+        self.hours = try reader.plain(4)
+        self.sla = try reader.plain(5)
+        self.teammates = try reader.plain(6)
+        self.backup = try reader.plain(7)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_address", 4: "hours", 5: "sla", 6: "teammates", 7: "backup"] }
 }
 
 /// The methods of `casecluster.v1.Directory`.

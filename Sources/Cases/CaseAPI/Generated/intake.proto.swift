@@ -176,8 +176,59 @@ public struct RefusedResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails"] }
 }
 
+/// Adds or removes the sample cases.
+public struct SamplesRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key"] }
+}
+
+/// Asks for the sample cases.
+public struct ListSamplesRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The sample cases.
+public struct SamplesResponse: Hashable, Sendable, CallMessage {
+    /// The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
+    /// first.
+    public var cases: [Case] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.cases)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.cases = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases"] }
+}
+
 /// The methods of `casecluster.v1.Intake`.
 package enum IntakeMethods {
     package static let submit = ProtocolMethod<SubmitRequest, SubmitResponse>(path: "/casecluster.v1.Intake/Submit")
     package static let refused = ProtocolMethod<RefusedRequest, RefusedResponse>(path: "/casecluster.v1.Intake/Refused")
+    package static let addSamples = ProtocolMethod<SamplesRequest, SamplesResponse>(path: "/casecluster.v1.Intake/AddSamples")
+    package static let listSamples = ProtocolMethod<ListSamplesRequest, SamplesResponse>(path: "/casecluster.v1.Intake/ListSamples")
+    package static let removeSamples = ProtocolMethod<SamplesRequest, SamplesResponse>(path: "/casecluster.v1.Intake/RemoveSamples")
 }

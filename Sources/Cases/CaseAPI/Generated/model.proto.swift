@@ -653,10 +653,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var review: Review?
         internal var stage: WorkStage?
         internal var ownerName: String = ""
+        internal var isSample: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(80, self.isSample)
             writer.plain(71, self.ownerName)
             writer.optional(70, self.stage)
             writer.optional(56, self.review)
@@ -758,6 +760,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.review = try reader.optional(56)
             self.stage = try reader.known(70)
             self.ownerName = try reader.plain(71)
+            self.isSample = try reader.plain(80)
         }
     }
 
@@ -1028,6 +1031,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.ownerName }
         _modify { Box.makeUnique(&box); yield &box.value.ownerName }
     }
+    /// True for a case that Intake.AddSamples made. Its emails count as delivered, but never leave.
+    /// Staff only.
+    public var isSample: Bool {
+        get { box.value.isSample }
+        _modify { Box.makeUnique(&box); yield &box.value.isSample }
+    }
 
     public init(
     ) {
@@ -1040,7 +1049,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

@@ -82,6 +82,8 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var language = "en"
     /// Whether a solution's email asks if it helped, and the customer's page asks for a rating.
     package private(set) var asksSatisfaction = true
+    /// Whether the desk offers admins the setup checklist.
+    package private(set) var showsChecklist = true
     /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
     /// limit.
     package private(set) var mailRate: Int64 = 0
@@ -277,6 +279,15 @@ package struct ClusterSettings: Hashable, Sendable {
             since: 5,
             { $0.asksSatisfaction ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.asksSatisfaction) }
+        ),
+        row(
+            "setup-checklist",
+            "on or off",
+            "on",
+            "The desk offers admins the setup checklist until all its steps are done.",
+            since: 5,
+            { $0.showsChecklist ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.showsChecklist) }
         ),
         row(
             "mail-rate",

@@ -105,7 +105,8 @@ extension CaseCommand {
             channel: channel,
             firstMessage: first,
             queue: queue,
-            links: [CaseLinkRecord(kind: .relatedTo, other: record.id)]
+            links: [CaseLinkRecord(kind: .relatedTo, other: record.id)],
+            isSample: record.isSample && message.from.isEmpty
         )
         return CaseCommand(
             actor: Actor(

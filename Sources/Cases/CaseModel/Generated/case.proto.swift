@@ -126,6 +126,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var publicAfter: UInt64
         internal var isTitleInternal: Bool
         internal var hasChatEnded: Bool
+        internal var isSample: Bool
 
         internal init(
             id: CaseID,
@@ -198,7 +199,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             review: Review? = nil,
             publicAfter: UInt64 = 0,
             isTitleInternal: Bool = false,
-            hasChatEnded: Bool = false
+            hasChatEnded: Bool = false,
+            isSample: Bool = false
         ) {
             self.id = id
             self.version = version
@@ -271,9 +273,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.publicAfter = publicAfter
             self.isTitleInternal = isTitleInternal
             self.hasChatEnded = hasChatEnded
+            self.isSample = isSample
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(80, self.isSample)
             writer.plain(71, self.hasChatEnded)
             writer.plain(70, self.isTitleInternal)
             writer.plain(69, self.publicAfter)
@@ -419,6 +423,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.publicAfter = try reader.plain(69)
             self.isTitleInternal = try reader.plain(70)
             self.hasChatEnded = try reader.plain(71)
+            self.isSample = try reader.plain(80)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -493,6 +498,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.publicAfter == right.publicAfter else { return false }
             guard left.isTitleInternal == right.isTitleInternal else { return false }
             guard left.hasChatEnded == right.hasChatEnded else { return false }
+            guard left.isSample == right.isSample else { return false }
             return true
         }
 
@@ -504,6 +510,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.publicAfter.isProtoDefault { needed = max(needed, 5) }
             if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
             if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
+            if !self.isSample.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -886,6 +893,12 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.hasChatEnded }
         _modify { Box.makeUnique(&box); yield &box.value.hasChatEnded }
     }
+    /// True for a sample case: its customer is made up, its emails never leave, and no statistics count
+    /// it. Set when the case is created, and never changed.
+    package var isSample: Bool {
+        get { box.value.isSample }
+        _modify { Box.makeUnique(&box); yield &box.value.isSample }
+    }
 
     package init(
         id: CaseID,
@@ -958,9 +971,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         review: Review? = nil,
         publicAfter: UInt64 = 0,
         isTitleInternal: Bool = false,
-        hasChatEnded: Bool = false
+        hasChatEnded: Bool = false,
+        isSample: Bool = false
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

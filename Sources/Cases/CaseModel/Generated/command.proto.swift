@@ -1198,6 +1198,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var acknowledgement: String
         internal var senders: [Sender]
         internal var sendsMessage: Bool
+        internal var isSample: Bool
 
         internal init(
             title: String = "",
@@ -1214,7 +1215,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             alsoFor: [QueueFacts] = [],
             acknowledgement: String = "",
             senders: [Sender] = [],
-            sendsMessage: Bool = false
+            sendsMessage: Bool = false,
+            isSample: Bool = false
         ) {
             self.title = title
             self.requester = requester
@@ -1231,9 +1233,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.acknowledgement = acknowledgement
             self.senders = senders
             self.sendsMessage = sendsMessage
+            self.isSample = isSample
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(80, self.isSample)
             writer.plain(15, self.sendsMessage)
             writer.repeated(14, self.senders)
             writer.plain(13, self.acknowledgement)
@@ -1267,6 +1271,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.acknowledgement = try reader.plain(13)
             self.senders = try reader.repeated(14)
             self.sendsMessage = try reader.plain(15)
+            self.isSample = try reader.plain(80)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1285,6 +1290,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
             guard left.senders == right.senders else { return false }
             guard left.sendsMessage == right.sendsMessage else { return false }
+            guard left.isSample == right.isSample else { return false }
             return true
         }
 
@@ -1294,6 +1300,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             for item in self.links { needed = max(needed, item.versionNeeded) }
             if !self.senders.isEmpty { needed = max(needed, 2) }
             if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
+            if !self.isSample.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -1373,6 +1380,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.sendsMessage }
         _modify { Box.makeUnique(&box); yield &box.value.sendsMessage }
     }
+    /// See `CaseRecord.isSample`. No request of a client, and no incoming email, can set it.
+    package var isSample: Bool {
+        get { box.value.isSample }
+        _modify { Box.makeUnique(&box); yield &box.value.isSample }
+    }
 
     package init(
         title: String = "",
@@ -1389,9 +1401,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         alsoFor: [QueueFacts] = [],
         acknowledgement: String = "",
         senders: [Sender] = [],
-        sendsMessage: Bool = false
+        sendsMessage: Bool = false,
+        isSample: Bool = false
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -34,6 +34,11 @@ package enum CaseMachine {
         facts: ShardFacts = ShardFacts(),
         newID: CaseID? = nil
     ) -> Result<[CaseEvent], CaseRefusal> {
+        if command.mail == nil, record?.isSample == true {
+            var mailed = command
+            mailed.mail = .ofSamples
+            return decide(record, mailed, at: at, facts: facts, newID: newID)
+        }
         do throws(CaseRefusal) {
             try ContentCheck.frame(command)
             if case .create(let new) = command.action {

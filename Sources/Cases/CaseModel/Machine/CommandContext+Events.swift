@@ -201,6 +201,13 @@ extension CommandContext {
         }
         let requester = actor.role.isPerson ? correctedRequester(update) : nil
         let isExchange = requester.map { !$0.hasSameBytes(as: record.requester.principal.rawValue) }
+        // A real customer would get no email, and would lose the case when the samples are removed.
+        if record.isSample, isExchange == true {
+            throw .invalid(
+                field: FieldName.requesterAddress,
+                reason: "can't be changed on a sample"
+            )
+        }
         // An internal title must not reach the customer as the old value. Setting the title, even
         // to the same text, says that the customer may read it.
         let hidesTitle = record.isTitleInternal || isExchange == true && facts.version >= 5

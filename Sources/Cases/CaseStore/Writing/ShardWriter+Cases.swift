@@ -206,7 +206,7 @@ extension ShardWriter {
                 try files?.use(file, in: step.record.id, at: step.audit.at)
             }
         }
-        if command.mail != nil {
+        if command.mail != nil || step.record.isSample {
             let isAwaited =
                 command.actor.role.isStaff && step.audit.action != .forward
                 || step.audit.action == .noAnswer

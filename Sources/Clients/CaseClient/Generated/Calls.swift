@@ -856,5 +856,41 @@ extension CaseClient {
         ) async throws(CaseClientError) -> [RefusedMail] {
             try await client.read(IntakeMethods.refused, .with { $0.limit = limit }, options).mails
         }
+
+        /// Adds the sample cases that are missing, and assigns them to the caller. They are emails from
+        /// made-up customers, who reply five seconds after the first response. Requires a supervisor.
+        /// - Parameters:
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
+        ///   first.
+        @discardableResult
+        public func addSamples(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Case] {
+            try await client.command(IntakeMethods.addSamples, .init(), options).cases
+        }
+
+        /// Lists the sample cases, also those in the Trash. Requires a supervisor.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
+        ///   first.
+        public func samples(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Case] {
+            try await client.read(IntakeMethods.listSamples, .init(), options).cases
+        }
+
+        /// Erases all sample cases, and no other case. Requires a supervisor.
+        /// - Parameters:
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
+        ///   first.
+        @discardableResult
+        public func removeSamples(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Case] {
+            try await client.command(IntakeMethods.removeSamples, .init(), options).cases
+        }
     }
 }

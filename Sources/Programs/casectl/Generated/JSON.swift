@@ -44,7 +44,8 @@ extension Case {
             "first_response_at": Times.json(firstResponseAtMs),
             "deliveries": deliveries,
             "draft": draft,
-            "actions": actions
+            "actions": actions,
+            "is_sample": isSample
         ]
     }
 }

@@ -39,6 +39,7 @@ extension Case {
         self.copies = value.copies
         self.senders = value.senders
         self.review = value.review
+        self.isSample = value.isSample
     }
 }
 

@@ -80,6 +80,8 @@ package struct IncomingContact: Equatable, Sendable {
     /// The time at which an email reached its mailbox, according to the mail server. The mailbox's
     /// reader sets it, because the raw bytes do not prove it.
     package var arrivedAt: Timestamp?
+    /// True for an email of the built-in samples. No parser sets it.
+    package var isSample = false
 
     /// The title without reply prefixes such as "Re:" and without our case ID tag.
     package var topic: String {

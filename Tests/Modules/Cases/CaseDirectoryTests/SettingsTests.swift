@@ -14,6 +14,7 @@ import Testing
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
                 "requester-rate=50", "mail-relay=", "desk-address=", "centre-name=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
+                "setup-checklist=on",
                 "mail-rate=0", "mail-return-tags=on", "automatic-mails=4", "acknowledgements=200",
                 "trusted-mail-server=", "mail-domains=", "mail-forms=", "erase-after=never",
             ]

@@ -90,7 +90,7 @@ extension GetCase: CaseRead {
 
 extension GetCase {
     static func finish(_ answer: inout Case, _ state: SystemState) {
-        if state.mailFacts == nil {
+        if state.mailFacts == nil, !answer.isSample {
             (answer.answersTo, answer.copies) = ("", [])
             answer.actions.removeAll { $0 == ActionName.forward.label }
         }

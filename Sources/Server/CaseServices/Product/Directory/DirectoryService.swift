@@ -66,6 +66,7 @@ struct DirectoryService: Sendable {
                     var answer = Principal(me, state, context.presence)
                     answer.centre = state.settings.centreName
                     answer.restoreStage = state.restoreStage
+                    if me.isAdmin { answer.setup = state.setupProgress }
                     if me.role != .requester { answer.problems = context.problems }
                     answer.draftKey = .init(context.seal.draftKey(of: me.id))
                     return complete(reply, with: answer)

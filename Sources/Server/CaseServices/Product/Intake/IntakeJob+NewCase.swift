@@ -50,7 +50,8 @@ extension IntakeJob {
             links: old.map { [$0] } ?? [],
             alsoFor: alsoFor,
             acknowledgement: customer == nil ? await acknowledgement() : "",
-            senders: isFollowUp ? ended?.senders ?? [] : []
+            senders: isFollowUp ? ended?.senders ?? [] : [],
+            isSample: contact.isSample
         )
         return context.command(intakeActor, target: nil, action: .create(new))
     }

@@ -1,0 +1,23 @@
+import CaseAPI
+import CaseModel
+import Primitives
+
+extension SystemState {
+    /// The steps of the setup checklist that are done. Scans all principals.
+    ///
+    /// Nil if an admin has dismissed the checklist, and below cluster version 5, where none could.
+    package var setupProgress: SetupProgress? {
+        guard settings.showsChecklist, clusterVersion >= 5 else { return nil }
+        let queues = self.queues
+        return .with { done in
+            done.mailbox = mailFacts != nil
+            done.signature =
+                !settings.signature.isEmpty || queues.contains { !$0.signature.isEmpty }
+            done.publicAddress = !settings.deskAddress.isEmpty
+            done.hours = queues.contains { !$0.service.hours.week.isEmpty }
+            done.sla = queues.contains { !$0.service.levels.isEmpty }
+            done.teammates = principalTable.count { $0.role.isPerson } > 1
+            done.backup = backup != nil
+        }
+    }
+}

@@ -1,0 +1,19 @@
+import Primitives
+
+// A sample case shows SLAs and email at work before an admin has set up either.
+
+extension QueueService {
+    /// The time in which a sample customer expects a reply, around the clock.
+    private static let sampleResponseTime = TimeSpan.seconds(4 * 3_600)
+
+    /// The SLA of sample cases, whatever their queue's is.
+    static let ofSamples = QueueService(levels: [
+        ServiceLevel(.firstAnswer, within: sampleResponseTime),
+        ServiceLevel(.nextAnswer, within: sampleResponseTime),
+    ])
+}
+
+extension MailFacts {
+    /// Stands in for the cluster's facts on a sample case, while the cluster can send no email.
+    static let ofSamples = MailFacts(domain: "example.com", incarnation: 0)
+}
