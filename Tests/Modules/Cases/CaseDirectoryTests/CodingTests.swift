@@ -71,7 +71,7 @@ import Testing
                 begunWith: "t"
             )
         ),
-        .endSession(PrincipalID("p"), "s"),
+        .endSession(PrincipalID("p"), "s"), .renewSession("s"),
         .beginEpoch(epoch),
         .beginIncarnation(2),
         .planNight(number: 300, boundary: TestCluster.start, epoch: epoch),

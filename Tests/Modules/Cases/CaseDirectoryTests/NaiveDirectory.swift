@@ -14,6 +14,8 @@ struct NaiveDirectory {
     var tokens: [String: (hash: String, principal: String, role: Role, isLive: Bool)] = [
         "t-root": ("root", "root", .admin, true)
     ]
+    /// The email address of each staff member who has one.
+    var emails: [String: String] = [:]
     var presence: [String: Presence] = [:]
     /// For each principal: whether they were removed or added again, and which shards have been
     /// notified of that.
@@ -56,6 +58,14 @@ struct NaiveDirectory {
         }
         if isLastAdmin(id), entry.role != .admin { return false }
         if former.contains(id) { return false }
+        if !entry.email.isEmpty {
+            if !takes, entry.role != .admin { return false }
+            if emails.contains(where: { $0.key != id && $0.value == entry.email }) { return false }
+            if queues.values.contains(where: { $0.recipients.contains("mailto:\(entry.email)") }) {
+                return false
+            }
+        }
+        emails[id] = entry.email.isEmpty ? nil : entry.email
         let owned = mayOwn(id)
         if let old = people[id], old.role != entry.role { endTokens(of: id) }
         people[id] = (entry.role, entryTeams, entryQueues, contacts)
@@ -67,6 +77,7 @@ struct NaiveDirectory {
         if people[id] == nil || isLastAdmin(id) { return false }
         let owned = mayOwn(id)
         people[id] = nil
+        emails[id] = nil
         former.insert(id)
         for (token, value) in tokens where value.principal == id { tokens[token] = nil }
         changeOwner(id, from: owned, to: false)
@@ -95,6 +106,7 @@ struct NaiveDirectory {
     mutating func put(_ queue: WorkQueue) -> Bool {
         let recipients = Set(queue.recipients.compactMap { ContactURI.normalized($0) })
         if !teams.contains(queue.team.rawValue) { return false }
+        if emails.values.contains(where: { recipients.contains("mailto:\($0)") }) { return false }
         for (other, value) in queues where other != queue.id.rawValue {
             if !value.recipients.isDisjoint(with: recipients) { return false }
         }

@@ -69,7 +69,8 @@ import Testing
                     role: role,
                     teams: role.hasTeams ? some(teams).map { TeamID($0) } : [],
                     queues: role == .aiAgent ? some(queues).map { QueueID($0) } : [],
-                    contacts: role == .requester ? some(contacts) : []
+                    contacts: role == .requester ? some(contacts) : [],
+                    email: pick(["", "", "", "", "x@example.com", "z@example.com"])
                 )
             )
         case 3: return .removePrincipal(person)

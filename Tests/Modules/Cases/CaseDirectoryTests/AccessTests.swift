@@ -1,0 +1,206 @@
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+/// Tests the admin permission, staff addresses, the first account and the renewal of sessions.
+@Suite struct AccessTests {
+    private let eva = PrincipalID("eva")
+    private let sam = PrincipalID("sam")
+
+    private func founded(version: ClusterVersion = .newest) -> TestCluster {
+        var (cluster, founding) = (TestCluster(), TestCluster.founding())
+        founding.members[0].versionKnown = version
+        cluster.must(.initialize(founding))
+        return cluster
+    }
+
+    private func person(
+        _ id: PrincipalID,
+        _ role: Role = .agent,
+        isAdmin: Bool = false,
+        email: String = ""
+    ) -> DirectoryEntry {
+        DirectoryEntry(id: id, role: role, hasAdminPermission: isAdmin, email: email)
+    }
+
+    private func token(_ id: String, _ kind: TokenKind, until end: Timestamp? = nil) -> NewToken {
+        NewToken(
+            id: id,
+            secretHash: TestCluster.hash(id),
+            principal: eva,
+            expiresAt: end,
+            kind: kind
+        )
+    }
+
+    private func session(_ id: String, from opener: String) -> SystemCommand {
+        var session = token(id, .session, until: TestCluster.start + SystemLimits.sessionLife)
+        session.begunWith = opener
+        return .beginSession(session)
+    }
+
+    private func queue(_ address: String) -> SystemCommand {
+        .putQueue(WorkQueue(id: QueueID("q"), team: TeamID("default"), recipients: [address]))
+    }
+
+    private func setUp(
+        email: String = "eva@example.com",
+        company: String = "Tallvik"
+    )
+        -> SystemCommand
+    {
+        .setUp(
+            FirstAccount(
+                account: person(eva, .supervisor, isAdmin: true, email: email),
+                token: token("first", .signIn),
+                settings: [NamedValue("centre-name", company)],
+                queueTitle: "Support"
+            )
+        )
+    }
+
+    // MARK: The admin permission
+
+    @Test(arguments: [Role.agent, .supervisor, .reviewer])
+    func permissionAllowsWhatTheRoleAdminMay(role: Role) {
+        var cluster = founded()
+        let commands: [SystemCommand] = [
+            .putTeam(TeamRecord(id: TeamID("t"))), .setSettings([NamedValue("centre-name", "T")]),
+            .issueToken(token("t1", .access)), .putPrincipal(person(eva, role, isAdmin: true)),
+        ]
+        cluster.must(.putPrincipal(person(eva, role)))
+        for command in commands {
+            #expect(cluster.apply(command, by: eva).refusal == .forbidden(role: role))
+        }
+        cluster.must(.putPrincipal(person(eva, role, isAdmin: true)))
+        for command in commands { #expect(cluster.apply(command, by: eva).refusal == nil) }
+    }
+
+    @Test(arguments: [Role.requester, .aiAgent, .intake])
+    func onlyStaffHaveThePermissionOrAnAddress(role: Role) {
+        var cluster = founded()
+        for entry in [person(eva, role, isAdmin: true), person(eva, role, email: "e@example.com")] {
+            #expect(cluster.apply(.putPrincipal(entry)).refusal != nil)
+        }
+    }
+
+    @Test func onlyAdminCannotLockThemselvesOut() {
+        let address = "eva@example.com"
+        let losses: [SystemCommand] = [
+            .removePrincipal(eva), .putPrincipal(person(eva, email: address)),
+            .putPrincipal(person(eva, isAdmin: true)),
+            .putPrincipal(person(eva, .reviewer, isAdmin: true, email: address)),
+        ]
+        for loss in losses {
+            var cluster = founded()
+            cluster.must(.putPrincipal(person(eva, isAdmin: true, email: address)))
+            #expect(cluster.apply(loss, by: eva).refusal == .lastAdmin)
+            var byScript = cluster
+            #expect(byScript.apply(loss, by: TestCluster.admin).refusal == nil)
+            cluster.must(.putPrincipal(person(sam, isAdmin: true)))
+            #expect(cluster.apply(loss, by: eva).refusal == nil)
+        }
+    }
+
+    @Test func tokenOnDiskStaysAWayIn() {
+        var cluster = founded()
+        cluster.must(.putPrincipal(person(eva, isAdmin: true)), .issueToken(token("t1", .access)))
+        #expect(cluster.apply(.removePrincipal(TestCluster.admin), by: eva).refusal == .lastAdmin)
+        #expect(cluster.apply(.revokeToken("t-root"), by: eva).refusal == .lastAdmin)
+    }
+
+    // MARK: Staff addresses
+
+    @Test func addressFindsOnePersonInAnyLetterCase() throws {
+        var cluster = founded()
+        cluster.must(.putPrincipal(person(eva, email: "Eva@Example.com")))
+        #expect(try cluster.reloaded().staff(withEmail: "EVA@example.com")?.id == eva)
+        let second = SystemCommand.putPrincipal(person(sam, email: "eva@example.COM"))
+        #expect(cluster.apply(second).refusal == .exists(field: "principal.email", id: "eva"))
+        cluster.must(.removePrincipal(eva), second)
+        #expect(cluster.state.staff(withEmail: "eva@example.com")?.id == sam)
+    }
+
+    @Test(arguments: ["help@example.com", "Help+eva@example.com"])
+    func staffAddressIsNeverTheHelpDesks(address: String) {
+        let mailbox = MailboxRecord(address: "help@example.com", connectedAt: .zero)
+        let staff = SystemCommand.putPrincipal(person(eva, email: address))
+        for own in [queue(mailbox.address), .putMailbox(mailbox, queue: QueueID("default"))] {
+            for (first, second) in [(own, staff), (staff, own)] {
+                var cluster = founded()
+                cluster.must(first)
+                guard case .inUse = cluster.apply(second).refusal else {
+                    Issue.record("\(second) is not refused after \(first)")
+                    continue
+                }
+            }
+        }
+    }
+
+    @Test func newAddressEndsTheInvitationButNotTheSession() {
+        var cluster = founded()
+        cluster.must(
+            .putPrincipal(person(eva, email: "typo@example.com")),
+            .issueToken(token("used", .signIn)),
+            session("s1", from: "used"),
+            .issueToken(token("sent", .signIn)),
+            .putPrincipal(person(eva, email: "eva@example.com"))
+        )
+        #expect(cluster.apply(session("s2", from: "sent")).refusal != nil)
+        #expect(cluster.state.token("s1")?.isLive(at: cluster.now) == true)
+    }
+
+    // MARK: The first account
+
+    @Test func firstAccountIsAddedOnceWithItsTeamAndCompany() throws {
+        var cluster = founded()
+        #expect(cluster.state.awaitsSetup && !founded(version: 4).state.awaitsSetup)
+        cluster.must(setUp(), session("s1", from: "first"))
+        let state = try cluster.reloaded()
+        #expect(state == cluster.state && !state.awaitsSetup)
+        #expect(state.principal(eva)?.teams == [TeamID("default")])
+        #expect(state.companyName == "Tallvik" && state.queues.map(\.title) == ["Support"])
+        #expect(state.lastChange.number == 5)
+        #expect(cluster.apply(setUp()).refusal == .alreadyInitialized)
+    }
+
+    @Test func refusedSetupChangesNothing() {
+        var cluster = founded()
+        let before = cluster.state
+        #expect(cluster.apply(setUp(company: String(repeating: "x", count: 300))).refusal != nil)
+        #expect(cluster.state == before)
+    }
+
+    @Test func anyAccountEndsSetupForGood() {
+        var cluster = founded()
+        cluster.must(.putPrincipal(person(sam)))
+        #expect(cluster.apply(setUp()).refusal == .alreadyInitialized)
+        cluster.must(.removePrincipal(sam))
+        #expect(cluster.apply(setUp()).refusal == .alreadyInitialized)
+    }
+
+    // MARK: Renewal
+
+    @Test func onlyALiveSessionFromALinkIsRenewed() {
+        var cluster = founded()
+        cluster.must(
+            .putPrincipal(person(eva)),
+            .issueToken(token("link", .signIn)),
+            session("s1", from: "link"),
+            .issueToken(token("lasting", .access)),
+            session("s2", from: "lasting")
+        )
+        cluster.advance(.days(29))
+        cluster.must(.renewSession("s1"))
+        #expect(cluster.state.token("s1")?.expiresAt == cluster.now + SystemLimits.sessionLife)
+        for id in ["s2", "lasting", "link"] {
+            #expect(cluster.apply(.renewSession(id)).refusal != nil)
+        }
+        #expect(cluster.apply(.renewSession("s1"), by: eva).refusal == .forbidden(role: .agent))
+        cluster.advance(SystemLimits.sessionLife)
+        #expect(cluster.apply(.renewSession("s1")).refusal != nil)
+    }
+}
