@@ -26,8 +26,11 @@ let base = [
     system("CNghttp2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
     system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
     system("CSQLiteSettings", pkgConfig: "sqlite3", apt: "libsqlite3-dev"),
+    system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
+    .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Base/EmbedFiles"),
     library("Sources/Base/Curl", uses: ["CCurl"]),
     library("Sources/Base/Primitives", uses: ["COpenSSL"]),
+    library("Sources/Base/Translations", embeds: true),
 ]
 
 let network = [
@@ -64,6 +67,7 @@ let cluster = [
 
 let cases = [
     library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
+    library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "Translations"]),
     library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
     library("Sources/Cases/CaseDirectory", uses: ["CaseAPI", "CaseModel", "Primitives"]),
     library(
@@ -117,11 +121,6 @@ let server = [
     ),
 ]
 
-let deskAssets = [
-    "alerts.js", "console.css", "console.js", "drafts.js", "files.js", "keys.js", "list.js",
-    "pages.css", "presence.js", "regions.js", "sending.js", "stream.js", "times.js", "visits.js",
-]
-
 let clients = [
     library(
         "Sources/Clients/CaseClient",
@@ -130,10 +129,11 @@ let clients = [
     library(
         "Sources/Clients/CaseDesk",
         uses: [
-            "CaseClient", "CaseModel", "HTTP1Transport", "HTTP2Transport", "Primitives",
+            "CZlib", "CaseClient", "CaseLabels", "CaseModel", "HTTP1Transport", "HTTP2Transport",
+            "Primitives", "Translations",
             "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ],
-        embeds: deskAssets.map { "Assets/\($0)" }
+        embeds: true
     ),
 ]
 
@@ -148,7 +148,8 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "COpenSSL", "CaseAPI", "CaseClient", "HTTP2Transport", "Primitives", "ArgumentParser",
+            "COpenSSL", "CaseAPI", "CaseClient", "CaseLabels", "HTTP2Transport", "Primitives",
+            "Translations", "ArgumentParser",
         ]
     ),
     program(
@@ -171,7 +172,11 @@ let support = [
 
 let moduleTests = [
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
-    suite("Tests/Modules/Cases/CaseModelTests", uses: ["CaseModel", "Primitives", "TestSupport"]),
+    suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations"]),
+    suite(
+        "Tests/Modules/Cases/CaseModelTests",
+        uses: ["CaseLabels", "CaseModel", "Primitives", "TestSupport", "Translations"]
+    ),
     suite(
         "Tests/Modules/Cases/CaseRuntimeTests",
         uses: [
@@ -205,7 +210,7 @@ let moduleTests = [
             "TestSupport", "casebench", "casectl", "ArgumentParser", "NIOCore", "NIOPosix",
         ]
     ),
-    suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk"]),
+    suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk", "Translations"]),
     suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(
         "Tests/Modules/Cluster/ReplicaDriverTests",
@@ -355,7 +360,7 @@ let package = Package(
 
 // `Deploy/Scripts/simulate --faults` compiles in deliberate bugs that the simulator must find.
 if Context.environment["CASECLUSTER_FAULTS"] == "1" {
-    for target in package.targets where target.type != .system {
+    for target in package.targets where target.type != .system && target.type != .plugin {
         target.swiftSettings = [.define("CASECLUSTER_FAULTS")]
     }
 }
@@ -364,7 +369,7 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 // and their dependencies, so that an incremental build takes seconds.
 if let names = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",") {
     var needed = names.map(String.init)
-    var kept: Set<String> = []
+    var kept: Set = ["EmbedFiles"]
     var needsPackages = false
     while let name = needed.popLast() {
         guard kept.insert(name).inserted else { continue }
@@ -382,12 +387,12 @@ if let names = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",") {
 
 // MARK: - Kinds of targets
 
-@MainActor func library(_ path: String, uses: [String] = [], embeds: [String] = []) -> Target {
+@MainActor func library(_ path: String, uses: [String] = [], embeds: Bool = false) -> Target {
     .target(
         name: folder(path),
         dependencies: uses.map(dependency),
         path: path,
-        resources: embeds.isEmpty ? nil : embeds.map { .embedInCode($0) }
+        plugins: embeds ? ["EmbedFiles"] : nil
     )
 }
 

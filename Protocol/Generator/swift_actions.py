@@ -147,7 +147,7 @@ class Action:
     def button(self):
         b = self.row.button
         fields = ", ".join(f".{camel(name)}" for name in b.form)
-        return (f'ActionButton(action: "{self.label}", english: {literal(b.en)}, swedish: {literal(b.sv)}, icon: .{b.icon}, key: "{b.key}", '
+        return (f'ActionButton(action: "{self.label}", label: Phrase({literal(b.label)}), icon: .{b.icon}, key: "{b.key}", '
                 f"fields: [{fields}], isNext: {literal(b.next)}, leavesDesk: {literal(b.leaves)})")
 
     def check(self):
@@ -184,7 +184,7 @@ def sources():
                block("extension CaseCommand {", listed("static let verbs = [", groups, "]")
                      + listed("static let formerNames = [", [name for a in actions for name in a.former_names()], "]")), *(a.casectl() for a in actions))
     buttons = [a.button() for a in sorted(actions, key=lambda a: a.row.button.order) if a.row.HasField("button")]
-    yield file("CaseDesk", [], block("extension ActionButton {", listed("static let all = [", buttons, "]")))
+    yield file("CaseDesk", ["Translations"], block("extension ActionButton {", listed("static let all = [", buttons, "]")))
     checks = ['case nil: throw RequestError("action", "is required, or is not known here")', *(a.check() for a in actions)]
     yield file("CaseServices", ["CaseAPI", "CaseModel", "Primitives"], block("extension ExecuteRequest {", [
         "/// The action, checked field by field, with names resolved in the directory.",

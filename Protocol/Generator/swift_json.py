@@ -66,7 +66,7 @@ KEYS = {
     "NodeStatus": "node_id address peer_address alive drained",
     "NodeStatus.versions": "node_id version_known alive",
     "GroupStatus": "group leader? term commit_index applied_index checkpoint_index time next_due_at cases_by_status voters learners held",
-    "Problem": "kind? subject? node? summary=@headline.english reason",
+    "Problem": "kind? subject? node? summary=@summary reason",
     "Night": "number boundary shards_done finished erase_after_years?",
     "NodeProgressResponse": "alive done waits_for_third replacing? groups",
     "GroupProgress": "group role wanted lag caught_up",
@@ -102,4 +102,4 @@ def extension(name, keys):
     return block(head, block(f"var {form or 'json'}: JSONValue {{", listed("[", members, "]")))
 
 
-write([(generated("casectl", "JSON"), source("casecluster/v1", ["CaseClient"], [extension(*row) for row in KEYS.items()]))])
+write([(generated("casectl", "JSON"), source("casecluster/v1", ["CaseClient", "CaseLabels"], [extension(*row) for row in KEYS.items()]))])

@@ -30,7 +30,7 @@ def test_swift_is_formatted():
 
 
 def test_ruff_accepts_the_python():
-    run(TOOLS / "ruff", "check", "--no-cache", "--config", "Tests/pyproject.toml", *files(".py"))
+    run(TOOLS / "ruff", "check", "--no-cache", "--config", "Tests/pyproject.toml", *files(".py"), "Deploy/Scripts/translations")
 
 
 def test_shellcheck_accepts_the_scripts():
@@ -71,3 +71,7 @@ def test_every_test_script_belongs_to_a_command():
     callers = "".join(path.read_text() for path in files(".py", ".toml"))
     assert not [path for path in SCRIPTS if path.is_relative_to(ROOT / "Tests") and os.access(path, os.X_OK)
                 and f"/{path.name}" not in callers and path.name != "try-upgrade"]
+
+
+def test_every_text_is_translated():
+    run(sys.executable, "Deploy/Scripts/translations", "--check")

@@ -71,7 +71,7 @@ final class LiveRows: Sendable {
             remember(record, event)
         }
         let readers = Readers(
-            language: session.phrases.code,
+            language: session.t.code,
             isOwner: event.owner == session.me.name,
             isCalled: event.needsYourHelp
         )
@@ -82,7 +82,7 @@ final class LiveRows: Sendable {
             if let row = known.rows[readers] { return row }
             let markup = CaseRow(
                 record: record,
-                phrases: session.phrases,
+                t: session.t,
                 isOwners: readers.isOwner,
                 callsReader: readers.isCalled,
                 now: session.now

@@ -1,6 +1,7 @@
 import CaseClient
 import Hummingbird
 import NIOCore
+import Translations
 
 /// Pushes changed case rows and counts to connected browsers.
 ///
@@ -144,23 +145,23 @@ struct LiveUpdates: Sendable {
     /// reply. Agents who pick cases manually are also alerted to new cases. Supervisors who pick
     /// cases manually are also alerted to escalated cases.
     private func alerts(_ events: [WatchEvent], _ session: Session) -> [String: String] {
-        let (me, phrases) = (session.me, session.phrases)
+        let (me, t) = (session.me, session.t)
         var found: [String: String] = [:]
         for event in events where event.actor != me.name && !event.gone {
             if event.needsYourHelp, event.before?.needsYourHelp == false {
-                found[event.caseIDText] = phrases.needsHelp
+                found[event.caseIDText] = t("Needs help")
             } else if event.owner == me.name {
                 let last = rows.record(event.caseIDText)?.lastMessage
                 if let before = event.before, before.owner != me.name {
-                    found[event.caseIDText] = phrases.cameToYou
+                    found[event.caseIDText] = t("A case for you")
                 } else if let last, last.customers, last.atMs == event.atMs {
-                    found[event.caseIDText] = phrases.customerWrote
+                    found[event.caseIDText] = t("A customer has answered you")
                 }
             } else if let before = event.before, before.status != event.status,
                 event.status == (me.role == .agent ? .new : .escalated),
                 !me.takesCases, session.hasView(ofTeam: event.team)
             {
-                found[event.caseIDText] = phrases.caseWaits
+                found[event.caseIDText] = t("A new case waits")
             }
         }
         return found

@@ -1,6 +1,7 @@
 // Written by Protocol/generate from casecluster/v1. Do not edit.
 
 import CaseClient
+import CaseLabels
 
 extension Case {
     var whole: JSONValue {
@@ -552,7 +553,7 @@ extension Problem: JSONConvertible {
             "kind": JSONValue.optional(kind.label),
             "subject": JSONValue.optional(subject),
             "node": JSONValue.optional(node),
-            "summary": headline.english,
+            "summary": summary,
             "reason": reason
         ]
     }

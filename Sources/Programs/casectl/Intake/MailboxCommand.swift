@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import CaseLabels
 
 struct MailboxCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -137,7 +138,7 @@ struct MailboxCommand: AsyncParsableCommand {
                 for step in progress.steps.dropFirst(shown) {
                     try session.show(
                         step.json,
-                        "\(Double(step.milliseconds / 100) / 10) s  \(step.words.english)\n"
+                        "\(Double(step.milliseconds / 100) / 10) s  \(step.words(session.t))\n"
                     )
                 }
                 shown = progress.steps.count

@@ -1,12 +1,21 @@
 import ArgumentParser
 import CaseClient
+import CaseLabels
 import Primitives
+import Translations
 
 extension Session {
     /// A value's name in the requested language. JSON output always uses the English labels, because
     /// programs compare them.
-    func label(_ value: (some SwedishNamed)?) -> String {
-        language == .sv ? value.swedish : value.label
+    func label(_ status: CaseStatus?) -> String {
+        t == .english ? status.label : t.word(for: status)
+    }
+    func label(_ role: Role?) -> String { t == .english ? role.label : t.word(for: role) }
+    func label(_ priority: Priority?) -> String {
+        t == .english ? priority.label : t.word(for: priority)
+    }
+    func label(_ channel: CaseChannel?) -> String {
+        t == .english ? channel.label : t.word(for: channel)
     }
 }
 
@@ -22,5 +31,14 @@ extension ProtoEnumeration {
             throw ValidationError("'\(text)' is none of \(choices)" + Spelling.question(meant))
         }
         return value
+    }
+}
+
+extension Language {
+    @Sendable static func parse(_ code: String) throws -> Language {
+        guard let language = named(code) else {
+            throw ValidationError("'\(code)' is none of \(all.map(\.code).joined(separator: ", "))")
+        }
+        return language
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Primitives
+import Translations
 
 /// The options of all commands that call the cluster. `Connection` fills in what they leave out.
 struct GlobalOptions: ParsableArguments {
@@ -49,8 +50,11 @@ struct GlobalOptions: ParsableArguments {
     @Option(help: "How long a call may take, retries included, as 10s or 500ms.")
     var timeout: String = "10s"
 
-    @Option(help: "The language of labels in tables.")
-    var language: Language = .en
+    @Option(
+        help: "The language of labels in tables, such as sv. (default: en)",
+        transform: Language.parse
+    )
+    var language: Language?
 
     private static func path(_ help: String) -> ArgumentHelp { .init(help, valueName: "path") }
 
@@ -74,12 +78,6 @@ enum OutputFormat: String, ExpressibleByArgument, CaseIterable {
     case json
 
     static let help: ArgumentHelp = "A table for people, or JSON for programs."
-}
-
-/// The language of the labels in table output.
-enum Language: String, ExpressibleByArgument, CaseIterable {
-    case en
-    case sv
 }
 
 /// The `--key` option, which sets a command's idempotency key.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import Translations
 
 /// The client and the output settings for one run of a command.
 struct Session: Sendable {
@@ -10,7 +11,7 @@ struct Session: Sendable {
     let client: CaseClient
     let connection: Connection
     let format: OutputFormat
-    let language: Language
+    let t: Language
     let deadline: Duration
     let key: String?
 
@@ -36,7 +37,7 @@ struct Session: Sendable {
                 client: try CaseClient(configuration),
                 connection: connection,
                 format: options.output,
-                language: options.language,
+                t: options.language ?? .english,
                 deadline: configuration.deadline,
                 key: key
             )

@@ -157,7 +157,6 @@ import Testing
 
     @Test func labels() {
         #expect(CaseStatus.resolved.label == "resolved")
-        #expect(CaseStatus.resolved.swedish == "Löst")
         #expect(CaseStatus(label: "parked") == .parked)
         #expect(CaseStatus(label: "") == nil)
         #expect(Case().statusIfKnown.label == "")

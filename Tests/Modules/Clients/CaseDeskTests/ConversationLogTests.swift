@@ -6,7 +6,7 @@ import Testing
 /// Goal: every message is attributed to its real author.
 @Suite struct ConversationLogTests {
     private let log = ConversationLog(
-        phrases: .english,
+        t: .english,
         record: Case(),
         customer: "Ann",
         name: { $0 == "eva" ? "Eva Lind" : $0 },

@@ -1,5 +1,7 @@
+import CaseLabels
 import CaseModel
 import Testing
+import Translations
 
 /// The labels must not change, because every client depends on their spelling.
 @Suite struct LabelTests {
@@ -42,13 +44,16 @@ import Testing
         for status in CaseStatus.allCases { #expect(CaseStatus(label: status.label) == status) }
     }
 
-    @Test func swedishNamesAreThoseOfContactCentres() {
+    @Test func swedishNamesAreThoseOfContactCentres() throws {
+        let swedish = try #require(Language.named("sv"))
         #expect(
-            CaseStatus.allCases.map(\.swedish).joined(separator: " ")
+            CaseStatus.allCases.map(swedish.word(for:)).joined(separator: " ")
                 == "Nytt Eskalerat Tilldelat Öppet Parkerat Väntar Löst Stängt Arkiverat Raderat"
         )
-        #expect(Priority.allCases.map(\.swedish) == ["Låg", "Normal", "Hög", "Brådskande"])
+        #expect(
+            Priority.allCases.map(swedish.word(for:)) == ["Låg", "Normal", "Hög", "Brådskande"]
+        )
         let roles: [Role] = [.requester, .agent, .supervisor, .aiAgent]
-        #expect(roles.map(\.swedish) == ["Begärande", "Agent", "Supervisor", "AI-agent"])
+        #expect(roles.map(swedish.word(for:)) == ["Begärande", "Agent", "Supervisor", "AI-agent"])
     }
 }

@@ -1,4 +1,6 @@
+import CaseLabels
 import CaseModel
+import Translations
 
 /// Renders the transition table as the guide's page for supervisors.
 enum LifecyclePage {
@@ -17,7 +19,7 @@ enum LifecyclePage {
 
     static func markdown() throws -> String {
         let statuses = CaseStatus.allCases.map {
-            "| \(name($0)) | \($0.swedish) | \(meaning($0)) |"
+            "| \(name($0)) | \(Language.named("sv")?.word(for: $0) ?? "") | \(meaning($0)) |"
         }
         let steps = try mainPath.map { status, action in
             let row = rows.first { $0.on == action && $0.from.contains(status) && $0.when == nil }

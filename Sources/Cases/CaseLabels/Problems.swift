@@ -1,0 +1,48 @@
+import CaseAPI
+import Translations
+
+extension Problem {
+    /// The headline in English, for programs.
+    package var summary: String { headline(.english) }
+
+    /// A sentence without a full stop that says what is wrong. `reason`
+    /// says why.
+    package func headline(_ t: Language) -> String {
+        switch kind {
+        case .mailbox:
+            t("The mailbox \(subject) has a problem")
+        case .relay where subject.isEmpty:
+            t("The relay sends no email, so replies wait")
+        case .relay:
+            t("The mailbox \(subject) sends no email, so replies wait")
+        case .backup: t("The backup has a problem")
+        case .disk:
+            t("The disk of node \(node) is short of space")
+        case .certificate:
+            t("A certificate of node \(node) needs attention")
+                + (subject.isEmpty ? "" : " (\(subject))")
+        case .nodeDown: t("Node \(node) is down")
+        case .queueWithoutAgents:
+            t("The queue \(subject) has no agents")
+        case nil: t("There is a problem")
+        }
+    }
+}
+
+extension TestStep {
+    /// The display name of this test step.
+    package func words(_ t: Language) -> String {
+        switch name {
+        case "signed-in": t("Signed in to the mailbox")
+        case "sent": t("Sent")
+        case "arrived": t("Arrived")
+        case "tags":
+            t("Takes name+tag@ addresses, so all bounces find their case")
+        case "no-tags":
+            t("Takes no name+tag@ addresses, so a few bounces may miss their case")
+        case "case":
+            t("Became a case: an agent's answer will reach you")
+        default: name
+        }
+    }
+}

@@ -1,0 +1,54 @@
+import CaseAPI
+import Translations
+
+extension Language {
+    package func word(for status: CaseStatus?) -> String {
+        switch status {
+        case .new: self("New", context: "status")
+        case .escalated: self("Escalated", context: "status")
+        case .assigned: self("Assigned", context: "status")
+        case .open: self("Open", context: "status")
+        case .parked: self("Parked", context: "status")
+        case .pending: self("Pending", context: "status")
+        case .resolved: self("Resolved", context: "status")
+        case .closed: self("Closed", context: "status")
+        case .archived: self("Archived", context: "status")
+        case .deleted: self("Deleted", context: "status")
+        case nil: ""
+        }
+    }
+
+    package func word(for role: Role?) -> String {
+        switch role {
+        case .requester: self("Requester")
+        case .agent: self("Agent")
+        case .supervisor: self("Supervisor")
+        case .reviewer: self("Reviewer")
+        case .aiAgent: self("AI agent")
+        case .admin: self("Admin")
+        case .system: self("System")
+        case .intake: self("Channel")
+        case nil: ""
+        }
+    }
+
+    package func word(for priority: Priority?) -> String {
+        switch priority {
+        case .low: self("Low")
+        case .normal: self("Normal")
+        case .high: self("High")
+        case .urgent: self("Urgent")
+        case nil: ""
+        }
+    }
+
+    package func word(for channel: CaseChannel?) -> String {
+        switch channel {
+        case .email: self("Email")
+        case .chat: self("Chat")
+        case .call: self("Call")
+        case .api: self("Web")
+        case nil: ""
+        }
+    }
+}

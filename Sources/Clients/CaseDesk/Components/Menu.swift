@@ -1,0 +1,20 @@
+/// A button that opens a list of links, buttons or forms below it. It needs no script.
+///
+/// The list is placed by the nearest positioned ancestor, so that it never leaves the window. On a
+/// phone it is a sheet at the bottom.
+struct Menu: Component {
+    let label: String
+    /// If set, the button shows this icon in place of its label.
+    var icon: Icon?
+    let items: [HTML]
+
+    var html: HTML {
+        guard !items.isEmpty else { return .nothing }
+        let button: HTML =
+            icon.map {
+                #"<summary aria-label="\#(label)" title="\#(label)">\#($0.html())</summary>"#
+            }
+            ?? "<summary>\(label)\(Icon.down.html())</summary>"
+        return #"<details class="move more">\#(button)<div>\#(items)</div></details>"#
+    }
+}

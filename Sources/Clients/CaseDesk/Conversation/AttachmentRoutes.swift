@@ -1,0 +1,123 @@
+import CaseClient
+import Foundation
+import HTTP1Transport
+import Hummingbird
+
+extension DeskRoutes {
+    func addFiles(to router: DeskRouter) {
+        router.post("files") { request, _ in
+            try await signedIn(request) { session in
+                let query = request.uri.queryParameters
+                let options = CaseCallOptions(
+                    idempotencyKey: query.get("key"),
+                    token: session.token
+                )
+                let token = try await HTTP1Connection.withBody(
+                    of: request,
+                    upTo: Attachment.bytesMax
+                ) { body in
+                    try await client.cases.upload(
+                        body.readableBytesView,
+                        named: query.get("name") ?? "",
+                        for: query.get("case").flatMap {
+                            $0.isEmpty ? nil : try CaseID(checking: $0)
+                        },
+                        options: options
+                    )
+                }
+                return Self.plain(token)
+            }
+        }
+        page(router, "cases/:case/entries/:entry/files/:index") { session, _, context in
+            try await download(session, context.parameters)
+        }
+        page(router, "cases/:case/entries/:entry/text") { session, _, context in
+            Self.plain(try await message(session, context.parameters).entry.text)
+        }
+        page(router, "cases/:case/entries/:entry/pictures") { session, _, context in
+            let body = try await message(session, context.parameters).formatted(loadsPictures: true)
+            var response = html(
+                #"<!doctype html><meta charset="utf-8">\#(Area.conversation.assets.styleLink)<main class="page"><section class="rich">\#(body)</section></main>"#
+            )
+            response.headers[.contentSecurityPolicy] =
+                "\(Self.inert); img-src *; style-src 'self'; sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox"
+            return response
+        }
+    }
+
+    /// The Content Security Policy for content from customers. Such content may not load other
+    /// resources, and only this site may embed it in a frame.
+    private static let inert = "default-src 'none'; frame-ancestors 'self'"
+
+    private static func plain(_ text: String) -> Response {
+        Response(
+            status: .ok,
+            headers: [.contentType: "text/plain; charset=utf-8"],
+            body: .init(byteBuffer: ByteBuffer(string: text))
+        )
+    }
+
+    private func message(_ session: Session, _ path: Parameters) async throws -> MessageBody {
+        let (id, number) = try (path.require("case"), path.require("entry", as: UInt32.self))
+        let page = try await client.cases.history(
+            CaseID(checking: id),
+            after: UInt64(max(number, 1) - 1),
+            pageSize: 1,
+            wholeTexts: true,
+            options: CaseCallOptions(token: session.token)
+        )
+        guard let entry = page.entries.first, entry.number == number else {
+            throw HTTPError(.notFound)
+        }
+        return MessageBody(t: session.t, caseID: try CaseID(checking: id), entry: entry)
+    }
+
+    /// Streams a file. The browser displays it only if its content shows that it is an image. Any
+    /// other file is sent as a download. That includes PDFs: their scripts can prompt in the desk's
+    /// name, and browsers' PDF viewers do not run in a sandbox.
+    private func download(_ session: Session, _ path: Parameters) async throws -> Response {
+        let (id, entry, index) = try (
+            path.require("case"), path.require("entry", as: UInt64.self),
+            path.require("index", as: UInt32.self)
+        )
+        let options = CaseCallOptions(token: session.token)
+        let first = try await client.cases.file(
+            CaseID(checking: id),
+            entry: entry,
+            index: index,
+            options: options
+        )
+        guard let file = first.file else { throw HTTPError(.notFound) }
+        let type = first.viewableType
+        let isPicture = type.hasPrefix("image/")
+        let name =
+            file.fileName.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
+            ?? "file"
+        return Response(
+            status: .ok,
+            headers: [
+                .contentType: type.isEmpty ? "application/octet-stream" : type,
+                .contentDisposition:
+                    "\(isPicture ? "inline" : "attachment"); filename*=UTF-8''\(name)",
+                // A browser's built-in image viewer needs inline styles.
+                .contentSecurityPolicy: Self.inert
+                    + (isPicture ? "; style-src 'unsafe-inline'" : "; sandbox allow-downloads"),
+            ],
+            body: ResponseBody(contentLength: Int(file.byteCount)) { [client] writer in
+                var chunk = first
+                for next in UInt32(1)... {
+                    try await writer.write(ByteBuffer(bytes: chunk.content))
+                    guard chunk.more else { break }
+                    chunk = try await client.cases.file(
+                        CaseID(checking: id),
+                        entry: entry,
+                        index: index,
+                        chunk: next,
+                        options: options
+                    )
+                }
+                try await writer.finish(nil)
+            }
+        )
+    }
+}

@@ -1,0 +1,67 @@
+import CaseClient
+import Foundation
+import Hummingbird
+
+extension Area {
+    /// Actions on a case, and the parts of its messages that load by themselves.
+    static let conversation = Area(loads: ["Conversation"], routes: DeskRoutes.addConversation)
+}
+
+extension DeskRoutes {
+    fileprivate func addConversation(to router: DeskRouter) {
+        form(router, "cases/:case/:action") { session, request, context, form in
+            try await act(
+                session,
+                try context.parameters.require("case"),
+                try context.parameters.require("action"),
+                form
+            )
+        }
+        addFiles(to: router)
+    }
+
+    /// Performs an action on a case and shows the updated case. After a refusal, the page still
+    /// contains the typed text.
+    private func act(
+        _ session: Session,
+        _ caseID: String,
+        _ name: String,
+        _ form: FormValues
+    ) async throws -> Response {
+        let isCustomer = session.me.role == .requester
+        // A text marked as a note is saved as a note, regardless of the button pressed.
+        let isNote = form["kind"] == "note" && ["comment", "request-info"].contains(name)
+        let name = isNote ? "note" : name
+        let view = DeskView(form["view"]) ?? .mine
+        guard let action = CaseOperation.requested(name, by: form, now: session.now) else {
+            return Response(status: .notFound)
+        }
+        let desk = Desk(client: client, session: session)
+        do {
+            try await desk.execute(action, named: name, on: CaseID(checking: caseID), form)
+            // The customer can no longer see a withdrawn case, so return to their list.
+            guard !isCustomer else {
+                return .redirect(to: name == "withdraw" ? "/my" : "/my/\(caseID)")
+            }
+            let isGone =
+                name == "transfer-to-queue"
+                ? try await desk.actions(on: CaseID(checking: caseID))?.contains("take-back")
+                    != true
+                : ActionButton.named(name)?.leavesDesk == true
+            return .redirect(to: "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")")
+        } catch let error as CaseClientError {
+            // Treat an update that changes nothing as successful.
+            if name == "update", error.field == "update" {
+                return .redirect(to: "/desk/\(view.address)/\(caseID)")
+            }
+            guard !isCustomer, Self.isForms(error) else { throw error }
+            var page = DeskPage(
+                session: session,
+                content: try await desk.load(view, caseID),
+                client: client
+            )
+            page.rejection = DeskPage.RejectedForm(error: error, action: name, form: form)
+            return html(page.html, status: Self.status(of: error))
+        }
+    }
+}

@@ -1,0 +1,144 @@
+import CaseClient
+import Foundation
+import Translations
+
+/// Renders the body of a message: its formatted text, its collapsed quoted text and its
+/// attachments.
+struct MessageBody {
+    private static let pictureTypes = [
+        "image/png", "image/jpeg", "image/jpg", "image/gif", "image/webp", "image/bmp",
+        "image/avif",
+    ]
+    /// The maximum number of attachments that get a preview. Further images are listed as files.
+    private static let picturesMax = 50
+    private static let endingCharactersMax = 12
+    private static let blockBytesMax = 8_000
+
+    let t: Language
+    let caseID: CaseID
+    let entry: CaseEntry
+
+    private var path: String { "/cases/\(caseID)/entries/\(entry.number)" }
+
+    var html: HTML {
+        guard entry.html.isEmpty else {
+            let remote: HTML =
+                entry.html.contains("<img data-src=")
+                ? #"<small><a class="link" href="\#(path)/pictures" data-beside>\#(t("Load pictures from the internet (the sender may notice)"))</a></small>"#
+                : .nothing
+            // Let staff see the mail's plain-text version too, because it may say something
+            // different from the HTML. AI agents and forwarded mails use the plain text.
+            let plain = entry.hasRaw ? fold(t("As plain text")) : .nothing
+            return
+                #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
+        }
+        let quotation = entry.interaction.filter { $0.name == "folded" }.map {
+            fold("\($0.value) \(t("lines of older text folded"))")
+        }
+        return #"<p class="text">\#(Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
+    }
+
+    /// Renders a long text as several blocks, which end at line breaks where there are any. A browser
+    /// orders the right-to-left runs of one block in time that grows with the square of their number.
+    static func blocks(of text: String) -> HTML {
+        guard text.utf8.count > blockBytesMax else { return "\(text)" }
+        var rest = Array(text.utf8)[...]
+        var blocks: [HTML] = []
+        while !rest.isEmpty {
+            var end = min(rest.endIndex, rest.startIndex + blockBytesMax)
+            if end < rest.endIndex, let last = rest[..<end].lastIndex(of: 10) { end = last + 1 }
+            while end < rest.endIndex, rest[end] & 0xC0 == 0x80 { end -= 1 }
+            blocks.append(
+                #"<span class="block">\#(String(decoding: rest[..<end], as: UTF8.self))</span>"#
+            )
+            rest = rest[end...]
+        }
+        return "\(blocks)"
+    }
+
+    /// Renders a collapsed section that loads the mail's full plain text when it is expanded.
+    private func fold(_ title: String) -> HTML {
+        #"<details class="quoted" id="text-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
+    }
+
+    /// Returns the mail's HTML for display. The string replacements below match only real tags,
+    /// because the node has sanitized the HTML and escaped every `<` in its text.
+    func formatted(loadsPictures: Bool = false) -> HTML {
+        var text = entry.html.replacingOccurrences(
+            of: "<img data-file=\"",
+            with: "<img loading=\"lazy\" src=\"\(path)/files/"
+        )
+        text = text.replacingOccurrences(
+            of: "<details>",
+            with: "<details class=\"quoted\" id=\"quote-\(entry.number)\">"
+        )
+        if loadsPictures {
+            text = text.replacingOccurrences(of: "<img data-src=", with: "<img src=")
+        }
+        return HTML(stringLiteral: text)
+    }
+
+    /// The indexes of the attachments that the mail's HTML shows in their places.
+    private var placedPictures: Set<Int> {
+        let start = "img data-file=\"".utf8
+        let tags = entry.html.utf8.split(separator: UInt8(ascii: "<")).filter {
+            $0.starts(with: start)
+        }
+        return Set(
+            tags.compactMap {
+                Int(Substring($0.dropFirst(start.count).prefix { $0 != UInt8(ascii: "\"") }))
+            }
+        )
+    }
+
+    private var files: HTML {
+        guard !entry.attachments.isEmpty else { return .nothing }
+        let placed = placedPictures
+        let items = entry.attachments.enumerated().map { index, file -> HTML in
+            let address = "\(path)/files/\(index)"
+            let isPicture = Self.pictureTypes.contains(file.mediaType)
+            let isShown = isPicture && index < Self.picturesMax && !placed.contains(index)
+            let picture: HTML =
+                isShown ? #"<img src="\#(address)" alt="" loading="lazy">"# : .nothing
+            // The extension decides what opens a saved file, so it stands apart from the sender's name.
+            let ending = file.fileName.split(separator: ".").dropFirst().last.map {
+                "\($0.prefix(Self.endingCharactersMax).uppercased()) · "
+            }
+            let size =
+                file.byteCount < 1_000_000
+                ? "\(file.byteCount / 1_000 + 1) kB" : "\(Double(file.byteCount / 100_000) / 10) MB"
+            return """
+                <li><a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
+                <a class="link" href="\(address)" download aria-label="\(t("Save")) \(file.fileName)">\(t("Save")) · \(ending ?? "")\(size)</a></li>
+                """
+        }
+        return #"<ul class="files">\#(items)</ul>"#
+    }
+
+    /// Renders the buttons for attaching files to a form. files.js lists the chosen files next to
+    /// the buttons.
+    static func filePicker(
+        _ t: Language,
+        formats: Bool = false,
+        takesPhotos: Bool = false
+    ) -> HTML {
+        let photo: HTML =
+            takesPhotos
+            ? #"<label class="button bare">\#(t("Take a photo"))<input class="unseen" type="file" accept="image/*" capture="environment"></label>"#
+            : .nothing
+        let marks = [
+            ("**|**", t("Bold")), ("- |", t("List")),
+            ("[|](https://)", t("Link")),
+        ]
+        let buttons =
+            formats
+            ? marks.map {
+                #"<button type="button" class="bare" tabindex="-1" data-mark="\#($0)">\#($1)</button>"#
+                    as HTML
+            } : []
+        return """
+            <div class="attach" data-remove="\(t("Remove"))" data-limit="\(t("At most 20 files, of 25 MB in all."))"><label class="button bare">\(Icon.clip.html())\(t("Files"))<input
+            class="unseen" type="file" multiple></label>\(photo)\(buttons)<span></span></div>
+            """
+    }
+}

@@ -1,0 +1,140 @@
+import CaseClient
+import CaseModel
+import Foundation
+import HTTP1Transport
+import HTTPTypes
+import Hummingbird
+import Logging
+import NIOCore
+import Translations
+
+typealias DeskRouter = Router<BasicRequestContext>
+
+/// The state that all routes share, and their common steps. Each `Area` adds its own routes.
+struct DeskRoutes: Sendable {
+    /// The maximum form size in bytes. It fits the longest text even if percent-encoding triples
+    /// every byte.
+    static let formBytesMax = 1 << 20
+    let client: CaseClient
+    let live: LiveUpdates
+    /// The name or address under which browsers reach this node.
+    let host: String
+    let isSecure: Bool
+    let now: @Sendable () -> Date
+    let logger: Logger
+
+    func router() -> DeskRouter {
+        let router = Router()
+        router.add(middleware: PagePolicy(logger: logger))
+        page(router, "/") { session, _, _ in .redirect(to: Self.home(of: session.me)) }
+        router.get("assets/:hash/:name") { request, _ in try Assets.response(to: request) }
+        for area in Area.all { area.routes(self)(router) }
+        return router
+    }
+
+    static func home(of me: Principal) -> String {
+        switch me.role {
+        case .admin: "/people"
+        case .reviewer: "/board"
+        case .requester: me.onlyCase.isEmpty ? "/my" : "/my/\(me.onlyCase)"
+        default: "/desk/mine"
+        }
+    }
+
+    // MARK: Sessions
+
+    func language(of request: Request) -> Language {
+        .accepted(request.headers[.acceptLanguage]) ?? .english
+    }
+
+    typealias Page =
+        @Sendable (Session, Request, BasicRequestContext) async throws -> Response
+
+    func page(
+        _ router: DeskRouter,
+        _ path: RouterPath,
+        _ body: @escaping Page
+    ) {
+        router.get(path) { request, context in
+            try await signedIn(request) { try await body($0, request, context) }
+        }
+    }
+
+    func form(
+        _ router: DeskRouter,
+        _ path: RouterPath,
+        _ body:
+            @escaping @Sendable (
+                Session, Request, BasicRequestContext, FormValues
+            ) async throws -> Response
+    ) {
+        router.post(path) { request, context in
+            // Authenticate first, so that an unknown caller cannot make the node buffer a large
+            // body.
+            try await signedIn(request) { session in
+                let form = try await values(request, upTo: Self.formBytesMax)
+                return try await body(session, request, context, form)
+            }
+        }
+    }
+
+    func values(_ request: Request, upTo bytesMax: Int) async throws -> FormValues {
+        let body = try await HTTP1Connection.body(of: request, upTo: bytesMax)
+        return try FormValues(decoding: Array(body.readableBytesView))
+    }
+
+    func signedIn(
+        _ request: Request,
+        _ body: (Session) async throws -> Response
+    ) async throws -> Response {
+        let t = language(of: request)
+        let token = request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
+        guard !token.isEmpty else { return .redirect(to: "/signin") }
+        var reader: Principal?
+        do {
+            let me = try await identify(token)
+            reader = me
+            return try await body(Session(token: token, me: me, t: t, now: now()))
+        } catch let error as CaseClientError {
+            if error.code == .unauthenticated { return .redirect(to: "/signin") }
+            let page = ErrorPage.html(t, error, reader: reader)
+            return html(page, status: Self.status(of: error))
+        }
+    }
+
+    /// Asks the cluster which user the token belongs to, and marks the HTTP connection as a
+    /// customer or staff connection.
+    func identify(_ token: String) async throws -> Principal {
+        try await HTTP1Connection.identify { (me: Principal) in
+            .init(me.role == .requester ? .customer : .staff, name: ContactURI.quotaName(me.name))
+        } _: {
+            try await client.directory.me(options: CaseCallOptions(token: token))
+        }
+    }
+
+    func html(_ page: HTML, status: HTTPResponse.Status = .ok) -> Response {
+        Response(
+            status: status,
+            headers: [.contentType: "text/html; charset=utf-8"],
+            body: ResponseBody(byteBuffer: ByteBuffer(string: page.text))
+        )
+    }
+
+    /// Returns true if the error is about the user's input and should be shown beside the form.
+    static func isForms(_ error: CaseClientError) -> Bool {
+        error.refused || error.code == .invalidArgument || error.code == .alreadyExists
+    }
+
+    static func status(of error: CaseClientError) -> HTTPResponse.Status {
+        switch error.code {
+        case .notFound: .notFound
+        case .permissionDenied: .forbidden
+        case .invalidArgument: .badRequest
+        case .aborted, .failedPrecondition, .alreadyExists: .conflict
+        case .resourceExhausted: .tooManyRequests
+        // The browser script retries requests that get status 503.
+        case .unavailable, .deadlineExceeded, .cancelled: .serviceUnavailable
+        default: .internalServerError
+        }
+    }
+}

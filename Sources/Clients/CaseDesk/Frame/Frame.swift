@@ -1,0 +1,83 @@
+import CaseClient
+import CaseLabels
+import Foundation
+import Translations
+
+/// The parts that all pages share.
+enum Frame {
+    /// Wraps `body` in a complete page. `reader` is the signed-in user; data that the browser
+    /// stores is private to that user. The page loads the assets of `area`.
+    static func page(
+        _ t: Language,
+        in area: Area,
+        title: String,
+        reader: Principal? = nil,
+        body: HTML
+    ) -> HTML {
+        """
+        <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No answer yet. Your text is kept, and sent once, as soon as somebody answers."))" data-late="\(t("late"))"
+        \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
+        <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – CaseCluster</title>
+        <link rel="icon" href="data:,">\(area.assets.links)</head>\(body)</html>
+        """
+    }
+
+    /// Returns the HTML attributes for storing drafts in the browser: the user's name and the
+    /// encryption key. A user who signed in through the link in a mail gets a separate set of
+    /// drafts.
+    private static func keeper(of reader: Principal) -> HTML {
+        let name = reader.onlyCase.isEmpty ? reader.name : "\(reader.name) \(reader.onlyCase)"
+        return
+            #"data-reader="\#(name)" data-draft-key="\#(Data(reader.draftKey).base64EncodedString())""#
+    }
+
+    /// Display formats for a timestamp.
+    enum TimeForm: String {
+        /// Date and time.
+        case full
+        /// The time if the date is today, otherwise the date.
+        case short
+        /// Minutes remaining or overdue. Shown in red when overdue.
+        case due
+    }
+
+    /// Renders a timestamp given in milliseconds. The script converts it to the user's time zone
+    /// and format.
+    static func time(_ milliseconds: Int64, _ form: TimeForm = .full) -> HTML {
+        guard milliseconds > 0 else { return .nothing }
+        let date = Date(timeIntervalSince1970: Double(milliseconds) / 1_000)
+        let text = date.ISO8601Format()
+        let mark: HTML = form == .full ? .nothing : #" data-form="\#(form.rawValue)""#
+        return """
+            <time datetime="\(text)"\(mark)>\(String(text.prefix(16)).replacing("T", with: " "))</time>
+            """
+    }
+
+    /// The place where the script shows drafts that can no longer be sent, to be copied.
+    static func keptDrafts(_ t: Language) -> HTML {
+        #"<label id="kept" hidden>\#(t("Your unsent text"))</label>"#
+    }
+
+    /// Renders a case's status as an icon and a label.
+    static func status(_ status: CaseStatus?, _ t: Language) -> HTML {
+        #"<span class="row status">\#(Icon.of(status).html())\#(t.word(for: status))</span>"#
+    }
+
+    /// Renders an avatar with the initials of `name`.
+    static func face(_ name: String, isOurs: Bool, isLarge: Bool = false) -> HTML {
+        let words = name.split { !$0.isLetter && !$0.isNumber }
+        let initials = (words.prefix(1) + words.dropFirst().suffix(1)).compactMap(\.first)
+        let cssClass = "\(isOurs ? " us" : "")\(isLarge ? " big" : "")"
+        return
+            #"<span class="face\#(cssClass)" aria-hidden="true">\#(String(initials).uppercased())</span>"#
+    }
+
+    /// Shows a problem, or nothing if `text` is empty.
+    static func alert(_ text: String) -> HTML {
+        text.isEmpty ? .nothing : #"<p class="late" role="alert">\#(text)</p>"#
+    }
+
+    static func hidden(_ name: String, _ value: String) -> HTML {
+        #"<input type="hidden" name="\#(name)" value="\#(value)">"#
+    }
+}

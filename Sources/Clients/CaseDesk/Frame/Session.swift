@@ -1,0 +1,43 @@
+import CaseClient
+import Foundation
+import Hummingbird
+import Translations
+
+/// The signed-in user. The session token is stored in a cookie, so any node can verify or end the
+/// session, and this process keeps no session state.
+struct Session: Sendable {
+    let token: String
+    let me: Principal
+    let t: Language
+    /// The current cluster time on this node, which may differ from the machine's clock.
+    let now: Date
+
+    /// Whether the team's queues appear among this user's views.
+    func hasView(ofTeam team: String) -> Bool {
+        me.role == .supervisor || me.teams.contains(team)
+    }
+
+    /// Returns the session cookie's name. The `__Host-` prefix keeps other subdomains from setting
+    /// the cookie, but browsers accept it only over HTTPS.
+    static func cookieName(isSecure: Bool) -> String { isSecure ? "__Host-session" : "session" }
+
+    /// Creates the session cookie. `expiresAt` is the token's expiry time in milliseconds, and
+    /// `now` is the node's time.
+    static func cookie(
+        _ token: String,
+        expiresAt: Int64,
+        now: Date,
+        isSecure: Bool
+    ) throws -> Cookie {
+        let left = Double(expiresAt) / 1_000 - now.timeIntervalSince1970
+        return try Cookie.validated(
+            name: cookieName(isSecure: isSecure),
+            value: token,
+            maxAge: Int(max(0, left)),
+            path: "/",
+            secure: isSecure,
+            httpOnly: true,
+            sameSite: .lax
+        )
+    }
+}

@@ -1,0 +1,17 @@
+// Adds live updates to the pages. Every page also works without JavaScript.
+import { begin as watch } from "../Navigation/alerts.js";
+import { findPlace, searchOn } from "../Inbox/list.js";
+import { begin as tellPresence } from "../Navigation/presence.js";
+import { follow, pollProblems } from "../Live/stream.js";
+import { arrive } from "./visits.js";
+
+arrive(document);
+findPlace();
+searchOn();
+const [takesCases, isLive] = ["#me .switch", "#cases, #log, #board"].map(part => document.querySelector(part));
+if (takesCases) tellPresence();
+if (isLive) {
+  watch();
+  follow();
+}
+if (document.querySelector("#problems") && !(takesCases && isLive)) pollProblems();

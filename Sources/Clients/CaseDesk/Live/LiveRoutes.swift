@@ -1,0 +1,35 @@
+import CaseClient
+import HTTPTypes
+import Hummingbird
+import NIOCore
+
+extension Area {
+    /// The stream of events.
+    static let live = Area(loads: [], routes: DeskRoutes.addLive)
+}
+
+extension DeskRoutes {
+    fileprivate func addLive(to router: DeskRouter) {
+        page(router, "events") { session, request, _ in events(session, request) }
+    }
+
+    /// Streams the changes that the user may see. Each event ID is a resume token that works on any
+    /// node after a lost connection.
+    private func events(_ session: Session, _ request: Request) -> Response {
+        let name = HTTPField.Name("Last-Event-ID")
+        let last = name.flatMap { request.headers[$0] } ?? ""
+        return Response(
+            status: .ok,
+            headers: [.contentType: "text/event-stream"],
+            body: ResponseBody { [live] writer in
+                try await writer.write(ByteBuffer(string: "retry: 1000\n\n"))
+                // Cancel the watch as soon as the browser disconnects, even if no events are being
+                // sent.
+                try await request.body.consumeWithCancellationOnInboundClose { _ in
+                    try await live.follow(session, after: last, &writer)
+                }
+                try await writer.finish(nil)
+            }
+        )
+    }
+}
