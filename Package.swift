@@ -108,7 +108,8 @@ let server = [
             "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime",
             "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "ReplicaStore",
             "ShardRuntime", "Logging", "NIOCore", "NIOPosix",
-        ]
+        ],
+        embeds: true
     ),
     library(
         "Sources/Server/CaseServer",

@@ -3,6 +3,8 @@
 #     podman-compose -f Deploy/Container/compose.yaml up --detach          (or docker compose)
 #     podman-compose -f Deploy/Container/compose.yaml --profile tools run --rm casectl cluster status
 #
+# To create your account, open https://127.0.0.1:7481/setup#…, with the end of the link in node1's log.
+#
 # The first start makes an authority, a certificate for each node and the first admin's token
 # (`init`). Nodes reach each other, and casectl reaches them, over the network of this file; on this
 # machine they are at 127.0.0.1:7401 to 7403. If this machine fails, all three nodes fail. To avoid

@@ -45,6 +45,7 @@ struct Casectl: AsyncParsableCommand {
                 subcommands: [
                     CaseCommand.self, WatchCommand.self, DashboardCommand.self, StatsCommand.self,
                     ExportCommand.self, IntakeCommand.self, EmailCommand.self, MailboxCommand.self,
+                    SamplesCommand.self,
                 ]
             ),
             CommandGroup(

@@ -88,12 +88,18 @@ package final class Features: Sendable {
         let rules = ServiceRules(context: context, log: log)
         jobs.append { await rules.run() }
 
+        let intake = IntakeService(context: context)
+        let samples = SampleCustomers(intake: intake, log: log)
+        SampleService(intake: intake).register(in: &router)
+        jobs.append { await samples.run() }
+
         let accounts = MailAccounts(context, relaySecretPath: mailSecretPath)
         let sentCopies = SentCopies(accounts: accounts, log: log)
         let mail = MailSender(
             context: context,
             accounts: accounts,
             sentCopies: sentCopies,
+            samples: samples,
             metrics: metrics,
             logger: logger
         )
@@ -110,7 +116,6 @@ package final class Features: Sendable {
 
         AccessService(accounts: accounts, log: log).register(in: &router)
 
-        let intake = IntakeService(context: context)
         let mailboxes = MailboxReaders(
             accounts: accounts,
             intake: intake,

@@ -26,6 +26,7 @@ final class MailSender: ShardListener, MailTransport {
     private let context: ServiceContext
     private let sentCopies: SentCopies
     private let accounts: MailAccounts
+    private let samples: SampleCustomers
     /// The total size of the attachments being sent, in bytes. Sending a mail needs about four
     /// times the size of its attachments in memory.
     private let fileBytesInFlight = Atomic<UInt64>(0)
@@ -46,12 +47,14 @@ final class MailSender: ShardListener, MailTransport {
         context: ServiceContext,
         accounts: MailAccounts,
         sentCopies: SentCopies,
+        samples: SampleCustomers,
         metrics: MetricRegistry,
         logger: Logger
     ) {
         self.context = context
         self.accounts = accounts
         self.sentCopies = sentCopies
+        self.samples = samples
         metrics.register(mails, relayFailures)
         log = RateLimitedLogger(logger)
     }
@@ -192,6 +195,10 @@ final class MailSender: ShardListener, MailTransport {
         guard outbound.mail.sentTo == outbound.record.mailAddress || outbound.forwarded != nil
         else {
             return (.refused("the case has another address for its customer by now"), false)
+        }
+        if outbound.record.isSample {
+            samples.receive(outbound)
+            return (.arrived, false)
         }
         guard !state.withholdsMail(writtenAt: delivery.since) else {
             return (

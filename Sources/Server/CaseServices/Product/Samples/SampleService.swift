@@ -1,0 +1,104 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Primitives
+import RPC
+
+/// Implements `AddSamples`, `ListSamples` and `RemoveSamples` of `casecluster.v1.Intake`.
+///
+/// Samples are ordinary cases of the default queue, marked by `CaseRecord.isSample`. They add
+/// nothing to the directory, so erasing the cases removes everything.
+struct SampleService: Sendable {
+    let intake: IntakeService
+
+    private var context: ServiceContext { intake.context }
+
+    func register(in router: inout RPCRouter) {
+        context.serve(&router, IntakeMethods.addSamples, add)
+        context.serve(&router, IntakeMethods.removeSamples, remove)
+        context.serve(&router, IntakeMethods.listSamples) { _, actor in
+            SamplesResponse(try await samples(for: actor))
+        }
+    }
+
+    @Sendable
+    private func add(_ request: SamplesRequest, _ actor: Actor) async throws -> SamplesResponse {
+        let known = try await samples(for: actor).map(\.requester.address)
+        guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
+        let scope = try context.scope(actor, IntakeMethods.addSamples.path, request)
+        let batch = Hex.encode(scope.digest.bytes.prefix(12))
+        for sample in Sample.all where !known.contains(sample.address) {
+            let made = try await sample.write(batch: batch, to: intake)
+            // The caller gets the samples, so that they reach no colleague who has real work. A
+            // refusal, as of a repeated call, only leaves the case where it is.
+            guard let owner = context.system.machine.state.agentFacts(actor.id) else { continue }
+            let id = try CaseID(field: "case_id", made.caseIDText)
+            _ = try await run(.reassign(owner, reason: ""), on: id, by: actor)
+            if sample.name == Sample.all[0].name { _ = try await run(.accept, on: id, by: actor) }
+        }
+        return SamplesResponse(try await samples(for: actor))
+    }
+
+    @Sendable
+    private func remove(_ request: SamplesRequest, _ actor: Actor) async throws -> SamplesResponse {
+        let found = try await samples(for: actor)
+        for record in found {
+            let result = try await run(.erase(reason: "sample"), on: record.id, by: actor)
+            // A refusal is no failure if a simultaneous call has erased the case.
+            if case .failure(let refusal) = result,
+                try await samples(for: actor).contains(where: { $0.id == record.id })
+            {
+                throw WireError(refusal)
+            }
+        }
+        return SamplesResponse(found)
+    }
+
+    /// Runs an action on a case, once for each actor.
+    private func run(
+        _ action: CaseAction,
+        on id: CaseID,
+        by actor: Actor
+    ) async throws -> Result<CaseReceipt, CaseRefusal> {
+        guard let shard = context.shard(of: id) else { throw WireError.notFound }
+        let scope = IdempotencyScope(
+            principal: actor.id,
+            method: "samples",
+            key: "\(action.name.label) \(id)",
+            requestHash: .zero
+        )
+        let command = context.command(actor, target: id, action: action)
+        return try await context.propose(.onCase(command, scope), to: shard)
+    }
+
+    /// Reads the samples through the index of their customers. Anybody can write in such a
+    /// customer's name, so only the mark makes a case a sample.
+    private func samples(for actor: Actor) async throws -> [CaseRecord] {
+        guard actor.role == .supervisor else {
+            throw WireError.forbidden(actor.role, needs: "a supervisor")
+        }
+        var query = CaseQuery(scope: actor)
+        query.statuses = CaseStatus.allCases
+        query.requesters = Sample.all.flatMap {
+            context.system.machine.state.requesters(named: $0.address)
+        }
+        var found: [CaseRecord] = []
+        for shard in context.shards {
+            query.after = nil
+            repeat {
+                let page = try await context.query(ListCases(query), of: shard)
+                found += page.records.filter(\.isSample)
+                query.after = page.next
+            } while query.after != nil
+        }
+        return found.sorted { ($0.createdAt, $0.id.rawValue) < ($1.createdAt, $1.id.rawValue) }
+    }
+}
+
+extension SamplesResponse {
+    fileprivate init(_ records: [CaseRecord]) {
+        self.init()
+        cases = records.map { Case($0, forStaff: true) }
+    }
+}

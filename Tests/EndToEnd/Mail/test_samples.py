@@ -1,0 +1,50 @@
+"""The sample cases on three nodes: their customers reply, their email stays in, and only they are removed."""
+import pytest
+
+from cluster import NODES, until
+
+FORGED = "From: Ann Berg <ann.berg@example.com>\nTo: help@example.com\nSubject: A real one\nMessage-ID: <1@example.com>\n\nHelp!"
+
+
+@pytest.mark.long
+def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
+    cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
+    cluster.add("mia", "--role", "supervisor", "--team", "default")
+    cluster.add("eva", "--team", "default")
+    cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com")
+    cluster.ctl("admin", "settings", "set", "mail-relay", relay.url)
+
+    def mia(*words, **options):
+        return cluster.ctl("mia", *words, **options)
+
+    def said(case):
+        return [entry["text"] for entry in mia("case", "history", case) if entry["kind"] == "comment"]
+
+    def ids(*words):
+        return [found["id"] for found in mia(*words)]
+
+    real = mia("intake", "email", "-", text=FORGED)[0]["id"]
+    cluster.refuses("supervisor", "eva", "samples", "add")
+    ann, kofi, elin, *others = added = ids("samples", "add")
+    assert len(added) == 6 and real not in added and ids("samples", "add") == added
+    assert sorted(ids("case", "list", "--owner", "me")) == sorted(added)
+    cluster.refuses("sample", "mia", "case", "update", ann, "--requester-address", "kim@kund.example")
+
+    # The customers reply in turn, so Kofi's reply would come before Ann's.
+    mia("case", "resolve", kofi, "We have refunded it.")
+    until("Kofi has the solution", lambda: not mia("case", "show", kofi)[0]["deliveries"])
+    mia("case", "comment", ann, "Is the cable loose?", "--cc", "boss@kund.example")
+    until("Ann replies", lambda: "back online" in said(ann)[-1])
+    assert mia("case", "show", ann)[0]["status"] == "open" and mia("case", "show", kofi)[0]["status"] == "resolved"
+    until("the copy counts as delivered", lambda: not mia("case", "show", ann)[0]["deliveries"])
+    mia("case", "comment", real, "A real reply.")
+    until("the real reply", lambda: relay.mails)
+    assert [mail["Subject"] for _, mail in relay.mails] == ["Re: A real one"]
+
+    mia("case", "delete", elin, "--reason", "spam")
+    cluster.refuses("supervisor", "eva", "samples", "remove")
+    assert ids("samples", "remove") == added
+    assert ids("case", "list") == [real] and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
+    assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(1, 0, 1)]
+    again = ids("samples", "add")
+    assert len(again) == 6 and not set(again) & set(added)
