@@ -45,3 +45,11 @@ extension ListTeamsResponse: DirectoryPage {}
 extension ListQueuesResponse: DirectoryPage {}
 extension ListRepliesResponse: DirectoryPage {}
 extension ListTokensResponse: DirectoryPage {}
+
+extension Queue {
+    /// Sets whether the owner's reply makes a case pending, for every cluster version. Read the
+    /// setting from `commentPends`.
+    public mutating func setRepliesPend(_ pends: Bool) {
+        (commentPends, keepsOpen) = (pends, !pends)
+    }
+}

@@ -56,6 +56,13 @@ extension CaseOperation {
     /// Takes a case from its queue and starts work on it.
     public static let assignToMe = takeOver(from: "")
 
+    /// Replies to the customer. With `keepOpen`, the case stays open instead of becoming pending.
+    public static func comment(_ text: String, keepOpen: Bool) -> CaseOperation {
+        var wire = comment(text).wire
+        wire.keepOpen = keepOpen
+        return CaseOperation(wire)
+    }
+
     /// Accepts the solution without a comment.
     public static let acceptSolution = acceptSolution(saying: "")
 
@@ -67,7 +74,7 @@ extension CaseOperation {
     /// Escalates the case. `summary` is stored as an internal note.
     public static func escalate(
         to target: EscalationTarget,
-        reason: String,
+        reason: String = "",
         summary: String = ""
     ) -> CaseOperation {
         CaseOperation(

@@ -101,7 +101,7 @@ struct BrowserWorkload: Workload {
             do throws(CaseClientError) {
                 let missing = try await meter.time { () async throws(CaseClientError) in
                     try await client.cases.execute(
-                        .comment("\(Screens.mark(index, count)) We are at it."),
+                        .comment("\(Screens.mark(index, count)) We are at it.", keepOpen: true),
                         on: known.id,
                         options: known.owner.call
                     )

@@ -47,7 +47,7 @@ struct CommentWorkload: Workload {
             do throws(CaseClientError) {
                 let receipt = try await meter.time { () async throws(CaseClientError) in
                     try await client.cases.execute(
-                        .comment(text),
+                        .comment(text, keepOpen: true),
                         on: target.id,
                         options: target.owner.call
                     )

@@ -119,7 +119,7 @@ struct DeskWorkload: Workload {
             do throws(CaseClientError) {
                 if index == 0, let known = workload.open.randomElement(using: &random) {
                     try await client.cases.execute(
-                        .comment("We are at it."),
+                        .comment("We are at it.", keepOpen: true),
                         on: known.id,
                         options: known.owner.call
                     )

@@ -225,12 +225,13 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
 }
 
 /// One action on a case.
-public struct ExecuteRequest: Hashable, Sendable, CallMessage {
+public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public enum Action: Hashable, Sendable {
         /// Reply to the customer.
         ///
-        /// If the case waits in a queue, you become its owner, even above your case limit. The email also
-        /// goes to everyone on the customer's Cc list.
+        /// If the case waits in a queue, you become its owner, even above your case limit. The owner's
+        /// reply sets the case to pending, unless the queue or the reply says to keep it open. The email
+        /// also goes to everyone on the customer's Cc list.
         case comment(TextAction)
         /// As a supervisor, answer a waiting case and leave it in its queue.
         ///
@@ -285,6 +286,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
         /// Resume work on a parked or pending case.
         case resume(EmptyAction)
         /// Resolve a case; the customer can object during the reopen window.
+        ///
+        /// If the case waits in a queue, you become its owner, even above your case limit.
         case proposeSolution(SolutionAction)
         /// As the customer, accept the solution; the case closes.
         ///
@@ -344,140 +347,200 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage {
         case review(Review)
     }
 
-    public var action: Action?
+    struct Fields: Hashable, Sendable {
+        internal var action: Action?
+        internal var idempotencyKey: String = ""
+        internal var caseIDText: String = ""
+        internal var expectedVersion: UInt64?
+        internal var copyTo: [String] = []
+        internal var without: [String] = []
+        internal var files: [String] = []
+        internal var onlyCopyTo: Bool = false
+        internal var keepOpen: Bool = false
+        internal var bcc: [String] = []
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(65, self.keepOpen)
+            writer.repeated(60, self.bcc)
+            switch self.action {
+            case .comment(let value): writer.put(10, value)
+            case .answerWithoutTaking(let value): writer.put(45, value)
+            case .note(let value): writer.put(11, value)
+            case .draft(let value): writer.put(43, value)
+            case .requestInfo(let value): writer.put(18, value)
+            case .forward(let value): writer.put(52, value)
+            case .submitSurvey(let value): writer.put(34, value)
+            case .assign(let value): writer.put(12, value)
+            case .accept(let value): writer.put(13, value)
+            case .decline(let value): writer.put(14, value)
+            case .assignToMe(let value): writer.put(15, value)
+            case .escalate(let value): writer.put(16, value)
+            case .transferToQueue(let value): writer.put(26, value)
+            case .transferToAgent(let value): writer.put(27, value)
+            case .reassign(let value): writer.put(28, value)
+            case .takeBack(let value): writer.put(48, value)
+            case .helped(let value): writer.put(47, value)
+            case .park(let value): writer.put(17, value)
+            case .waitForExternal(let value): writer.put(19, value)
+            case .resume(let value): writer.put(20, value)
+            case .proposeSolution(let value): writer.put(21, value)
+            case .acceptSolution(let value): writer.put(22, value)
+            case .rejectSolution(let value): writer.put(23, value)
+            case .thanks(let value): writer.put(44, value)
+            case .markRead(let value): writer.put(46, value)
+            case .reopen(let value): writer.put(24, value)
+            case .close(let value): writer.put(25, value)
+            case .withdraw(let value): writer.put(42, value)
+            case .delete(let value): writer.put(29, value)
+            case .restore(let value): writer.put(40, value)
+            case .erase(let value): writer.put(41, value)
+            case .update(let value): writer.put(30, value)
+            case .addTag(let value): writer.put(31, value)
+            case .removeTag(let value): writer.put(32, value)
+            case .link(let value): writer.put(33, value)
+            case .markSender(let value): writer.put(49, value)
+            case .split(let value): writer.put(50, value)
+            case .review(let value): writer.put(51, value)
+            case nil: break
+            }
+            writer.plain(7, self.onlyCopyTo)
+            writer.repeated(6, self.files)
+            writer.repeated(5, self.without)
+            writer.repeated(4, self.copyTo)
+            writer.optional(3, self.expectedVersion)
+            writer.plain(2, self.caseIDText)
+            writer.plain(1, self.idempotencyKey)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.idempotencyKey = try reader.plain(1)
+            self.caseIDText = try reader.plain(2)
+            self.expectedVersion = try reader.optional(3)
+            self.copyTo = try reader.repeated(4)
+            self.without = try reader.repeated(5)
+            self.files = try reader.repeated(6)
+            self.onlyCopyTo = try reader.plain(7)
+            _ = try reader.reaches(10)
+            switch reader.field {
+            case 10: self.action = .comment(try reader.take())
+            case 45: self.action = .answerWithoutTaking(try reader.take())
+            case 11: self.action = .note(try reader.take())
+            case 43: self.action = .draft(try reader.take())
+            case 18: self.action = .requestInfo(try reader.take())
+            case 52: self.action = .forward(try reader.take())
+            case 34: self.action = .submitSurvey(try reader.take())
+            case 12: self.action = .assign(try reader.take())
+            case 13: self.action = .accept(try reader.take())
+            case 14: self.action = .decline(try reader.take())
+            case 15: self.action = .assignToMe(try reader.take())
+            case 16: self.action = .escalate(try reader.take())
+            case 26: self.action = .transferToQueue(try reader.take())
+            case 27: self.action = .transferToAgent(try reader.take())
+            case 28: self.action = .reassign(try reader.take())
+            case 48: self.action = .takeBack(try reader.take())
+            case 47: self.action = .helped(try reader.take())
+            case 17: self.action = .park(try reader.take())
+            case 19: self.action = .waitForExternal(try reader.take())
+            case 20: self.action = .resume(try reader.take())
+            case 21: self.action = .proposeSolution(try reader.take())
+            case 22: self.action = .acceptSolution(try reader.take())
+            case 23: self.action = .rejectSolution(try reader.take())
+            case 44: self.action = .thanks(try reader.take())
+            case 46: self.action = .markRead(try reader.take())
+            case 24: self.action = .reopen(try reader.take())
+            case 25: self.action = .close(try reader.take())
+            case 42: self.action = .withdraw(try reader.take())
+            case 29: self.action = .delete(try reader.take())
+            case 40: self.action = .restore(try reader.take())
+            case 41: self.action = .erase(try reader.take())
+            case 30: self.action = .update(try reader.take())
+            case 31: self.action = .addTag(try reader.take())
+            case 32: self.action = .removeTag(try reader.take())
+            case 33: self.action = .link(try reader.take())
+            case 49: self.action = .markSender(try reader.take())
+            case 50: self.action = .split(try reader.take())
+            case 51: self.action = .review(try reader.take())
+            default: break
+            }
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52])
+            self.bcc = try reader.repeated(60)
+            self.keepOpen = try reader.plain(65)
+        }
+    }
+
+    var box: Box<Fields>
+
+    public var action: Action? {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
     /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
     /// server generates one and retries are not safe.
-    public var idempotencyKey: String = ""
+    public var idempotencyKey: String {
+        get { box.value.idempotencyKey }
+        _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
+    }
     /// The 13-character case ID. Required.
-    package var caseIDText: String = ""
+    package var caseIDText: String {
+        get { box.value.caseIDText }
+        _modify { Box.makeUnique(&box); yield &box.value.caseIDText }
+    }
     /// The case version that a staff caller last read. A stale version is refused with ABORTED. If
     /// absent, the version is not checked.
-    public var expectedVersion: UInt64?
+    public var expectedVersion: UInt64? {
+        get { box.value.expectedVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.expectedVersion }
+    }
     /// CC addresses for a staff comment, question or solution, in addition to the customer's CC list.
     /// The total is limited to 20, and the help desk's own addresses are not allowed.
-    public var copyTo: [String] = []
+    public var copyTo: [String] {
+        get { box.value.copyTo }
+        _modify { Box.makeUnique(&box); yield &box.value.copyTo }
+    }
     /// The addresses to remove from the CC list.
-    public var without: [String] = []
+    public var without: [String] {
+        get { box.value.without }
+        _modify { Box.makeUnique(&box); yield &box.value.without }
+    }
     /// The files to attach to the action's text, as tokens from `Upload`. At most 20 files and 25 MiB
     /// in total.
-    public var files: [String] = []
+    public var files: [String] {
+        get { box.value.files }
+        _modify { Box.makeUnique(&box); yield &box.value.files }
+    }
     /// If true, only the addresses in `copy_to` get a copy. An address that joined the customer's CC
     /// list since the caller read it then gets none. Ignored below cluster version 5.
-    public var onlyCopyTo: Bool = false
+    public var onlyCopyTo: Bool {
+        get { box.value.onlyCopyTo }
+        _modify { Box.makeUnique(&box); yield &box.value.onlyCopyTo }
+    }
+    /// If true, a `comment` leaves the case open instead of setting it to pending.
+    public var keepOpen: Bool {
+        get { box.value.keepOpen }
+        _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
+    }
     /// Bcc addresses for this one comment, question or solution. Only staff can read them, and they
     /// count towards the limit of `copy_to`. An address that is also in Cc is removed from there.
     /// Needs cluster version 5.
-    public var bcc: [String] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(60, self.bcc)
-        switch self.action {
-        case .comment(let value): writer.put(10, value)
-        case .answerWithoutTaking(let value): writer.put(45, value)
-        case .note(let value): writer.put(11, value)
-        case .draft(let value): writer.put(43, value)
-        case .requestInfo(let value): writer.put(18, value)
-        case .forward(let value): writer.put(52, value)
-        case .submitSurvey(let value): writer.put(34, value)
-        case .assign(let value): writer.put(12, value)
-        case .accept(let value): writer.put(13, value)
-        case .decline(let value): writer.put(14, value)
-        case .assignToMe(let value): writer.put(15, value)
-        case .escalate(let value): writer.put(16, value)
-        case .transferToQueue(let value): writer.put(26, value)
-        case .transferToAgent(let value): writer.put(27, value)
-        case .reassign(let value): writer.put(28, value)
-        case .takeBack(let value): writer.put(48, value)
-        case .helped(let value): writer.put(47, value)
-        case .park(let value): writer.put(17, value)
-        case .waitForExternal(let value): writer.put(19, value)
-        case .resume(let value): writer.put(20, value)
-        case .proposeSolution(let value): writer.put(21, value)
-        case .acceptSolution(let value): writer.put(22, value)
-        case .rejectSolution(let value): writer.put(23, value)
-        case .thanks(let value): writer.put(44, value)
-        case .markRead(let value): writer.put(46, value)
-        case .reopen(let value): writer.put(24, value)
-        case .close(let value): writer.put(25, value)
-        case .withdraw(let value): writer.put(42, value)
-        case .delete(let value): writer.put(29, value)
-        case .restore(let value): writer.put(40, value)
-        case .erase(let value): writer.put(41, value)
-        case .update(let value): writer.put(30, value)
-        case .addTag(let value): writer.put(31, value)
-        case .removeTag(let value): writer.put(32, value)
-        case .link(let value): writer.put(33, value)
-        case .markSender(let value): writer.put(49, value)
-        case .split(let value): writer.put(50, value)
-        case .review(let value): writer.put(51, value)
-        case nil: break
-        }
-        writer.plain(7, self.onlyCopyTo)
-        writer.repeated(6, self.files)
-        writer.repeated(5, self.without)
-        writer.repeated(4, self.copyTo)
-        writer.optional(3, self.expectedVersion)
-        writer.plain(2, self.caseIDText)
-        writer.plain(1, self.idempotencyKey)
+    public var bcc: [String] {
+        get { box.value.bcc }
+        _modify { Box.makeUnique(&box); yield &box.value.bcc }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.idempotencyKey = try reader.plain(1)
-        self.caseIDText = try reader.plain(2)
-        self.expectedVersion = try reader.optional(3)
-        self.copyTo = try reader.repeated(4)
-        self.without = try reader.repeated(5)
-        self.files = try reader.repeated(6)
-        self.onlyCopyTo = try reader.plain(7)
-        _ = try reader.reaches(10)
-        switch reader.field {
-        case 10: self.action = .comment(try reader.take())
-        case 45: self.action = .answerWithoutTaking(try reader.take())
-        case 11: self.action = .note(try reader.take())
-        case 43: self.action = .draft(try reader.take())
-        case 18: self.action = .requestInfo(try reader.take())
-        case 52: self.action = .forward(try reader.take())
-        case 34: self.action = .submitSurvey(try reader.take())
-        case 12: self.action = .assign(try reader.take())
-        case 13: self.action = .accept(try reader.take())
-        case 14: self.action = .decline(try reader.take())
-        case 15: self.action = .assignToMe(try reader.take())
-        case 16: self.action = .escalate(try reader.take())
-        case 26: self.action = .transferToQueue(try reader.take())
-        case 27: self.action = .transferToAgent(try reader.take())
-        case 28: self.action = .reassign(try reader.take())
-        case 48: self.action = .takeBack(try reader.take())
-        case 47: self.action = .helped(try reader.take())
-        case 17: self.action = .park(try reader.take())
-        case 19: self.action = .waitForExternal(try reader.take())
-        case 20: self.action = .resume(try reader.take())
-        case 21: self.action = .proposeSolution(try reader.take())
-        case 22: self.action = .acceptSolution(try reader.take())
-        case 23: self.action = .rejectSolution(try reader.take())
-        case 44: self.action = .thanks(try reader.take())
-        case 46: self.action = .markRead(try reader.take())
-        case 24: self.action = .reopen(try reader.take())
-        case 25: self.action = .close(try reader.take())
-        case 42: self.action = .withdraw(try reader.take())
-        case 29: self.action = .delete(try reader.take())
-        case 40: self.action = .restore(try reader.take())
-        case 41: self.action = .erase(try reader.take())
-        case 30: self.action = .update(try reader.take())
-        case 31: self.action = .addTag(try reader.take())
-        case 32: self.action = .removeTag(try reader.take())
-        case 33: self.action = .link(try reader.take())
-        case 49: self.action = .markSender(try reader.take())
-        case 50: self.action = .split(try reader.take())
-        case 51: self.action = .review(try reader.take())
-        default: break
-        }
-        try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52])
-        self.bcc = try reader.repeated(60)
+    public init(
+    ) {
+        box = Box(Fields())
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {
@@ -577,7 +640,7 @@ public struct QuestionAction: Hashable, Sendable, CallMessage {
 
 /// An action that takes a reason.
 public struct ReasonAction: Hashable, Sendable, CallMessage {
-    /// The reason.
+    /// The reason. May be empty.
     public var reason: String = ""
 
     public init() {}
@@ -639,7 +702,7 @@ public struct QueueAction: Hashable, Sendable, CallMessage {
 
 /// The arguments for escalating a case.
 public struct EscalateAction: Hashable, Sendable, CallMessage {
-    /// The reason. Required.
+    /// The reason. May be empty.
     public var reason: String = ""
     /// The target of the escalation. Required.
     public var target: EscalationTarget?
@@ -665,7 +728,7 @@ public struct EscalateAction: Hashable, Sendable, CallMessage {
 
 /// The arguments for putting a case on hold.
 public struct ParkAction: Hashable, Sendable, CallMessage {
-    /// The reason. Required.
+    /// The reason. May be empty.
     public var reason: String = ""
     /// The time at which the case resumes by itself.
     package var untilMs: Int64 = 0

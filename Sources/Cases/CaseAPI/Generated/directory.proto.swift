@@ -855,6 +855,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var displayName: String = ""
         internal var addresses: [String] = []
         internal var commentPends: Bool = false
+        internal var keepsOpen: Bool = false
         internal var acknowledges: Bool = false
         internal var signature: String = ""
         internal var skills: [String] = []
@@ -877,6 +878,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(65, self.keepsOpen)
             writer.repeated(26, self.helpers)
             writer.plain(25, self.silenceMessage)
             writer.plain(24, self.silenceSolves)
@@ -926,6 +928,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.silenceSolves = try reader.plain(24)
             self.silenceMessage = try reader.plain(25)
             self.helpers = try reader.repeated(26)
+            self.keepsOpen = try reader.plain(65)
         }
     }
 
@@ -952,10 +955,17 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.addresses }
     }
     /// If true, a case changes to the status pending (waiting for the customer) when its owner adds a
-    /// public comment.
+    /// public comment. From cluster version 5 on, this is the default: responses have the opposite of
+    /// `keeps_open` here, and the value in a request is ignored.
     public var commentPends: Bool {
         get { box.value.commentPends }
         _modify { Box.makeUnique(&box); yield &box.value.commentPends }
+    }
+    /// If true, a case stays open after its owner's reply instead of becoming pending. Ignored below
+    /// cluster version 5.
+    public var keepsOpen: Bool {
+        get { box.value.keepsOpen }
+        _modify { Box.makeUnique(&box); yield &box.value.keepsOpen }
     }
     /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
     /// machine-generated.
@@ -1086,7 +1096,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 65: "keeps_open", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers"] }
 }
 
 /// A text that staff send often.

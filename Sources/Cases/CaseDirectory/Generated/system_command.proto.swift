@@ -634,8 +634,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             break
         case .removeTeam(_):
             break
-        case .putQueue(_):
-            break
+        case .putQueue(let value11):
+            needed = max(needed, value11.versionNeeded)
         case .removeQueue(_):
             break
         case .putReply(_):

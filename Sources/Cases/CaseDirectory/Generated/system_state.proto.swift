@@ -161,8 +161,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             break
         case .team(_):
             break
-        case .queue(_):
-            break
+        case .queue(let value7):
+            needed = max(needed, value7.versionNeeded)
         case .principal(let value8):
             needed = max(needed, value8.versionNeeded)
         case .presence(_):
@@ -576,6 +576,12 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.helpers == right.helpers else { return false }
             return true
         }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.service.versionNeeded)
+            return needed
+        }
     }
 
     var box: Box<Fields>
@@ -605,7 +611,8 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.requiredSkills }
         _modify { Box.makeUnique(&box); yield &box.value.requiredSkills }
     }
-    /// If true, an open case becomes pending when its owner writes a public comment.
+    /// If true, an open case becomes pending when its owner writes a public comment. From cluster
+    /// version 5 on, `QueueService.keepsOpen` decides instead.
     package var commentPends: Bool {
         get { box.value.commentPends }
         _modify { Box.makeUnique(&box); yield &box.value.commentPends }
@@ -678,6 +685,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A text that staff send often.

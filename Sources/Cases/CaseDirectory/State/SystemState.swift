@@ -39,7 +39,7 @@ package struct SystemState: Sendable, Equatable {
     // The following indexes are derived from the tables. Only `store` and `erase` update them.
     private var queueByRecipient = Table<TextKey, QueueID>()
     /// The queues in which a case automatically becomes pending when its owner replies to the
-    /// customer, sorted. The list is cached because it is attached to every case command.
+    /// customer, sorted. Below cluster version 5, the list is attached to every reply.
     package private(set) var queuesWhereCommentPends: [QueueID] = []
     private var principalByContact = Table<TextKey, PrincipalID>()
     /// Maps a staff member's email address to their id.

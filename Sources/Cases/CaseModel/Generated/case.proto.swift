@@ -1631,22 +1631,27 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     /// The queue's team. It is set only in the copy of these rules that a shard stores. When the team
     /// changes, the queue's cases move to the new team.
     package var team: TeamID?
+    /// If true, a case stays open after its owner's reply instead of becoming pending.
+    package var keepsOpen: Bool
 
     package init(
         levels: [ServiceLevel] = [],
         hours: OpeningHours = OpeningHours(),
         callsForHelp: Bool = false,
         noReply: NoReplyRule = NoReplyRule(),
-        team: TeamID? = nil
+        team: TeamID? = nil,
+        keepsOpen: Bool = false
     ) {
         self.levels = levels
         self.hours = hours
         self.callsForHelp = callsForHelp
         self.noReply = noReply
         self.team = team
+        self.keepsOpen = keepsOpen
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(65, self.keepsOpen)
         writer.optional(5, self.team)
         writer.plain(4, self.noReply)
         writer.plain(3, self.callsForHelp)
@@ -1660,6 +1665,13 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         self.callsForHelp = try reader.plain(3)
         self.noReply = try reader.plain(4)
         self.team = try reader.optional(5)
+        self.keepsOpen = try reader.plain(65)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.keepsOpen.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 

@@ -146,6 +146,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var clusterVersion: ClusterVersion
         internal var claim: ContactClaim?
         internal var files: [Attachment]
+        internal var setsPending: Bool
 
         internal init(
             actor: Actor,
@@ -162,7 +163,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             copies: CopyChoice = CopyChoice(),
             clusterVersion: ClusterVersion = .first,
             claim: ContactClaim? = nil,
-            files: [Attachment] = []
+            files: [Attachment] = [],
+            setsPending: Bool = false
         ) {
             self.actor = actor
             self.target = target
@@ -179,9 +181,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.clusterVersion = clusterVersion
             self.claim = claim
             self.files = files
+            self.setsPending = setsPending
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(65, self.setsPending)
             writer.repeated(15, self.files)
             writer.optional(14, self.claim)
             writer.plain(13, self.clusterVersion)
@@ -215,6 +219,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.clusterVersion = try reader.plain(13)
             self.claim = try reader.optional(14)
             self.files = try reader.repeated(15)
+            self.setsPending = try reader.plain(65)
         }
 
         internal var versionNeeded: ClusterVersion {
@@ -223,6 +228,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             needed = max(needed, self.copies.versionNeeded)
             if self.claim != nil { needed = max(needed, 3) }
             if !self.files.isEmpty { needed = max(needed, 3) }
+            if !self.setsPending.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -264,7 +270,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         _modify { Box.makeUnique(&box); yield &box.value.retention }
     }
     /// The queues in which a case automatically becomes pending when its owner writes to the customer.
-    /// Sorted.
+    /// Sorted. Empty from cluster version 5 on, which has `setsPending` instead.
     package var queuesWhereCommentPends: [QueueID] {
         get { box.value.queuesWhereCommentPends }
         _modify { Box.makeUnique(&box); yield &box.value.queuesWhereCommentPends }
@@ -308,6 +314,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.files }
         _modify { Box.makeUnique(&box); yield &box.value.files }
     }
+    /// If true, the owner's public comment makes the case pending, unless its queue keeps cases open.
+    package var setsPending: Bool {
+        get { box.value.setsPending }
+        _modify { Box.makeUnique(&box); yield &box.value.setsPending }
+    }
 
     package init(
         actor: Actor,
@@ -324,9 +335,10 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         copies: CopyChoice = CopyChoice(),
         clusterVersion: ClusterVersion = .first,
         claim: ContactClaim? = nil,
-        files: [Attachment] = []
+        files: [Attachment] = [],
+        setsPending: Bool = false
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -472,8 +472,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             break
         case .retryDeliveries(_, _):
             break
-        case .setService(_, _):
-            break
+        case .setService(_, let value2):
+            needed = max(needed, value2.versionNeeded)
         case .allowAutomatic(_, _):
             break
         case .refuseMail(_, _):
@@ -836,27 +836,60 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
 
 /// The rules of all queues.
 package struct QueueServices: Hashable, Sendable, ProtoMessage {
-    package struct Item: Hashable, Sendable, ProtoMessage {
-        package var queue: QueueID
-        package var service: QueueService
+    package struct Item: Hashable, Sendable, ProtoMessage, CustomReflectable {
+        struct Fields: Hashable, Sendable {
+            internal var queue: QueueID
+            internal var service: QueueService
+
+            internal init(
+                queue: QueueID,
+                service: QueueService
+            ) {
+                self.queue = queue
+                self.service = service
+            }
+
+            internal func writeFields(to writer: inout ProtoWriter) {
+                writer.plain(2, self.service)
+                writer.plain(1, self.queue)
+            }
+
+            internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+                self.queue = try reader.plain(1)
+                self.service = try reader.plain(2)
+            }
+
+            internal var versionNeeded: ClusterVersion {
+                var needed = ClusterVersion.first
+                needed = max(needed, self.service.versionNeeded)
+                return needed
+            }
+        }
+
+        var box: Box<Fields>
+
+        package var queue: QueueID {
+            get { box.value.queue }
+            _modify { Box.makeUnique(&box); yield &box.value.queue }
+        }
+        package var service: QueueService {
+            get { box.value.service }
+            _modify { Box.makeUnique(&box); yield &box.value.service }
+        }
 
         package init(
             queue: QueueID,
             service: QueueService
         ) {
-            self.queue = queue
-            self.service = service
+            box = Box(Fields(queue: queue, service: service))
         }
 
-        package func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(2, self.service)
-            writer.plain(1, self.queue)
-        }
-
-        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.queue = try reader.plain(1)
-            self.service = try reader.plain(2)
-        }
+        package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+        package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+        package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+        package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+        package var versionNeeded: ClusterVersion { box.value.versionNeeded }
     }
 
     /// Ascending by the bytes of the queue's name.
@@ -874,5 +907,11 @@ package struct QueueServices: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.items = try reader.repeated(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.items { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 }

@@ -296,7 +296,8 @@ extension CommandContext {
             }
             return queue
         default:
-            return status == .open ? queueOfNewOwner : nil
+            let startsWork = status == .open || command.action.name.skipsOpen(from: record.status)
+            return startsWork ? queueOfNewOwner : nil
         }
     }
 

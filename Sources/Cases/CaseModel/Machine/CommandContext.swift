@@ -14,7 +14,9 @@ struct CommandContext {
     func holds(_ condition: Transition.Condition?) -> Bool {
         switch condition {
         case nil: true
-        case .queueSaysCommentPends: command.queuesWhereCommentPends.contains(record.queue)
+        case .replySetsPending:
+            command.setsPending && facts.service[record.queue]?.keepsOpen != true
+                || command.queuesWhereCommentPends.contains(record.queue)
         case .answerIsMissing:
             if case .deliveryFailed(let report) = command.action {
                 record.misses(report)
@@ -38,8 +40,8 @@ struct CommandContext {
                 return
             }
             guard !message.text.isBlank else { throw .missing(field: TextField.text.rawValue) }
-        case .resolutionNote:
-            if facts.version < 5 { try check(.carries(.note)) }
+        case .carriedBeforeVersion5(let field):
+            if facts.version < 5 { try check(.carries(field)) }
         case .carriesMessageOrAnswered:
             guard !record.needsNoMessage else { return }
             try check(.carries(.message))

@@ -70,8 +70,9 @@ package struct Transition: Hashable, Sendable {
 
     /// A condition that decides which transition applies when an action has several.
     package enum Condition: Hashable, Sendable {
-        /// The queue is configured so that an owner's public comment makes the case pending.
-        case queueSaysCommentPends
+        /// Neither the reply nor the queue asks to keep the case open. Below cluster version 5, the
+        /// queue must ask for pending.
+        case replySetsPending
         /// A mail could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing
         /// The customer was told that the case will be resolved unless they reply. Never holds
@@ -92,8 +93,8 @@ package struct Transition: Hashable, Sendable {
         case carries(TextField)
         /// The comment has non-blank text or an attached mail, chat or call.
         case carriesMessage
-        /// The action has a resolution note. From cluster version 5 on, the note is optional.
-        case resolutionNote
+        /// The given text field is not blank. From cluster version 5 on, it is optional.
+        case carriedBeforeVersion5(TextField)
         /// The action must include a message to the customer, unless staff have already replied. If
         /// the customer has just rejected a solution, an earlier reply is not enough.
         case carriesMessageOrAnswered

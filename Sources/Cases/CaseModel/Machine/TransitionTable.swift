@@ -33,8 +33,8 @@ extension CaseMachine {
         Row([.escalated], .assignToMe, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.escalatedToActor, .hasCapacity], effects: .takes),
         Row([.assigned, .open, .pending], .assignToMe, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.ownerIsAbsent, .hasCapacity], effects: .takes),
         Row([.resolved], .assignToMe, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.ownerIsAbsent, .hasCapacity], effects: [.takes, .reopens]),
-        Row([.new], .escalate, by: [.teamAgent, .aiAgent, .supervisor], to: .status(.escalated), guards: [.carries(.reason)]),
-        Row(inProgress, .escalate, by: [.owner, .supervisor, .aiOwner], to: .status(.escalated), guards: [.carries(.reason)]),
+        Row([.new], .escalate, by: [.teamAgent, .aiAgent, .supervisor], to: .status(.escalated), guards: [.carriedBeforeVersion5(.reason)]),
+        Row(inProgress, .escalate, by: [.owner, .supervisor, .aiOwner], to: .status(.escalated), guards: [.carriedBeforeVersion5(.reason)]),
         Row(live, .callForHelp, by: .system, to: .same, guards: [.notAlertedYet]),
         Row(live, .helped, by: .supervisor, to: .same, guards: [.hasOpenAlert]),
         Row(unowned, .transferToQueue, by: [.teamAgent, .supervisor], to: .status(.new), guards: [.notForSupervisors]),
@@ -48,9 +48,9 @@ extension CaseMachine {
 
     /// Transitions for working on an owned case.
     private static let handling: [Transition] = [
-        Row([.open, .pending], .park, by: [.owner, .supervisor], to: .status(.parked), guards: [.carries(.reason)]),
+        Row([.open, .pending], .park, by: [.owner, .supervisor], to: .status(.parked), guards: [.carriedBeforeVersion5(.reason)]),
         Row([.open, .parked], .requestInfo, by: [.owner, .supervisor, .aiSender], to: .status(.pending), guards: [.carries(.question)]),
-        Row([.open, .parked], .waitForExternal, by: [.owner, .supervisor], to: .status(.pending), guards: [.carries(.party), .carries(.reason)]),
+        Row([.open, .parked], .waitForExternal, by: [.owner, .supervisor], to: .status(.pending), guards: [.carries(.party), .carriedBeforeVersion5(.reason)]),
         Row([.parked, .pending], .resume, by: [.owner, .supervisor], to: .work),
         Row([.pending], .resume, by: .aiOwner, to: .work),
         Row([.parked], .resume, by: .system, to: .work, guards: [.due]),
@@ -64,8 +64,11 @@ extension CaseMachine {
 
     /// Transitions that end or reopen a case.
     private static let ending: [Transition] = [
-        Row([.open, .parked, .pending], .proposeSolution, by: [.teamAgent, .supervisor], to: .status(.resolved), when: .aiAgentOwns, guards: [.resolutionNote, .carriesMessageOrAnswered], effects: .takes),
-        Row([.open, .parked, .pending], .proposeSolution, by: [.owner, .supervisor], to: .status(.resolved), guards: [.resolutionNote, .carriesMessageOrAnswered]),
+        Row([.open, .parked, .pending], .proposeSolution, by: [.teamAgent, .supervisor], to: .status(.resolved), when: .aiAgentOwns, guards: [.carriedBeforeVersion5(.note), .carriesMessageOrAnswered], effects: .takes),
+        Row([.open, .parked, .pending], .proposeSolution, by: [.owner, .supervisor], to: .status(.resolved), guards: [.carriedBeforeVersion5(.note), .carriesMessageOrAnswered]),
+        // Resolving takes or accepts the case as a reply does, also above the case limit.
+        Row(unowned, .proposeSolution, by: [.teamAgent, .supervisor], to: .status(.resolved), guards: [.escalatedToActor, .carriesMessageOrAnswered], effects: .takes, since: 5),
+        Row([.assigned], .proposeSolution, by: [.owner, .supervisor], to: .status(.resolved), guards: [.carriesMessageOrAnswered], since: 5),
         Row([.open], .thanks, by: [.owner, .supervisor], to: .status(.resolved), when: .solutionStands),
         Row([.new], .thanks, by: [.teamAgent, .supervisor], to: .status(.resolved), when: .solutionStands, effects: .takes),
         Row([.new], .thanks, by: [.teamAgent, .supervisor], to: .status(.closed), when: .isUnansweredFollowUp, withdrawn: 5),
@@ -76,8 +79,8 @@ extension CaseMachine {
         Row([.open, .pending], .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentOwns),
         Row([.open, .pending], .rejectSolution, by: [.requester, .link], to: .status(.new), when: .aiAgentOwns),
         Row([.resolved], .rejectSolution, by: [.requester, .link], to: .work, effects: .reopens),
-        Row([.resolved], .reopen, by: [.owner, .supervisor], to: .work, guards: [.carries(.reason)], effects: .reopens),
-        Row([.resolved], .reopen, by: .teamAgent, to: .status(.open), guards: [.carries(.reason), .hasCapacity], effects: [.takes, .reopens]),
+        Row([.resolved], .reopen, by: [.owner, .supervisor], to: .work, guards: [.carriedBeforeVersion5(.reason)], effects: .reopens),
+        Row([.resolved], .reopen, by: .teamAgent, to: .status(.open), guards: [.carriedBeforeVersion5(.reason), .hasCapacity], effects: [.takes, .reopens]),
         Row(live, .close, by: .requester, to: .status(.closed), guards: [.noNotes]),
         Row(live, .close, by: .link, to: .status(.closed), guards: [.noNotes], since: 5),
         Row(unowned, .close, by: [.teamAgent, .supervisor], to: .status(.closed), guards: [.notForSupervisors, .carries(.notes)]),
@@ -85,12 +88,12 @@ extension CaseMachine {
         Row([.resolved], .closeByTimer, by: .system, to: .status(.closed), guards: [.dueAtSweep]),
         Row([.closed], .archive, by: .system, to: .status(.archived), guards: [.closedBeforeBoundary]),
         Row([.resolved], .withdraw, by: .requester, to: .status(.closed)),
-        Row([.new], .delete, by: .teamAgent, to: .status(.deleted), guards: [.carries(.reason)]),
-        Row([.assigned, .open, .pending], .delete, by: .owner, to: .status(.deleted), guards: [.carries(.reason)]),
-        Row(beforeClosed + ended, .delete, by: .supervisor, to: .status(.deleted), guards: [.carries(.reason)]),
+        Row([.new], .delete, by: .teamAgent, to: .status(.deleted), guards: [.carriedBeforeVersion5(.reason)]),
+        Row([.assigned, .open, .pending], .delete, by: .owner, to: .status(.deleted), guards: [.carriedBeforeVersion5(.reason)]),
+        Row(beforeClosed + ended, .delete, by: .supervisor, to: .status(.deleted), guards: [.carriedBeforeVersion5(.reason)]),
         Row([.deleted], .restore, by: .supervisor, to: .asBefore, guards: [.notErased]),
-        Row(beforeClosed + ended, .erase, by: .supervisor, to: .status(.deleted), guards: [.carries(.reason)]),
-        Row([.deleted], .erase, by: .supervisor, to: .same, guards: [.notErased, .carries(.reason)]),
+        Row(beforeClosed + ended, .erase, by: .supervisor, to: .status(.deleted), guards: [.carriedBeforeVersion5(.reason)]),
+        Row([.deleted], .erase, by: .supervisor, to: .same, guards: [.notErased, .carriedBeforeVersion5(.reason)]),
         Row([.deleted], .erase, by: .system, to: .same, guards: [.notErased, .trashTimeOver]),
         Row([.archived], .erase, by: .system, to: .status(.deleted)),
         Row(ended, .submitSurvey, by: [.requester, .link], to: .same, guards: [.once]),
@@ -106,12 +109,14 @@ extension CaseMachine {
         Row([.parked, .pending], .comment, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
         Row([.resolved], .comment, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
         Row(live, .comment, by: .intake, to: .same, guards: [.carriesMessage], effects: .thirdParty),
+        Row([.assigned], .comment, by: .owner, to: .status(.pending), when: .replySetsPending, guards: [.carriesMessage], since: 5),
         Row([.assigned], .comment, by: .owner, to: .work, guards: [.carriesMessage]),
-        Row([.open], .comment, by: .owner, to: .status(.pending), when: .queueSaysCommentPends, guards: [.carriesMessage]),
+        Row([.open], .comment, by: .owner, to: .status(.pending), when: .replySetsPending, guards: [.carriesMessage]),
         Row(inProgress + [.resolved], .comment, by: [.owner, .supervisor, .aiSender], to: .same, guards: [.carriesMessage]),
         // An agent who replies to an unowned case becomes its owner, even if that exceeds their
         // case limit. Otherwise the case would be offered to another agent, who would reply a
         // second time.
+        Row(unowned, .comment, by: [.teamAgent, .supervisor], to: .status(.pending), when: .replySetsPending, guards: [.escalatedToActor, .carriesMessage], effects: .takes, since: 5),
         Row(unowned, .comment, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.escalatedToActor, .carriesMessage], effects: .takes),
         Row(unowned, .answerWithoutTaking, by: .supervisor, to: .same, guards: [.carries(.text)], withdrawn: 5),
         Row([.new], .comment, by: .aiSender, to: .status(.open), guards: [.carriesMessage], effects: .takes),

@@ -322,7 +322,7 @@ extension CaseRecord {
         }
         if action == .withdraw { isWithdrawn = true }
         status = to
-        if to == .open, let owner, ownerRole != .aiAgent {
+        if to == .open || action.skipsOpen(from: from), let owner, ownerRole != .aiAgent {
             if firstWorker == nil { firstWorker = owner }
             if firstWorker != owner { wasHandedOn = true }
         }
@@ -457,6 +457,13 @@ extension CaseRecord {
 }
 
 extension ActionName {
+    /// True if the action starts work on a case whose status it changes, even though the new status
+    /// is pending or resolved instead of open.
+    func skipsOpen(from status: CaseStatus) -> Bool {
+        (self == .comment || self == .proposeSolution)
+            && (status == .new || status == .escalated || status == .assigned)
+    }
+
     /// True if the action only annotates the case. Such an action does not cause a version conflict
     /// for other users' concurrent commands.
     var isMark: Bool {

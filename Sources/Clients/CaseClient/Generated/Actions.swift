@@ -7,8 +7,9 @@ import Primitives
 extension CaseOperation {
     /// Reply to the customer.
     ///
-    /// If the case waits in a queue, you become its owner, even above your case limit. The email also
-    /// goes to everyone on the customer's Cc list.
+    /// If the case waits in a queue, you become its owner, even above your case limit. The owner's
+    /// reply sets the case to pending, unless the queue or the reply says to keep it open. The email
+    /// also goes to everyone on the customer's Cc list.
     public static func comment(_ text: String) -> CaseOperation {
         CaseOperation(.comment(.with {
             $0.text = text
@@ -128,7 +129,7 @@ extension CaseOperation {
     public static let helped = CaseOperation(.helped(.init()))
 
     /// Put a case on hold for an internal reason.
-    public static func park(reason: String, until: Date? = nil) -> CaseOperation {
+    public static func park(reason: String = "", until: Date? = nil) -> CaseOperation {
         CaseOperation(.park(.with {
             $0.reason = reason
             $0.until = until
@@ -136,7 +137,7 @@ extension CaseOperation {
     }
 
     /// Wait for a third party.
-    public static func waitForExternal(party: String, reason: String) -> CaseOperation {
+    public static func waitForExternal(party: String, reason: String = "") -> CaseOperation {
         CaseOperation(.waitForExternal(.with {
             $0.party = party
             $0.reason = reason
@@ -147,6 +148,8 @@ extension CaseOperation {
     public static let resume = CaseOperation(.resume(.init()))
 
     /// Resolve a case; the customer can object during the reopen window.
+    ///
+    /// If the case waits in a queue, you become its owner, even above your case limit.
     public static func proposeSolution(note: String = "", message: String = "") -> CaseOperation {
         CaseOperation(.proposeSolution(.with {
             $0.note = note
@@ -180,7 +183,7 @@ extension CaseOperation {
     public static let markRead = CaseOperation(.markRead(.init()))
 
     /// Reopen a resolved case.
-    public static func reopen(reason: String) -> CaseOperation {
+    public static func reopen(reason: String = "") -> CaseOperation {
         CaseOperation(.reopen(.with {
             $0.reason = reason
         }))
@@ -201,7 +204,7 @@ extension CaseOperation {
     /// Only supervisors see the trash. They can restore the case for 30 days, after which it is
     /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
     /// may delete any case.
-    public static func delete(reason: String) -> CaseOperation {
+    public static func delete(reason: String = "") -> CaseOperation {
         CaseOperation(.delete(.with {
             $0.reason = reason
         }))
@@ -217,7 +220,7 @@ extension CaseOperation {
     /// The audit trail and the statistics are kept. Running nodes erase the contents within a
     /// minute; a node that is down does so when it returns. If a message was split off into another
     /// case, erase that case too. The reason is kept: leave names out.
-    public static func erase(reason: String) -> CaseOperation {
+    public static func erase(reason: String = "") -> CaseOperation {
         CaseOperation(.erase(.with {
             $0.reason = reason
         }))

@@ -10,6 +10,9 @@ struct CommentVerb: CaseVerb {
     @Flag(help: .private)
     var withoutTaking = false
 
+    @Flag(help: "Leave the case open instead of setting it to pending.")
+    var keepOpen = false
+
     @OptionGroup var attached: FileOptions
     var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
@@ -18,7 +21,8 @@ struct CommentVerb: CaseVerb {
 
     func action() throws -> CaseOperation {
         let text = try text.read()
-        let said = withoutTaking ? CaseOperation.answerWithoutTaking(text) : .comment(text)
+        let said: CaseOperation =
+            withoutTaking ? .answerWithoutTaking(text) : .comment(text, keepOpen: keepOpen)
         return said.inCopy(copies)
     }
 }

@@ -31,7 +31,7 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "An email address, number or widget whose contacts wait here. Repeatable.")
     var address: [String] = []
 
-    @Flag(inversion: .prefixedNo, help: "A public comment by the owner makes the case pending.")
+    @Flag(inversion: .prefixedNo, help: "The owner's reply sets the case to pending. Default: yes.")
     var commentPends: Bool?
 
     @Flag(inversion: .prefixedNo, help: "Acknowledge each email that opens a case.")
@@ -139,7 +139,7 @@ private struct QueueOptions: EntryOptions {
     func apply(to entry: inout Queue) {
         if let team { entry.team = team }
         if !address.isEmpty { entry.addresses = address.given }
-        if let commentPends { entry.commentPends = commentPends }
+        if let commentPends { entry.setRepliesPend(commentPends) }
         if let acknowledge { entry.acknowledges = acknowledge }
         if let signature { entry.signature = signature }
         if !skill.isEmpty { entry.skills = skill.given }

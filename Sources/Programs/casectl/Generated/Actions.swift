@@ -51,7 +51,7 @@ extension CommentVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "comment",
         abstract: "Reply to the customer.",
-        discussion: "If the case waits in a queue, you become its owner, even above your case limit. The email also goes to everyone on the customer's Cc list.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID - < answer.txt"
+        discussion: "If the case waits in a queue, you become its owner, even above your case limit. The owner's reply sets the case to pending, unless the queue or the reply says to keep it open. The email also goes to everyone on the customer's Cc list.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID \"I will check and get back to you\" --keep-open\n  casectl case comment ID - < answer.txt"
     )
     static let textHelp = "The text."
     static let isTextRequired = true
@@ -195,7 +195,7 @@ struct DeclineVerb: CaseVerb, TextCommand {
         commandName: "decline",
         abstract: "Give back a case that was offered to you."
     )
-    static let textHelp = "The reason."
+    static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -218,8 +218,8 @@ extension EscalateVerb: TextCommand {
         abstract: "Escalate a case to a queue, a team or a supervisor.",
         discussion: "EXAMPLES\n  casectl case escalate ID --to-team second-line \"Needs a refund\"\n  casectl case escalate ID --to-supervisor Threat --summary -"
     )
-    static let textHelp = "The reason."
-    static let isTextRequired = true
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
 }
 
 struct TransferToQueueVerb: CaseVerb, TextCommand {
@@ -300,8 +300,8 @@ struct ParkVerb: CaseVerb, TextCommand {
         abstract: "Put a case on hold for an internal reason.",
         discussion: "EXAMPLES\n  casectl case park ID \"Asked the lab\" --until 2h\n  casectl case park ID \"Part on order\" --until 2030-03-01"
     )
-    static let textHelp = "The reason."
-    static let isTextRequired = true
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
     @Option(name: .customLong("until"), help: .init("The time at which the case resumes by itself. Write 2030-01-31, '2030-01-31 08:00', or a duration such as 2h.", valueName: "until"))
     var until: String?
     @OptionGroup var target: VerbOptions
@@ -317,7 +317,7 @@ struct WaitForExternalVerb: CaseVerb, TextCommand {
         abstract: "Wait for a third party."
     )
     static let textHelp = "The reason for waiting. Shown to staff only."
-    static let isTextRequired = true
+    static let isTextRequired = false
     @Option(name: .customLong("party"), help: .init("Identifies the external party, by address if one is known.", valueName: "party"))
     var party: String
     @OptionGroup var target: VerbOptions
@@ -342,7 +342,7 @@ struct ProposeSolutionVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "resolve",
         abstract: "Resolve a case; the customer can object during the reopen window.",
-        discussion: "EXAMPLES\n  casectl case resolve ID \"We have changed the fuse.\"\n  casectl case resolve ID \"It works again.\" --note \"Fuse 3\""
+        discussion: "If the case waits in a queue, you become its owner, even above your case limit.\n\nEXAMPLES\n  casectl case resolve ID \"We have changed the fuse.\"\n  casectl case resolve ID \"It works again.\" --note \"Fuse 3\""
     )
     static let textHelp = "The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution."
     static let isTextRequired = false
@@ -379,7 +379,7 @@ struct RejectSolutionVerb: CaseVerb, TextCommand {
         commandName: "reject-solution",
         abstract: "As the customer, reject the solution; the case opens again."
     )
-    static let textHelp = "The reason."
+    static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -416,8 +416,8 @@ struct ReopenVerb: CaseVerb, TextCommand {
         commandName: "reopen",
         abstract: "Reopen a resolved case."
     )
-    static let textHelp = "The reason."
-    static let isTextRequired = true
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
@@ -456,8 +456,8 @@ extension DeleteVerb: TextCommand {
         abstract: "Move a case to the trash.",
         discussion: "Only supervisors see the trash. They can restore the case for 30 days, after which it is erased. Agents may delete their own cases and cases on which work has not begun. Supervisors may delete any case."
     )
-    static let textHelp = "The reason."
-    static let isTextRequired = true
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
 }
 
 struct RestoreVerb: CaseVerb {
@@ -478,8 +478,8 @@ extension EraseVerb: TextCommand {
         abstract: "As a supervisor, permanently erase a case's contents and customer data.",
         discussion: "The audit trail and the statistics are kept. Running nodes erase the contents within a minute; a node that is down does so when it returns. If a message was split off into another case, erase that case too. The reason is kept: leave names out."
     )
-    static let textHelp = "The reason."
-    static let isTextRequired = true
+    static let textHelp = "The reason. May be empty."
+    static let isTextRequired = false
 }
 
 extension UpdateVerb {

@@ -20,14 +20,14 @@ extension ExecuteRequest {
         case .accept: .accept
         case .decline(let body): try .decline(reason: Check.length(body.reason, "decline.reason", bytesMax: CaseLimits.textBytesMax))
         case .assignToMe(let body): try body.action(directory)
-        case .escalate(let body): try .escalate(reason: Check.name(body.reason, "escalate.reason", bytesMax: CaseLimits.textBytesMax), target: directory.resolve(Check.present(body.target, "escalate.target"), "escalate.target"), summary: Check.length(body.summary, "escalate.summary", bytesMax: CaseLimits.textBytesMax))
+        case .escalate(let body): try .escalate(reason: Check.length(body.reason, "escalate.reason", bytesMax: CaseLimits.textBytesMax), target: directory.resolve(Check.present(body.target, "escalate.target"), "escalate.target"), summary: Check.length(body.summary, "escalate.summary", bytesMax: CaseLimits.textBytesMax))
         case .transferToQueue(let body): try .transferToQueue(directory.resolve(Check.name(body.queue, "transfer_to_queue.queue", bytesMax: CaseLimits.nameBytesMax), "transfer_to_queue.queue"), reason: Check.length(body.reason, "transfer_to_queue.reason", bytesMax: CaseLimits.textBytesMax))
         case .transferToAgent(let body): try .transferToAgent(directory.resolve(Check.name(body.agent, "transfer_to_agent.agent", bytesMax: CaseLimits.nameBytesMax), "transfer_to_agent.agent"), reason: Check.length(body.reason, "transfer_to_agent.reason", bytesMax: CaseLimits.textBytesMax))
         case .reassign(let body): try .reassign(directory.resolve(Check.name(body.agent, "reassign.agent", bytesMax: CaseLimits.nameBytesMax), "reassign.agent"), reason: Check.length(body.reason, "reassign.reason", bytesMax: CaseLimits.textBytesMax))
         case .takeBack: .takeBack
         case .helped: .helped
-        case .park(let body): try .park(reason: Check.name(body.reason, "park.reason", bytesMax: CaseLimits.textBytesMax), until: directory.resolve(body.untilMs, "park.until"))
-        case .waitForExternal(let body): try .waitForExternal(party: Check.name(body.party, "wait_for_external.party", bytesMax: CaseLimits.nameBytesMax), reason: Check.name(body.reason, "wait_for_external.reason", bytesMax: CaseLimits.textBytesMax))
+        case .park(let body): try .park(reason: Check.length(body.reason, "park.reason", bytesMax: CaseLimits.textBytesMax), until: directory.resolve(body.untilMs, "park.until"))
+        case .waitForExternal(let body): try .waitForExternal(party: Check.name(body.party, "wait_for_external.party", bytesMax: CaseLimits.nameBytesMax), reason: Check.length(body.reason, "wait_for_external.reason", bytesMax: CaseLimits.textBytesMax))
         case .resume: .resume
         case .proposeSolution(let body): try .proposeSolution(note: Check.length(body.note, "propose_solution.note", bytesMax: CaseLimits.textBytesMax), message: Check.length(body.message, "propose_solution.message", bytesMax: CaseLimits.textBytesMax))
         case .acceptSolution(let body): try .acceptSolution(words: Check.length(body.text, "accept_solution.text", bytesMax: CaseLimits.textBytesMax))

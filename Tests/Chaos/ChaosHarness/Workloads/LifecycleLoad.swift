@@ -72,7 +72,8 @@ final class LifecycleLoad: Workload {
             target: id,
             action: action,
             expectedVersion: version,
-            salt: [UInt8](repeating: 0, count: CaseLimits.saltBytes)
+            salt: [UInt8](repeating: 0, count: CaseLimits.saltBytes),
+            setsPending: true
         )
     }
 

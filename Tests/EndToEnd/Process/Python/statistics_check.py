@@ -63,7 +63,7 @@ class Life:
         for entry in entries:
             kind, field = entry["kind"], entry["field"]
             if field == "status":
-                self.enter(entry["to"])
+                self.enter(entry["to"], entry["action"])
             elif field == "owner":
                 self.owner = entry["to"] or ""
             elif field == "queue":
@@ -126,9 +126,10 @@ class Life:
         elif self.worked_since is not None:
             self.worked, self.worked_since = self.worked + at - self.worked_since, None
 
-    def enter(self, status):
+    def enter(self, status, action):
+        is_first_answer = action in ("comment", "propose-solution") and self.status in ("new", "escalated", "assigned")
         self.status = status
-        if status == "open" and self.owner:
+        if (status == "open" or is_first_answer) and self.owner:
             self.workers.add(self.owner)
 
     def solution_due(self):

@@ -289,7 +289,8 @@ struct RandomValues {
             hours: hours,
             callsForHelp: flag(),
             noReply: noReply(),
-            team: maybe { $0.team() }
+            team: maybe { $0.team() },
+            keepsOpen: flag()
         )
     }
 
@@ -351,7 +352,8 @@ struct RandomValues {
             escalationQueue: maybe { $0.queueFacts() },
             mail: maybe { $0.mailFacts() },
             assignment: maybe { $0.assignmentFacts() },
-            copies: CopyChoice(added: list { $0.text() }, removed: list { $0.text() })
+            copies: CopyChoice(added: list { $0.text() }, removed: list { $0.text() }),
+            setsPending: flag()
         )
     }
 

@@ -156,6 +156,7 @@ import Testing
                 ["mark-sender", "--address", "a@b.c", "--as", "machine"],
                 .markSender("a@b.c", as: .machine)
             ),
+            (["comment", "c", "--keep-open"], .comment("c", keepOpen: true)), (["park"], .park()),
             (["comment", "--text", "c", "--without-taking"], .answerWithoutTaking("c")),
             (
                 ["wait-external", "--party", "p", "--reason", "r"],

@@ -119,13 +119,16 @@ import Testing
                 "escalate.target.queue"
             ),
             (.decline(.with { $0.reason = long }), "decline.reason"),
-            (.escalate(.init()), "escalate.reason"),
+            (.escalate(.with { $0.reason = long }), "escalate.reason"),
             (.escalate(.with { $0.reason = "r" }), "escalate.target"),
-            (.park(.init()), "park.reason"),
+            (.park(.with { $0.reason = long }), "park.reason"),
             (.park(.with { ($0.reason, $0.untilMs) = ("r", -1) }), "park.until"),
             (.requestInfo(.init()), "request_info.text"),
             (.waitForExternal(.init()), "wait_for_external.party"),
-            (.waitForExternal(.with { $0.party = "p" }), "wait_for_external.reason"),
+            (
+                .waitForExternal(.with { ($0.party, $0.reason) = ("p", long) }),
+                "wait_for_external.reason"
+            ),
             (
                 .proposeSolution(.with { ($0.note, $0.message) = ("n", long) }),
                 "propose_solution.message"

@@ -125,7 +125,9 @@ final class TimerCheck {
     /// Checks that no agent is assigned more cases than their maximum. A case does not count if it
     /// became active again because the customer wrote.
     private func note(_ item: FeedItem, isGiven: Bool) {
-        if item.after.status == .open { rings.remove(item.caseID) }
+        if [.open, .pending, .resolved].contains(item.after.status), item.action != .thanks {
+            rings.remove(item.caseID)
+        }
         let owner = item.after.owner
         let isInHand = item.after.status == .assigned || item.after.status == .open
         guard isInHand, let owner, isGiven || given[item.caseID] == owner else {
@@ -168,7 +170,11 @@ final class TimerCheck {
                 solutions[item.caseID] = item.firstEntry
                 (solvedAt[item.caseID], thanked[item.caseID]) = (item.at, nil)
             case .thanks: thanked[item.caseID] = item.at + CaseLimits.thankYouTime
-            case .comment where command.actor.role.isStaff: said(command, item)
+            case .comment where command.actor.role.isStaff:
+                if item.after.status == .pending, item.before?.status ?? .pending != .pending {
+                    silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
+                }
+                said(command, item)
             case .park(_, let until):
                 due[item.caseID] = until
                 silences[item.caseID] = nil

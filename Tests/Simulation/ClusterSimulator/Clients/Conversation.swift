@@ -98,7 +98,7 @@ enum Conversation {
         case 87..<94:
             let later = TimeSpan(milliseconds: world.draw(200...6_000))
             let until = world.chance(80) ? world.latestTime + later : nil
-            action = .park(reason: "stock", until: until)
+            action = .park(reason: world.chance(80) ? "stock" : "", until: until)
         case 94..<96: action = .resume
         case 96..<97:
             actor = supervisor
@@ -117,6 +117,9 @@ enum Conversation {
             }
         }
         var command = make(actor, id, action, world)
+        if action.name == .comment, world.clusterVersion >= 5 {
+            command.setsPending = world.chance(50)
+        }
         if world.chance(15) { command.expectedVersion = UInt64(world.draw(1...12)) }
         return command
     }

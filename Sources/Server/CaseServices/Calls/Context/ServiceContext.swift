@@ -120,7 +120,8 @@ package final class ServiceContext: Sendable {
         _ actor: Actor,
         target: CaseID?,
         action: CaseAction,
-        expectedVersion: UInt64? = nil
+        expectedVersion: UInt64? = nil,
+        keepsOpen: Bool = false
     ) -> CaseCommand {
         let version = system.machine.version
         var command = CaseCommand(
@@ -134,13 +135,18 @@ package final class ServiceContext: Sendable {
                 keys: version.state.settings.keyRetention,
                 feed: version.state.settings.feedRetention
             ),
-            queuesWhereCommentPends: version.state.queuesWhereCommentPends,
             mail: version.state.mailFacts,
             clusterVersion: version.state.clusterVersion
         )
         switch action {
         case .escalate(_, .queue(let queue), _):
             command.escalationQueue = version.state.queueFacts(queue)
+        case .comment where actor.role.isPerson:
+            if version.state.clusterVersion >= 5 {
+                command.setsPending = !keepsOpen
+            } else if !keepsOpen {
+                command.queuesWhereCommentPends = version.state.queuesWhereCommentPends
+            }
         default: break
         }
         return command

@@ -68,7 +68,8 @@ struct CasesService: Sendable {
                 actor,
                 target: id,
                 action: action,
-                expectedVersion: request.expectedVersion
+                expectedVersion: request.expectedVersion,
+                keepsOpen: request.keepOpen
             )
             command.copies = try copies(to: request.copyTo, bcc: request.bcc)
             command.copies.removed = request.without

@@ -84,7 +84,8 @@ extension Queue {
         team = queue.team.rawValue
         displayName = queue.title
         addresses = queue.recipients
-        commentPends = queue.commentPends
+        keepsOpen = queue.service.keepsOpen
+        commentPends = version < 5 ? queue.commentPends : !keepsOpen
         acknowledges = queue.acknowledges
         signature = queue.signature
         skills = queue.requiredSkills

@@ -37,7 +37,7 @@ extension DirectoryService {
                 team: TeamID(try named(found.team, "queue.team")),
                 recipients: recipients,
                 requiredSkills: found.skills,
-                commentPends: found.commentPends,
+                commentPends: found.commentPends && context.clusterVersion < 5,
                 aiSendsUnseen: found.aiSendsUnseen,
                 isAIFirst: found.aiFirst,
                 offerTime: offerTime,
@@ -96,7 +96,8 @@ extension DirectoryService {
                 levels: levels,
                 hours: hours,
                 callsForHelp: queue.callsForHelp,
-                noReply: noReply
+                noReply: noReply,
+                keepsOpen: queue.keepsOpen && context.clusterVersion >= 5
             )
         } catch { throw WireError(error) }
     }

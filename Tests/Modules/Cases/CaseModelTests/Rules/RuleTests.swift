@@ -49,18 +49,10 @@ import Testing
     }
 
     @Test(arguments: [
-        (
-            CaseAction.escalate(reason: " ", target: .supervisor, summary: "s"), CaseStatus.open,
-            "reason"
-        ),
-        (.park(reason: "", until: nil), .open, "reason"),
-        (.requestInfo(question: "\n"), .open, "question"),
+        (CaseAction.requestInfo(question: "\n"), CaseStatus.open, "question"),
         (.waitForExternal(party: "", reason: "r"), .open, "party"),
-        (.waitForExternal(party: "p", reason: ""), .open, "reason"),
         (.proposeSolution(note: "n", message: ""), .open, "message"),
-        (.reopen(reason: ""), .resolved, "reason"),
         (.close(notes: "\t"), .open, "notes"),
-        (.delete(reason: ""), .open, "reason"),
         (.note(""), .open, "note"),
         (.comment(CaseMessage(text: "")), .open, "text"),
         (.addTag(" "), .open, "tag"),
@@ -69,6 +61,46 @@ import Testing
     func missingRequiredFieldsAreRefused(action: CaseAction, status: CaseStatus, field: String) {
         let result = Fixture.result(Fixture.record(status), action, by: .owner)
         #expect(result.refusal == .missing(field: field))
+    }
+
+    @Test(arguments: [
+        (CaseAction.escalate(reason: " ", target: .supervisor, summary: ""), CaseStatus.open),
+        (.park(reason: "", until: nil), .open), (.waitForExternal(party: "p", reason: ""), .open),
+        (.reopen(reason: ""), .resolved), (.delete(reason: ""), .open), (.erase(reason: ""), .open),
+    ])
+    func reasonsAreOptionalFromVersion5(action: CaseAction, status: CaseStatus) throws {
+        let (record, command) = (Fixture.record(status), Fixture.command(action, by: .supervisor))
+        let after = try CaseMachine.step(record, command, at: Fixture.now).get().record
+        #expect(try CaseRecord(decoding: after.encodedBytes) == after)
+        let old = CaseMachine.step(record, command, at: Fixture.now, facts: ShardFacts(version: 4))
+        #expect(old.refusal == .missing(field: "reason"))
+    }
+
+    /// A first reply or solution skips the status open, but must start the work all the same.
+    @Test(arguments: [ActionName.comment, .proposeSolution])
+    func firstAnswerMovesAnEscalatedCaseToItsNewTeam(name: ActionName) throws {
+        var record = Fixture.record(.escalated)
+        record.escalation?.target = .team(Fixture.billing)
+        var command = Fixture.command(Fixture.action(name, by: .otherTeam), by: .otherTeam)
+        command.setsPending = true
+        let after = try CaseMachine.step(record, command, at: Fixture.now).get().record
+        #expect(after.status == (name == .comment ? .pending : .resolved))
+        #expect(after.team == Fixture.billing && after.firstWorker == command.actor.id)
+    }
+
+    @Test(arguments: [CaseStatus.new, .assigned])
+    func version4NeitherResolvesNorPendsBeforeWorkStarts(status: CaseStatus) {
+        func result(_ name: ActionName) -> Result<CaseStep, CaseRefusal> {
+            var command = Fixture.command(Fixture.action(name, by: .owner), by: .owner)
+            command.queuesWhereCommentPends = [Fixture.queue.id]
+            let facts = ShardFacts(version: 4)
+            return CaseMachine.step(Fixture.record(status), command, at: Fixture.now, facts: facts)
+        }
+        #expect(result(.comment).value?.record.status == .open)
+        #expect(
+            result(.proposeSolution).refusal
+                == .wrongStatus(action: .proposeSolution, status: status)
+        )
     }
 
     @Test func aContactWithoutTextIsAMessageToo() {

@@ -77,8 +77,6 @@ import Testing
             #expect(refusal == .alreadyDone(action: .erase))
         }
         #expect(CaseMachine.actions(openTo: Fixture.Who.supervisor.actor, on: record).isEmpty)
-        let silent = Fixture.result(Fixture.record(status), .erase(reason: ""), by: .supervisor)
-        #expect(silent.refusal == .missing(field: "reason"))
     }
 
     /// A restored case has the same status, data and visibility as before it was deleted.

@@ -32,6 +32,7 @@ enum GoldenPage {
           transfer-to-queue   A>new S>new
           reassign            S>assigned
           close               R>closed A>closed S>closed
+          propose-solution    A>resolved S>resolved
           thanks              A>resolved S>resolved
           delete              A>deleted S>deleted
           erase               S>deleted
@@ -62,6 +63,7 @@ enum GoldenPage {
           transfer-to-queue   A>new S>new
           reassign            S>assigned
           close               R>closed A>closed S>closed
+          propose-solution    A>resolved S>resolved
           delete              S>deleted
           erase               S>deleted
           comment             R= A>open S>open IN= C=
@@ -88,6 +90,7 @@ enum GoldenPage {
           assign-to-me        A>open S>open
           accept              O>open B>open
           decline             O>new B>new SYS>new
+          propose-solution    O>resolved B>resolved S>resolved
           escalate            O>escalated B>escalated S>escalated AIO>escalated
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
@@ -320,12 +323,21 @@ enum GoldenPage {
           assign-to-me        S>open
           transfer-to-queue   S>new
           close               R>closed S>closed
+          propose-solution    S>resolved
           comment             R= S>open IN= C=
         """
 
-    /// Overrides of the `moves` table for a queue in which the owner's reply sets a case to
-    /// `pending`.
+    /// Overrides of the `moves` table if neither the reply nor the queue asks to keep the case open.
     static let movesWhereCommentPends = """
+        new
+          comment             R= A>pending S>pending IN= C=
+
+        escalated
+          comment             R= A>pending S>pending IN= C=
+
+        assigned
+          comment             R= O>pending B>pending S= IN= C=
+
         open
           comment             R= O>pending B>pending S= IN= C=
         """

@@ -25,7 +25,12 @@ import Testing
     @Test func transitionsWhenCommentsSetPending() {
         var expected = page(GoldenPage.moves)
         for (key, moves) in page(GoldenPage.movesWhereCommentPends) { expected[key] = moves }
-        compare(expected) { $0.queuesWhereCommentPends = [Fixture.queue.id] }
+        compare(expected) { $0.setsPending = true }
+    }
+
+    @Test func transitionsWhenTheQueueKeepsCasesOpen() {
+        let facts = ShardFacts(service: [Fixture.queue.id: QueueService(keepsOpen: true)])
+        compare(page(GoldenPage.moves), facts: facts) { $0.setsPending = true }
     }
 
     @Test func transitionsWhenAIMaySend() {

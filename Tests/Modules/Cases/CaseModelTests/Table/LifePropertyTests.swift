@@ -83,7 +83,7 @@ private struct Life {
             command.salt = values.bytes(CaseLimits.saltBytes)
             if values.flag() { command.actor.sendsIn = command.actor.queues }
             command.reopenWindow = values.pick([.days(7), .days(1), .seconds(10)])
-            if values.below(4) == 0 { command.queuesWhereCommentPends = [Fixture.queue.id] }
+            command.setsPending = values.below(4) == 0
             if values.below(6) == 0 {
                 command.mail = MailFacts(domain: "example.com", incarnation: 1)
             }
@@ -249,6 +249,10 @@ private struct Life {
         let ends: Set<CaseStatus> = [.resolved, .closed, .deleted]
         if role == .aiAgent, before?.status != record.status {
             demand(!ends.contains(record.status), "an AI agent's last word", step)
+        }
+        // A person whose reply or solution moves an unowned case owns it afterwards.
+        if role.isPerson, before?.owner == nil, action == .comment || action == .proposeSolution {
+            demand(record.owner == command.actor.id, "an answer without an owner", step)
         }
         // Invariant 8: staff-only content never reaches the requester.
         checkSilence(step)

@@ -150,7 +150,7 @@ enum LifecyclePage {
 
     private static func text(_ condition: Transition.Condition) -> String {
         switch condition {
-        case .queueSaysCommentPends: "If the queue is set up that way."
+        case .replySetsPending: "Unless the reply or the queue says to keep it open."
         case .answerIsMissing: "If the customer is left without a reply."
         case .silenceSolves: "If the customer was told so."
         case .aiAgentOwns: "If an AI agent owns it."
@@ -181,7 +181,8 @@ enum LifecyclePage {
         case .once: "Once."
         case .notAlertedYet: "Once for each reason."
         case .notErased: "Unless it is erased."
-        case .carriesMessage, .resolutionNote, .linkByStaff, .unread, .hasOpenAlert, .noNotes: nil
+        case .carriedBeforeVersion5: nil
+        case .carriesMessage, .linkByStaff, .unread, .hasOpenAlert, .noNotes: nil
         }
     }
 }
