@@ -9,20 +9,20 @@ import PackagePlugin
 @main struct EmbedFiles: BuildToolPlugin {
     static let extensions = ["css", "eml", "js", "po"]
 
-    static let script = #"""
+    static let script = ######"""
         set -e
         output=$1 module=$2
         shift 2
         {
             echo 'let embeddedFiles: [String: String] = ['
             for file; do
-                printf '"%s": ########"""\n' "${file#"$module"/}"
+                printf '"%s": #####"""\n' "${file#"$module"/}"
                 cat "$file"
-                printf '\n"""########,\n'
+                printf '\n"""#####,\n'
             done
             echo ']'
         } >"$output"
-        """#
+        """######
 
     func createBuildCommands(context: PluginContext, target: any Target) -> [Command] {
         let files = (target.sourceModule?.sourceFiles.map(\.url) ?? [])

@@ -24,8 +24,8 @@ package struct Phrase: Sendable {
     let literal: Literal
     let context: String?
 
-    /// - Parameter context: tells apart equal English texts that other languages translate
-    ///   differently, such as the status and the verb "Open".
+    /// A `context` tells apart equal English texts that other languages translate
+    /// differently, such as the status and the verb "Open".
     package init(_ literal: Literal, context: String? = nil) {
         self.literal = literal
         self.context = context

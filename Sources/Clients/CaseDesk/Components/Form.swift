@@ -38,7 +38,7 @@ struct Form: Sendable {
     }
 
     /// Puts the cluster's refusal beside its field, or above the form if it has no such field.
-    /// - Parameter fields: the form's names by the last part of the API's, where they differ.
+    /// `fields` has the form's names by the last part of the API's, where they differ.
     mutating func reject(_ error: CaseClientError, fields: [String: String] = [:]) {
         let last = String(error.field.split(separator: ".").last?.prefix { $0 != "[" } ?? "")
         if let name = fields[last] ?? values.given(last).map({ _ in last }) {
@@ -71,7 +71,7 @@ struct Form: Sendable {
 
     /// Renders the form around its fields. The browser's own checks are off, because their messages
     /// are in the browser's language and vanish.
-    /// - Parameter key: the idempotency key.
+    /// `key` is the idempotency key.
     func html(
         action: String,
         key: String,

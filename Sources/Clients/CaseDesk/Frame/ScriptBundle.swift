@@ -15,7 +15,7 @@ struct ScriptBundle {
     /// The names that each added module exports.
     private var exports: [String: [String]] = [:]
 
-    /// - Parameter sources: each module's text by its path, such as `Frame/times.js`.
+    /// `sources` has each module's text by its path, such as `Frame/times.js`.
     init(of paths: [String], in sources: [String: String]) {
         self.sources = sources
         for path in paths { add(path, importers: []) }

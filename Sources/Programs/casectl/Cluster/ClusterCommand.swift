@@ -113,7 +113,7 @@ extension StatusResponse {
         lines.add("RESTORED", restoreStage.advice)
         if let clockStep { lines.add("TIME", clockStep.text) }
         for problem in problems {
-            lines.add("PROBLEM", "\(problem.headline(session.t)): \(problem.reason)")
+            lines.add("PROBLEM", "\(problem.summary): \(problem.reason)")
         }
         var members = Table("NODE", "ADDRESS", "PEER ADDRESS", "ALIVE", "LEADS")
         for node in nodes {
