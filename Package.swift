@@ -93,7 +93,7 @@ let cases = [
 let server = [
     library(
         "Sources/Server/Mail",
-        uses: ["CCurl", "CGMime", "COpenSSL", "CaseModel", "Curl", "Primitives"]
+        uses: ["CCurl", "CGMime", "COpenSSL", "CaseModel", "Curl", "Primitives", "Translations"]
     ),
     library(
         "Sources/Server/CaseBackup",

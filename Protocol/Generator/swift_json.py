@@ -46,6 +46,7 @@ KEYS = {
     "SubmitResponse": "id=case_id outcome duplicate key=external_key status",
     "RefusedMail": "at from? reason",
     "Mailbox": "address queue imap smtp user provider? connected_at takes_tags smtp_user? uses_relay imports=@importState inbox problem?",
+    "EmailPreview": "from_name from_address to_name to_address subject text html",
     "InboxCounts": "all unread today",
     "TestStep": "step=name milliseconds",
 

@@ -84,11 +84,11 @@ def converse(number, cluster, mailroom, desk):
     question = customer.send(f"Lampan i hallen är mörk ({number})", f"Hej! Den lyser inte. Nr {number}")
     first = customer.expect(lambda mail: mail["Auto-Submitted"] == "auto-replied")
     assert "Lampan" not in first.as_string(), first.as_string()
-    case = re.search(r"\[Case ([^]]+)\]", text(first))[1]
+    case = re.search(r"\[Ärende ([^]]+)\]", text(first))[1]
     cluster.ctl("eva", "case", "take", case)
     cluster.ctl("eva", "case", "request-info", case, "--text", f"Vilken sockel har den? Nr {number}")
     asked = customer.expect(lambda mail: "Vilken sockel" in text(mail))
-    assert question in asked["References"] and text(asked).strip().endswith(f"[Case {case}]"), asked.as_string()
+    assert question in asked["References"] and text(asked).strip().endswith(f"[Ärende {case}]"), asked.as_string()
     customer.answer(asked, f"E27, tror jag. Nr {number}")
     desk.wait(case, ["pending", "open"])
     cluster.ctl("eva", "case", "propose-solution", case, "--note", "bulb", "--message", f"Byt till en ny lampa. Nr {number}")

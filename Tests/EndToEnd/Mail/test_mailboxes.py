@@ -80,7 +80,7 @@ def copies_hold_no_secret(cluster, post, lamp, reply):
     link = re.search(r"\S+ccl_\S+", text(reply))[0]
     cluster.ctl("sara", "case", "forward", lamp, "--to", "maker@kund.example", "--entry", "1", "--text", f"Known? {link}")
     forward = post.take("maker")
-    assert "ccl_" not in text(forward) and re.search(r"From: ann@kund.example\nDate: 20\d\d-", text(forward)), text(forward)
+    assert "ccl_" not in text(forward) and re.search(r"From: ann@kund.example\nDate: \d+ \w+ 20\d\d ", text(forward)), text(forward)
     assert "<b>dark</b>" in forward.get_body("html").get_content()
     cluster.ctl("sara", "case", "comment", lamp, "--text", "Ben, do you approve?", "--cc", "ben@kund.example")
     told = text(post.take("ben"))

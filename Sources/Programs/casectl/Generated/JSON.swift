@@ -336,6 +336,20 @@ extension Mailbox: JSONConvertible {
     }
 }
 
+extension EmailPreview: JSONConvertible {
+    var json: JSONValue {
+        [
+            "from_name": fromName,
+            "from_address": fromAddress,
+            "to_name": toName,
+            "to_address": toAddress,
+            "subject": subject,
+            "text": text,
+            "html": html
+        ]
+    }
+}
+
 extension InboxCounts: JSONConvertible {
     var json: JSONValue {
         [

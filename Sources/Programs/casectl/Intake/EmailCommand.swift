@@ -5,7 +5,7 @@ import CaseClient
 struct EmailCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "email",
-        abstract: "List and retry unsent emails to customers.",
+        abstract: "List and retry unsent emails to customers, and preview emails.",
         discussion: """
             A failed email is retried automatically for two days, and within seconds if the mail \
             relay was unreachable. Needs a supervisor's or an admin's token.
@@ -14,8 +14,9 @@ struct EmailCommand: AsyncParsableCommand {
               casectl email list
               casectl email retry
               casectl email retry ID
+              casectl email preview ID
             """,
-        subcommands: [List.self, Retry.self]
+        subcommands: [List.self, Retry.self, Preview.self]
     )
 
     struct List: SessionCommand {
@@ -59,6 +60,39 @@ struct EmailCommand: AsyncParsableCommand {
                 ["count": count],
                 "\(count) \(count == 1 ? "email is" : "emails are") tried now\n"
             )
+        }
+    }
+
+    struct Preview: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "preview",
+            abstract: "Show an email as the customer gets it. Its links open nothing."
+        )
+
+        @Argument(help: "The case's id. Default: a sample reply.")
+        var id: String?
+
+        @Option(help: "The number of the reply's entry. Default: the latest reply.")
+        var entry: UInt64 = 0
+
+        @Flag(help: "Print only the HTML part.")
+        var html = false
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let caseID = try id.map(CaseID.init(checking:))
+            let email = try await session.client.cases.previewEmail(
+                .with { ($0.caseID, $0.number) = (caseID, entry) }
+            )
+            let whole = """
+                From: \(email.fromName) <\(email.fromAddress)>
+                To: \(email.toName) <\(email.toAddress)>
+                Subject: \(email.subject)
+
+                \(email.text)
+                """
+            try session.show(email.json, printable(html ? email.html : whole, keepLines: true))
         }
     }
 }

@@ -1,4 +1,5 @@
 import Primitives
+import Translations
 
 /// An earlier message that an outgoing email carries along, with its author and date.
 package struct QuotedMessage: Sendable {
@@ -15,6 +16,11 @@ package struct QuotedMessage: Sendable {
 
 extension OutgoingMail {
     static func contentID(ofFile index: Int) -> String { "file-\(index)@casecluster" }
+
+    /// The last line of a case's emails, which finds the case of a reply that quotes it.
+    package static func tag(of id: CaseID, _ t: Language) -> String {
+        "[\(MailThreading.tagWord(t)) \(id)]"
+    }
 
     /// Returns the email without the secrets of sign-in links, for readers other than the customer.
     package func withoutLinkSecrets() -> OutgoingMail {

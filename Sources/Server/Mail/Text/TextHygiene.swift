@@ -61,7 +61,7 @@ package enum TextHygiene {
     }
 
     /// Returns the longest prefix of at most `limit` bytes that ends at a Unicode scalar boundary.
-    static func prefix(of text: String, bytesMax limit: Int) -> String {
+    package static func prefix(of text: String, bytesMax limit: Int) -> String {
         let bytes = text.utf8
         guard bytes.count > limit else { return text }
         var end = bytes.index(bytes.startIndex, offsetBy: max(0, limit))

@@ -7,6 +7,7 @@ import Primitives
 import RPC
 import ShardRuntime
 import Synchronization
+import Translations
 
 /// Implements the status and settings methods of `casecluster.v1.Cluster`.
 package struct ClusterService: Sendable {
@@ -219,6 +220,10 @@ package struct ClusterService: Sendable {
         for pair in pairs {
             guard !pair.name.isEmpty else { throw WireError.invalid("name", "is required") }
             if pair.name == "zone" { try checkZone(pair.value) }
+            if pair.name == "language", !pair.value.isEmpty, Language.named(pair.value) == nil {
+                let codes = Language.all.map(\.code).joined(separator: ", ")
+                throw WireError.invalid("language", "takes one of \(codes)")
+            }
             let isFolder = pair.name == "mail-relay" && pair.value.hasPrefix("/")
             let needed = isFolder ? 5 : ClusterSettings.version(of: pair.name)
             if context.clusterVersion < needed { throw WireError(CaseRefusal.needsVersion(needed)) }

@@ -94,6 +94,9 @@ extension GetCase {
             (answer.answersTo, answer.copies) = ("", [])
             answer.actions.removeAll { $0 == ActionName.forward.label }
         }
+        if !state.settings.asksSatisfaction {
+            answer.actions.removeAll { $0 == ActionName.submitSurvey.label }
+        }
         answer.nameStaff(state)
         guard state.clusterVersion < .newest else { return }
         answer.actions.removeAll {
@@ -116,6 +119,7 @@ extension Case {
 extension GetHistory {
     static func finish(_ answer: inout HistoryResponse, _ state: SystemState) {
         for index in answer.entries.indices {
+            answer.entries[index].translateUsualText(state)
             let actor = state.principal(PrincipalID(answer.entries[index].actor))
             guard let actor, actor.role.isStaff else { continue }
             answer.entries[index].actorName = actor.title
@@ -175,7 +179,9 @@ extension GetHistory: CaseRead {
         in shard: ShardReader
     ) throws -> (CaseEntry, bytes: Int) {
         var entry = CaseEntry(event)
-        if let words = try shard.usualWords(of: event, in: id) { entry.text = words }
+        if let usual = try shard.usualText(of: event, in: id) {
+            entry.setText(usual, customerLanguage: try shard.language(of: id))
+        }
         guard request.wholeTexts, entry.isFolded else { return (entry, entry.pageBytes) }
         guard event.isOlderMail,
             let raw = try shard.raw(of: id, entry: event.number, includeStaff: includesStaff)

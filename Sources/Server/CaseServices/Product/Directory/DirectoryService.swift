@@ -64,7 +64,8 @@ struct DirectoryService: Sendable {
                         throw .unauthenticated
                     }
                     var answer = Principal(me, state, context.presence)
-                    answer.centre = state.settings.centreName
+                    answer.centre =
+                        me.role == .requester ? state.companyName : state.settings.centreName
                     answer.restoreStage = state.restoreStage
                     if me.isAdmin { answer.setup = state.setupProgress }
                     if me.role != .requester { answer.problems = context.problems }
@@ -80,7 +81,7 @@ struct DirectoryService: Sendable {
                         // drafts. It cannot decrypt the drafts of the customer's regular sessions.
                         let reader = PrincipalID("\(actor.id.rawValue) \(only)")
                         $0.draftKey = .init(context.seal.draftKey(of: reader))
-                        $0.centre = state.settings.centreName
+                        $0.centre = state.companyName
                     }
                 )
             }

@@ -104,7 +104,7 @@ extension IntakeJob {
             await mayAcknowledge(uri, perHour: settings.automaticMails),
             await mayAcknowledge("all", perHour: settings.acknowledgements)
         else { return "" }
-        return Acknowledgement.text(in: contact.language)
+        return AutomaticText.acknowledgement.text(settings.language(preferring: contact.language))
     }
 
     /// Counts an automatic acknowledgement mail, and returns whether it is within the hourly limit.

@@ -216,9 +216,11 @@ final class MailSender: ShardListener, MailTransport {
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
             return Self.closed(reason)
         }
-        guard var mail = outbound.composed(state, link: link, lastDay: lastDay(of: outbound.record))
-        else {
-            let reason = "no queue has a mail address to send from"
+        var composer = EmailComposer(outbound, state, now: context.clock.now())
+        composer.link = link
+        var mail = composer.email
+        guard !mail.sender.address.isEmpty else {
+            let reason = "no queue has an email address to send from"
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
             return Self.closed(reason)
         }
@@ -295,15 +297,6 @@ final class MailSender: ShardListener, MailTransport {
             }
             return Self.closed(reason)
         }
-    }
-
-    /// Returns the last full day on which the case could still be reopened if it were solved now.
-    /// Uses the cluster's time zone. Returns nil if the case would close within a day.
-    private func lastDay(of record: CaseRecord) -> String? {
-        let zone = context.system.machine.state.settings.zone
-        guard let window = record.reopenWindow, window > .days(1) else { return nil }
-        let closes = context.clock.now() + window
-        return (ZoneFiles.rules(named: zone) ?? .utc).days(2, through: closes).first?.name
     }
 
     /// Passes a mail to an SMTP server or a directory. Blocks the calling thread.

@@ -20,6 +20,7 @@ struct MailService: Sendable {
     func register(in router: inout RPCRouter) {
         router.unary(CasesMethods.mails, calling: mails)
         router.unary(CasesMethods.retryMails, calling: retry)
+        EmailPreviews(cases: cases).register(in: &router)
     }
 
     private func require(_ actor: Actor) throws(WireError) {

@@ -1,39 +1,7 @@
-import CaseDirectory
 import CaseModel
 import CaseStore
 import Foundation
-import Mail
 import Primitives
-
-extension OutboundMessage {
-    /// The forwarded message, or the history for a new Cc recipient. Staff without a display name
-    /// appear as `team`.
-    func quotes(_ state: SystemState, team: String) -> [QuotedMessage] {
-        guard forwarded != nil || !history.isEmpty else { return [] }
-        let zone = ZoneFiles.rules(named: state.settings.zone) ?? .utc
-        func heading(_ message: ForwardedMessage) -> [String] {
-            let name = state.principal(message.by)?.title ?? ""
-            let local = message.at + .seconds(zone.offset(at: message.at.rawValue / 1_000))
-            let time = local.description.prefix("2026-12-31T23:59".count).replacing("T", with: " ")
-            return [
-                "From: \(!message.from.isEmpty ? message.from : name.isEmpty ? team : name)",
-                "Date: \(time) (\(state.settings.zone))",
-            ]
-        }
-        guard let forwarded else {
-            return history.map { QuotedMessage(heading: heading($0), text: $0.text) }
-        }
-        guard forwarded.entry > 0 else { return [] }
-        return [
-            QuotedMessage(
-                heading: ["---------- Forwarded message ----------"] + heading(forwarded)
-                    + ["Subject: \(topic)"],
-                text: forwarded.text,
-                html: forwarded.html
-            )
-        ]
-    }
-}
 
 extension ForwardedMessage {
     /// Takes a history entry's text, author and date.
@@ -94,25 +62,16 @@ extension ReadOutboundMessage {
         of record: CaseRecord,
         _ shard: ShardReader
     ) throws -> [ForwardedMessage] {
-        var (messages, hasJoined): ([ForwardedMessage], Bool) = ([], false)
-        var after = entry - min(entry, Self.entriesMax)
-        while after + 1 < entry {
-            let limit = Int(entry - after - 1)
-            let page = try shard.entries(of: id, after: after, limit: limit, includeStaff: false)
-            guard let last = page.last else { break }
-            after = last.number
-            for found in page where found.number < entry {
-                let mail = found.event.interaction
-                if mail?.copies.contains(where: { $0.lowercased() == address.lowercased() }) == true
-                {
-                    guard found.event.outgoingMail == nil else { return [] }
-                    hasJoined = true
-                }
-                guard !hasJoined, found.isConversation else { continue }
-                messages =
-                    messages.suffix(Self.historyMax - 1) + [ForwardedMessage(found, of: record)]
+        var (messages, hasJoined, isKnown): ([ForwardedMessage], Bool, Bool) = ([], false, false)
+        try forEachPublicEntry(before: entry, shard) { found in
+            if found.isCopied(to: address) {
+                hasJoined = true
+                isKnown = isKnown || found.event.outgoingMail != nil
             }
+            guard !hasJoined, found.isConversation else { return }
+            messages = messages.suffix(Self.historyMax - 1) + [ForwardedMessage(found, of: record)]
         }
+        guard !isKnown else { return [] }
         var bytes = 0
         return Array(
             messages.reversed().prefix {
@@ -121,12 +80,48 @@ extension ReadOutboundMessage {
             }
         )
     }
+
+    /// Returns the message to quote below `reply`: the customer's last one, or for a reminder the
+    /// question that it repeats. A Cc or Bcc recipient (`copy`) gets it only if it went to them too.
+    func answered(
+        by reply: HistoryEntry,
+        for copy: String?,
+        of record: CaseRecord,
+        _ shard: ShardReader
+    ) throws -> ForwardedMessage? {
+        var last: HistoryEntry?
+        try forEachPublicEntry(before: entry, shard) {
+            if $0.isConversation, $0.role.isStaff == (reply.role == .system) { last = $0 }
+        }
+        guard let last, copy.map(last.isCopied) ?? true else { return nil }
+        return ForwardedMessage(last, of: record)
+    }
+
+    /// Visits what the customer may read of the `entriesMax` entries before `end`, oldest first.
+    func forEachPublicEntry(
+        before end: UInt64,
+        _ shard: ShardReader,
+        _ visit: (HistoryEntry) -> Void
+    ) throws {
+        var after = end - min(end, Self.entriesMax)
+        while after + 1 < end {
+            let limit = Int(end - after - 1)
+            let page = try shard.entries(of: id, after: after, limit: limit, includeStaff: false)
+            guard let last = page.last else { return }
+            after = last.number
+            for found in page where found.number < end { visit(found) }
+        }
+    }
 }
 
 extension HistoryEntry {
+    fileprivate func isCopied(to address: String) -> Bool {
+        event.interaction?.copies.contains { $0.lowercased() == address.lowercased() } == true
+    }
+
     /// True for the customer's messages and staff's replies. False for acknowledgements, reminders
     /// and the text with which staff created the case.
-    fileprivate var isConversation: Bool {
+    var isConversation: Bool {
         switch event {
         case .created(let new): !role.isStaff && !new.firstMessage.text.isEmpty
         case .commentAdded(let message, false):

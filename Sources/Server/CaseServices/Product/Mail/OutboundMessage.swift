@@ -1,8 +1,7 @@
-import CaseDirectory
 import CaseModel
 import CaseStore
-import Mail
 import Primitives
+import Translations
 
 extension OutboundMessage {
     /// The address to send to: the main recipient if `copy` is 0, otherwise the Cc or Bcc address
@@ -14,84 +13,6 @@ extension OutboundMessage {
 
     /// False for a forward, and for an email that was still waiting when the customer was changed.
     var isForCustomer: Bool { forwarded == nil && mail.sentTo == record.mailAddress }
-
-    /// The subject without a prefix of ours.
-    var topic: String { subject.isEmpty ? record.publicTitle : subject }
-
-    /// Builds the outgoing mail. It is sent from the case's queue, in the customer's thread, with
-    /// the case ID in the last line.
-    /// - Parameters:
-    ///   - state: provides the queues and settings.
-    ///   - link: the URL of the case's page, or an empty string.
-    ///   - lastDay: the last full day on which a reply still reopens a solved case, if any.
-    /// - Returns: the mail, or nil if no queue has a mail address.
-    func composed(_ state: SystemState, link: String, lastDay: String?) -> OutgoingMail? {
-        guard let (queue, address) = state.mailSender(for: record.queue, writtenTo: writtenTo),
-            let cluster = state.cluster
-        else { return nil }
-        // A mail with a solution or an AI reply asks the customer whether the problem is solved.
-        // Other mails only link to the case.
-        let asks = solves || notice != nil
-        let question = SolutionNotice(in: language)
-        // The signature follows the standard `-- ` separator (RFC 3676, 4.3).
-        let signature = [isAnswer ? queue.signature : "", asks ? "" : link].filter { !$0.isEmpty }
-        let parts = [
-            text, notice ?? "", solves ? question.solved : "", asks ? question.links(to: link) : "",
-            solves ? lastDay.map(question.until) ?? "" : "",
-            signature.isEmpty ? "" : "-- \n" + signature.joined(separator: "\n"),
-        ]
-        let thread = SentMail(caseID: record.id, entry: 0, incarnation: cluster.incarnation)
-        var composed = OutgoingMail(
-            sender: OutgoingMail.Mailbox(name: queue.title, address: address),
-            recipient: OutgoingMail.Mailbox(
-                name: isForCustomer ? record.requester.name : "",
-                address: mail.sentTo
-            ),
-            copies: mail.copies,
-            subject: references.isEmpty ? topic : OutgoingMail.reply(to: topic),
-            text: parts.filter { !$0.isEmpty }.joined(separator: "\n\n") + "\n",
-            messageID: Self.marked(mail.externalKey, cluster.secret, copy: copy),
-            references: references.map { Self.marked($0, cluster.secret) },
-            thread: thread.messageID(domain: Self.domain(of: address), secret: cluster.secret),
-            date: mail.sentAt,
-            isAutomatic: isAutomatic
-        )
-        if forwarded != nil {
-            // A mail forwarded to a third party starts a new thread, separate from the customer's.
-            composed.thread = composed.messageID
-            composed.subject = "Fwd: \(topic)"
-            composed.references = []
-        }
-        if !isAnswer {
-            // The sender's address may be forged, so the acknowledgement could reach an unrelated
-            // person. It therefore repeats nothing from the incoming mail, not even the Message-ID.
-            // Another CaseCluster's ID is the exception: without it, that cluster opens a new case.
-            composed.recipient.name = ""
-            composed.subject = Acknowledgement.subject(of: text)
-            composed.references = references.filter { SentMail(messageID: $0)?.isSigned == true }
-        }
-        let quotes = quotes(state, team: queue.title.isEmpty ? address : queue.title)
-        var layout = EmailLayout(
-            company: state.companyName,
-            languageCode: language ?? "en",
-            [.text(composed.text)] + quotes.map { .quote($0) }
-        )
-        (layout.footer, layout.firstQuotedFile) = ("[Case \(record.id)]", mail.attachments.count)
-        composed.setBody(layout)
-        return composed
-    }
-
-    /// Adds the unguessable signature to one of our Message-IDs. Returns other IDs unchanged,
-    /// also those of another CaseCluster, which have their own signature.
-    private static func marked(_ id: String, _ secret: [UInt8], copy: UInt32 = 0) -> String {
-        guard var sent = SentMail(messageID: id), !sent.isSigned else { return id }
-        sent.copy = copy
-        return sent.messageID(domain: domain(of: id), secret: secret)
-    }
-
-    private static func domain(of address: String) -> Substring {
-        OutgoingMail.ascii(address).drop { $0 != "@" }.dropFirst()
-    }
 }
 
 extension ReadOutboundMessage: ShardQuery {
@@ -104,9 +25,13 @@ extension ReadOutboundMessage: ShardQuery {
     private static let referencesMax = 20
 
     func read(_ shard: ShardReader) throws -> OutboundMessage? {
-        guard let record = try shard.record(id), entry > 0,
+        guard let record = try shard.record(id) else { return nil }
+        if let viewer, !CaseMachine.maySee(viewer, record) { return nil }
+        if viewer != nil, entry == 0 { return try latestReply(of: record, shard) }
+        guard entry > 0, entry <= record.entryCount,
             let found = try shard.entries(of: id, after: entry - 1, limit: 1, includeStaff: true)
-                .first, found.number == entry, let (text, mail) = found.event.outgoingMail
+                .first, found.number == entry,
+            let (text, mail) = found.event.outgoingMail ?? unsent(found, of: record)
         else { return nil }
         var keys = try mails(shard, after: 0, limit: 1)
         let start = max(1, entry - min(entry, Self.entriesMax))
@@ -127,23 +52,52 @@ extension ReadOutboundMessage: ShardQuery {
                 limit: 1,
                 includeStaff: false
             ).first : nil
+        let usual = try shard.usualText(of: found, in: id)
         var outbound = OutboundMessage(
             record: record,
-            text: try shard.usualWords(of: found, in: id) ?? text,
+            text: usual?.text(language.flatMap(Language.named) ?? .english) ?? text,
             mail: mail,
             copy: copy,
             writtenTo: try writtenTo(shard),
             references: keys,
             isAnswer: found.role.isStaff || found.role == .system,
             isAutomatic: !found.role.isPerson,
-            notice: found.role == .aiAgent ? AIDisclosure.text(in: language) : nil,
-            solves: solution?.number == entry,
+            notice: found.role == .aiAgent ? AutomaticText.aiDisclosure.text(.english) : nil,
+            solves: viewer == nil ? solution?.number == entry : try shard.resolves(found, in: id),
             language: language,
             forwarded: try forwarded(by: mail, of: record, shard),
-            subject: try subject(of: record, shard)
+            subject: try subject(of: record, shard),
+            by: found.by
         )
         if copy > 0 { outbound.history = try history(for: outbound.recipient, of: record, shard) }
+        // An acknowledgement repeats nothing, because the sender's address may be forged.
+        if outbound.isAnswer, outbound.forwarded == nil, outbound.history.isEmpty {
+            let copy = copy > 0 ? outbound.recipient : nil
+            outbound.answered = try answered(by: found, for: copy, of: record, shard)
+        }
         return outbound
+    }
+
+    /// For a preview, returns the email that a reply would have been if email had been set up.
+    private func unsent(
+        _ found: HistoryEntry,
+        of record: CaseRecord
+    ) -> (text: String, mail: Interaction)? {
+        guard viewer != nil, found.role.isStaff,
+            case .commentAdded(let message, false) = found.event
+        else { return nil }
+        var mail = Interaction(channel: .email, sentAt: found.at, sentTo: record.mailAddress ?? "")
+        mail.attachments = message.interaction?.attachments ?? []
+        return (message.text, mail)
+    }
+
+    private func latestReply(of record: CaseRecord, _ shard: ShardReader) throws -> OutboundMessage?
+    {
+        var query = self
+        try forEachPublicEntry(before: record.entryCount + 1, shard) {
+            if $0.role.isStaff, $0.isConversation { query.entry = $0.number }
+        }
+        return query.entry == 0 ? nil : try query.read(shard)
     }
 
     /// Returns the subject of the present customer's first email, which staff's renaming of the

@@ -4,6 +4,7 @@ import CaseModel
 import Mail
 import Primitives
 import Synchronization
+import Translations
 
 /// Tests a mailbox by sending a mail to its own address and checking that the mail becomes a case.
 /// The progress is kept in this node's memory.
@@ -113,11 +114,14 @@ final class TestMails: Sendable {
         let address = OutgoingMail.ascii(mailbox.address)
         let domain = String(address.drop { $0 != "@" }.dropFirst())
         let recipient = isTagged ? address.replacing("@", with: "+test@") : address
+        let state = accounts.context.system.machine.state
+        let t = state.language(preferring: nil)
         var mail = OutgoingMail(
             sender: .init(name: "", address: address),
             recipient: .init(name: "", address: recipient),
-            subject: "Test mail \(mark)",
-            text: "This mailbox works. Answer this case, and the answer goes to \(replyTo).\n",
+            subject: t("Test email \(mark)"),
+            text: t("This mailbox works. Reply to this case, and the reply goes to \(replyTo).")
+                + "\n",
             messageID: "test-\(mark)@\(domain)",
             date: accounts.context.clock.now()
         )

@@ -1,4 +1,5 @@
 import Primitives
+import Translations
 
 /// Extracts the message IDs that link a thread, and the case ID in a subject.
 enum MailThreading {
@@ -51,18 +52,23 @@ enum MailThreading {
         return Array(ordered.prefix(1) + ordered.suffix(IntakeLimits.referencesMax - 1))
     }
 
-    /// Returns the last valid case ID in a `[Case 0123456789ABC]` or `[Ärende ...]` tag anywhere in
-    /// the subject.
+    /// The word of a case's tag in each language, in lower case, the longest first.
+    private static let tagWords = Language.all.map { tagWord($0).lowercased() }
+        .sorted { $0.count > $1.count }
+
+    static func tagWord(_ t: Language) -> String { t("Case", context: "tag in emails") }
+
+    /// Returns the last valid case ID in a tag such as `[Case 0123456789ABC]`, in any of our
+    /// languages, anywhere in the subject.
     static func caseID(in subject: String) -> CaseID? {
         var found: CaseID?
         for piece in subject.split(separator: "[", omittingEmptySubsequences: false).dropFirst() {
             guard let end = piece.firstIndex(of: "]") else { continue }
-            let words = piece[..<end].split(whereSeparator: { $0 == " " || $0 == "#" || $0 == ":" })
-            guard words.count >= 2, ["case", "ärende"].contains(words[0].lowercased()) else {
-                continue
-            }
+            let tag = TextHygiene.trimmed(piece[..<end]).lowercased()
+            guard let word = tagWords.first(where: tag.hasPrefix) else { continue }
+            let id = tag.dropFirst(word.count).filter { !" #:".contains($0) }
             do {
-                found = try CaseID(parsing: words.dropFirst().joined())
+                found = try CaseID(parsing: id)
             } catch {
                 continue  // Ignore a mistyped ID or another system's ticket number.
             }

@@ -121,19 +121,19 @@ import Testing
             #expect(answer.text.contains("Byt glödlampan.") && answer.text.contains("Lampor AB"))
             // The mail asks the customer whether the solution works. The case can be reopened for 7
             // days. The mail names the last full day of that period, 6 days from now.
-            let day = Date(timeIntervalSinceNow: 6 * 86_400).ISO8601Format().prefix(10)
+            let day = Date(timeIntervalSinceNow: 6 * 86_400).ISO8601Format().prefix(10).suffix(2)
             for words in [
-                "Vi tror att det här löser det.",
-                "Det fungerar: https://desk.example.com/case/works#ccl_",
-                "Det fungerar inte: https://desk.example.com/case/fails#ccl_",
-                "Svarar du senast \(day)",
+                "Löste det här ditt problem?",
+                "Ja, det löste problemet:\nhttps://desk.example.com/case/works#ccl_",
+                "Nej, jag behöver fortfarande hjälp:\nhttps://desk.example.com/case/fails#ccl_",
+                "svara senast den \(day.trimmingPrefix("0")) ",
             ] {
                 #expect(answer.text.contains(words), "\(answer.text)")
                 #expect(!acknowledgement.text.contains(words))
             }
             #expect(answer.title == "Re: Lampan")
-            #expect(answer.fullText.split(separator: "\n").last == "[Case \(made.caseIDText)]")
-            #expect(answer.sender.displayName == "Hjälpen")
+            #expect(answer.fullText.split(separator: "\n").last == "[Ärende \(made.caseIDText)]")
+            #expect(answer.sender.displayName == "Sanna på Hjälpen")
             #expect(answer.references.contains("1@kund.example"))
             #expect(answer.references.contains(acknowledgement.externalKey))
             // The automatic acknowledgement has an empty envelope sender, so it can't bounce.
@@ -282,8 +282,8 @@ import Testing
             let mail = try MailParser.parse(Array(try #require(scene.relay.mails.first).utf8))
             #expect(mail.automatic == .autoReply)
             #expect(mail.text.hasPrefix("Byt glödlampan."))
-            #expect(mail.text.contains("skrivet av ett program, inte av en människa"))
-            #expect(mail.text.contains("Det fungerar: https://desk.example.com/case/works#"))
+            #expect(mail.text.contains("skrivet av en AI-agent, inte av en människa"))
+            #expect(mail.text.contains("https://desk.example.com/case/works#"))
             // The mail has a return address, so that a bounce reaches the case.
             #expect(
                 scene.relay.commands.contains { $0.hasPrefix("MAIL FROM:<help+") }

@@ -23,7 +23,7 @@ extension MailTests {
             #expect(said.first == "Vilken lampa?" && said.count == 2)
             for (mail, text) in zip(mails, said) { #expect(mail.text.hasPrefix(text)) }
             // The reminder is in the customer's language and is marked as automatic.
-            #expect(said[1].hasPrefix("Vi har ställt en fråga"))
+            #expect(said[1].hasPrefix("Vi väntar på ditt svar"))
             #expect(mails.map(\.allowsAutomaticAnswer) == [true, false])
         }
     }

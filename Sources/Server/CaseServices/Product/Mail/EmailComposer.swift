@@ -1,0 +1,216 @@
+import CaseDirectory
+import CaseModel
+import Mail
+import Primitives
+import Translations
+
+/// Turns a message of a case into the email that one recipient gets. Sending and previews both use
+/// it.
+struct EmailComposer {
+    /// The most that is quoted of the message that a reply answers.
+    private static let answeredBytesMax = 4_000
+
+    let message: OutboundMessage
+    let state: SystemState
+    /// The cluster's settings. A preview may change them.
+    var settings: ClusterSettings
+    /// The queue's own signature, or empty.
+    var queueSignature: String
+    /// The URL of the case's page (`…/case#…`). Empty if the recipient gets none.
+    var link = ""
+    /// The time from which the days for reopening a resolved case count.
+    let now: Timestamp
+
+    private let sender: (queue: WorkQueue, address: String)?
+    private var record: CaseRecord { message.record }
+
+    init(_ message: OutboundMessage, _ state: SystemState, now: Timestamp) {
+        (self.message, self.state, self.settings, self.now) = (message, state, state.settings, now)
+        sender = state.mailSender(for: message.record.queue, writtenTo: message.writtenTo)
+        queueSignature = state.queue(message.record.queue)?.signature ?? ""
+    }
+
+    /// The email, from the case's queue and in the customer's thread. Its sender's address is empty
+    /// if there is none to send from. The caller adds the files.
+    var email: OutgoingMail {
+        let (mail, address) = (message.mail, sender?.address ?? "")
+        let thread = SentMail(
+            caseID: record.id,
+            entry: 0,
+            incarnation: state.cluster?.incarnation ?? 0
+        )
+        var email = OutgoingMail(
+            sender: .init(name: names.sender(settings.senderName, t), address: address),
+            recipient: .init(
+                name: message.isForCustomer ? record.requester.name : "",
+                address: mail.sentTo
+            ),
+            copies: mail.copies,
+            subject: message.references.isEmpty ? topic : OutgoingMail.reply(to: topic),
+            text: "",
+            messageID: signed(mail.externalKey, copy: message.copy),
+            references: message.references.map { signed($0) },
+            thread: thread.messageID(domain: Self.domain(of: address), secret: secret),
+            date: mail.sentAt,
+            isAutomatic: message.isAutomatic
+        )
+        if message.forwarded != nil {
+            // A mail forwarded to a third party starts a new thread, separate from the customer's.
+            email.thread = email.messageID
+            email.subject = t("Fwd: \(topic)")
+            email.references = []
+        }
+        if !message.isAnswer {
+            // The sender's address may be forged, so the acknowledgement could reach an unrelated
+            // person. It therefore repeats nothing from the incoming mail, not even the Message-ID.
+            // Another CaseCluster's ID is the exception: without it, that cluster opens a new case.
+            email.recipient.name = ""
+            email.subject = t("We have received your message")
+            email.references = message.references.filter {
+                SentMail(messageID: $0)?.isSigned == true
+            }
+        }
+        var layout = EmailLayout(
+            company: names.company,
+            languageCode: t.code,
+            [.text(text), .text(signature)] + actions + quotes.map { .quote($0) }
+        )
+        // The tag stays out of the subject, because Gmail begins a new conversation when the
+        // subject changes.
+        layout.footer = OutgoingMail.tag(of: record.id, t)
+        layout.firstQuotedFile = mail.attachments.count
+        email.setBody(layout)
+        return email
+    }
+
+    // MARK: Words
+
+    /// A third party need not know the customer's language.
+    private var t: Language {
+        settings.language(preferring: message.forwarded == nil ? message.language : nil)
+    }
+
+    private var names: EmailNames {
+        let company =
+            settings.centreName.isEmpty ? state.companyName(for: record.queue) : settings.centreName
+        let queue = state.queue(record.queue)?.title ?? ""
+        return EmailNames(
+            agent: message.isAutomatic ? "" : state.publicName(of: message.by),
+            company: company,
+            queue: queue.isEmpty ? company : queue
+        )
+    }
+
+    /// The subject without a prefix of ours.
+    private var topic: String {
+        guard message.subject.isEmpty else { return message.subject }
+        return record.isTitleInternal ? t("Case \(record.id.description)") : record.title
+    }
+
+    /// A shard does not know the company's language, so it may give a usual text in English.
+    private var text: String {
+        let usual = [AutomaticText.reminder, .farewell].first { $0.text(.english) == message.text }
+        return usual.flatMap { message.isAutomatic ? $0.text(t) : nil } ?? message.text
+    }
+
+    private var signature: String {
+        let choices = [queueSignature, settings.signature, sender?.queue.signature ?? ""]
+        return names.filling(choices.first { !$0.isEmpty } ?? "")
+    }
+
+    /// The links to the customer's page, with the sentences around them.
+    private var actions: [EmailLayout.Block] {
+        let isByAI = message.notice != nil
+        var blocks: [EmailLayout.Block] = isByAI ? [.plain(AutomaticText.aiDisclosure.text(t))] : []
+        // An AI agent's reply always asks, because only the customer can confirm its solution.
+        if !link.isEmpty, isByAI || message.solves && settings.asksSatisfaction {
+            blocks += [
+                .heading(t("Did this solve your problem?")),
+                .buttons([
+                    .init(t("Yes, this solved it"), link.replacing("/case#", with: "/case/works#")),
+                    .init(
+                        t("No, I still need help"),
+                        link.replacing("/case#", with: "/case/fails#")
+                    ),
+                ]),
+            ]
+        } else if !link.isEmpty {
+            blocks.append(.buttons([.init(t("View your case"), link)]))
+        }
+        guard message.solves else { return blocks }
+        let note = lastDay.map {
+            t("We have marked this case as resolved. If you still need help, reply by \($0).")
+        }
+        return blocks + [.note(note ?? t("We have marked this case as resolved."))]
+    }
+
+    /// The last full day on which a reply reopens the case, in the cluster's time zone. Nil if the
+    /// case closes within a day.
+    private var lastDay: String? {
+        let window = record.reopenWindow ?? settings.reopenWindow
+        guard window > .days(1) else { return nil }
+        return zone.days(2, through: now + window).first.map { t.day($0.name) }
+    }
+
+    private var zone: ZoneRules { ZoneFiles.rules(named: settings.zone) ?? .utc }
+
+    // MARK: Quotations
+
+    /// The forwarded message, the history for a new Cc recipient, or the message that is answered.
+    private var quotes: [QuotedMessage] {
+        if let forwarded = message.forwarded {
+            guard forwarded.entry > 0 else { return [] }
+            let (day, time) = date(of: forwarded)
+            let heading = [
+                "---------- \(t("Forwarded message")) ----------",
+                t("From: \(author(of: forwarded))"), t("Date: \(day) \(time) (\(settings.zone))"),
+                t("Subject: \(topic)"),
+            ]
+            return [QuotedMessage(heading: heading, text: forwarded.text, html: forwarded.html)]
+        }
+        guard message.history.isEmpty else { return message.history.map(quote) }
+        guard var answered = message.answered else { return [] }
+        // The customer may have pasted a link, and will pass this email on in their reply.
+        let whole = LinkSecrets.blanked(answered.text)
+        answered.text = TextHygiene.prefix(of: whole, bytesMax: Self.answeredBytesMax)
+        if answered.text.utf8.count < whole.utf8.count { answered.text += "…" }
+        return [quote(answered)]
+    }
+
+    private func quote(_ quoted: ForwardedMessage) -> QuotedMessage {
+        let (day, time) = date(of: quoted)
+        return QuotedMessage(
+            heading: [t("On \(day) at \(time), \(author(of: quoted)) wrote:")],
+            text: quoted.text
+        )
+    }
+
+    private func author(of quoted: ForwardedMessage) -> String {
+        let choices = [quoted.from, state.publicName(of: quoted.by), names.company]
+        return choices.first { !$0.isEmpty } ?? sender?.address ?? ""
+    }
+
+    private func date(of quoted: ForwardedMessage) -> (day: String, time: String) {
+        let local = quoted.at + .seconds(zone.offset(at: quoted.at.rawValue / 1_000))
+        let parts = local.description.split(separator: "T")
+        return (t.day(parts.first ?? ""), String(parts.last?.prefix("23:59".count) ?? ""))
+    }
+
+    // MARK: Message-IDs
+
+    private var secret: [UInt8] { state.cluster?.secret ?? [] }
+
+    /// Adds the unguessable signature to one of our Message-IDs. Returns other IDs unchanged,
+    /// also those of another CaseCluster, which have their own signature.
+    private func signed(_ id: String, copy: UInt32 = 0) -> String {
+        guard var sent = SentMail(messageID: id), !sent.isSigned else { return id }
+        sent.copy = copy
+        let isKnown = Self.domain(of: id) != SystemState.unknownMailDomain
+        let domain = Self.domain(of: isKnown ? id : sender?.address ?? id)
+        return sent.messageID(domain: domain, secret: secret)
+    }
+
+    private static func domain(of address: String) -> Substring {
+        OutgoingMail.ascii(address).drop { $0 != "@" }.dropFirst()
+    }
+}

@@ -1,0 +1,134 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Primitives
+import RPC
+import Translations
+
+/// Implements `casecluster.v1.Cases/PreviewEmail`. A preview is composed as an email is, but its
+/// links hold no secret, because staff must not act as the customer.
+struct EmailPreviews: Sendable {
+    /// The settings that a caller may try.
+    private static let triable = [
+        "centre-name", "sender-name", "signature", "language", "satisfaction-question",
+    ]
+    private static let exampleSite = "https://help.example.com"
+
+    let cases: CasesService
+
+    private var context: ServiceContext { cases.context }
+
+    func register(in router: inout RPCRouter) {
+        context.serve(&router, CasesMethods.previewEmail, preview)
+    }
+
+    @Sendable
+    private func preview(
+        _ request: PreviewEmailRequest,
+        _ actor: Actor
+    ) async throws -> EmailPreview {
+        guard actor.role.isStaff || actor.role == .reviewer || actor.role == .admin else {
+            throw WireError.forbidden(actor.role, needs: "staff, a reviewer or an admin")
+        }
+        let state = context.system.machine.state
+        let settings = try Self.settings(state.settings, trying: request.settings)
+        let isSample = request.caseIDText.isEmpty
+        let message =
+            try await isSample
+            ? sample(by: actor, in: request.queue, state, settings) : read(request, by: actor)
+        var composer = EmailComposer(message, state, now: message.mail.sentAt)
+        composer.settings = settings
+        if request.settings.contains(where: { $0.name == "signature" }) {
+            composer.queueSignature = ""
+        }
+        // An email that never left shows the buttons that it will have once email is set up.
+        let isMailed = !message.mail.externalKey.isEmpty
+        let site =
+            settings.deskAddress.isEmpty && !isMailed ? Self.exampleSite : settings.deskAddress
+        let hasAccess = CaseAccess(to: message.record, from: .zero) != nil
+        if !site.isEmpty, message.isForCustomer, hasAccess {
+            composer.link = "\(site)/case#preview"
+        }
+        let email = composer.email.withoutLinkSecrets()
+        return .with {
+            ($0.fromName, $0.fromAddress) = (email.sender.name, email.sender.address)
+            ($0.toName, $0.toAddress) = (email.recipient.name, email.recipient.address)
+            ($0.subject, $0.text, $0.html) = (email.subject, email.text, email.html ?? "")
+            $0.attachments = message.mail.attachments + (message.forwarded?.files ?? [])
+        }
+    }
+
+    private static func settings(
+        _ saved: ClusterSettings,
+        trying values: [NamedValue]
+    ) throws(WireError) -> ClusterSettings {
+        var settings = saved
+        for pair in values {
+            guard triable.contains(pair.name) else {
+                throw .invalid("settings", "takes only \(triable.joined(separator: ", "))")
+            }
+            do throws(SystemRefusal) {
+                try settings.set(pair.name, to: pair.value)
+            } catch { throw WireError(error) }
+        }
+        return settings
+    }
+
+    private func read(
+        _ request: PreviewEmailRequest,
+        by actor: Actor
+    ) async throws -> OutboundMessage {
+        try CasesService.requireReader(actor)
+        let (id, shard) = try cases.locate(request.caseIDText)
+        let query = ReadOutboundMessage(id: id, entry: request.number, viewer: actor)
+        guard context.clusterVersion >= query.versionNeeded else {
+            throw WireError(CaseRefusal.needsVersion(query.versionNeeded))
+        }
+        guard let message = try await context.query(query, of: shard) else {
+            throw WireError(
+                code: WireError.Code.notFound,
+                kind: .notFound,
+                field: "number",
+                message: "there is no such reply"
+            )
+        }
+        return message
+    }
+
+    /// Returns a made-up solution by the caller, in the company's language.
+    private func sample(
+        by actor: Actor,
+        in name: String,
+        _ state: SystemState,
+        _ settings: ClusterSettings
+    ) throws(WireError) -> OutboundMessage {
+        guard let queue = state.queue(name.isEmpty ? settings.defaultQueue : QueueID(name)) else {
+            throw WireError(SystemRefusal.notFound(field: "queue", id: String(name.prefix(64))))
+        }
+        let (t, now) = (settings.language(preferring: nil), context.clock.now())
+        let (name, address) = ("Ann Berg", "ann@example.net")
+        let customer = PrincipalID("mailto:\(address)")
+        return OutboundMessage(
+            record: CaseRecord(
+                id: .zero,
+                requester: Requester(principal: customer, name: name, address: address),
+                queue: queue.id,
+                team: queue.team,
+                at: now
+            ),
+            text: t("Hello Ann,") + "\n\n"
+                + t("Your order left us today and arrives **tomorrow**."),
+            mail: Interaction(channel: .email, sentAt: now, sentTo: address),
+            references: ["question@example.net"],
+            isAnswer: true,
+            solves: true,
+            subject: t("Where is my order?"),
+            by: actor.id,
+            answered: ForwardedMessage(
+                text: t("I ordered last week. When will it arrive?"),
+                from: "\(name) <\(address)>",
+                at: now - .seconds(3_600)
+            )
+        )
+    }
+}
