@@ -27,7 +27,7 @@ struct PluralRule: Sendable {
 
     /// Returns nil if `text` is not a formula.
     init?(_ text: some StringProtocol) {
-        var rest = text.filter { $0 != " " }[...]
+        var rest = String(text).replacing(" ", with: "")[...]
         guard text.utf8.count <= Self.bytesMax, let formula = Self.choice(&rest), rest.isEmpty
         else { return nil }
         self.formula = formula
