@@ -113,7 +113,7 @@ def test_used_links_and_ended_sessions_let_nobody_in(node, browser, samples):
     late = browser.new_context().new_page()
     late.goto(samples[0])
     late.locator("button.primary").click()
-    expect(late.get_by_role("alert")).to_contain_text("not known, or has ended")
+    expect(late.get_by_role("alert")).to_contain_text("was already used")
     eva = Screen(browser, node.link("eva"))
     copy = browser.new_context(storage_state=eva.context.storage_state()).new_page()
     copy.goto(f"{node.address}/desk/mine")

@@ -89,14 +89,20 @@ struct DeskRoutes: Sendable {
     ) async throws -> Response {
         let t = language(of: request)
         let token = request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
-        guard !token.isEmpty else { return .redirect(to: "/signin") }
+        let isCustomers = request.uri.path == "/my" || request.uri.path.hasPrefix("/my/")
+        let signIn = (isCustomers ? SignInPage.Audience.customer : .staff).path
+        guard !token.isEmpty else { return .redirect(to: signIn) }
         var reader: Principal?
         do {
             let me = try await identify(token)
             reader = me
-            return try await body(Session(token: token, me: me, t: t, now: now()))
+            var response = try await body(Session(token: token, me: me, t: t, now: now()))
+            if me.sessionRenewedUntilMs > 0 {
+                try keep(token, until: me.sessionRenewedUntilMs, in: &response)
+            }
+            return response
         } catch let error as CaseClientError {
-            if error.code == .unauthenticated { return .redirect(to: "/signin") }
+            if error.code == .unauthenticated { return .redirect(to: signIn) }
             let page = ErrorPage.html(t, error, reader: reader)
             return html(page, status: Self.status(of: error))
         }

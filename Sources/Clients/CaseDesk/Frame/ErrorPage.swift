@@ -9,8 +9,15 @@ enum ErrorPage {
         _ error: CaseClientError,
         reader: Principal? = nil
     ) -> HTML {
-        let title = error.code == .notFound ? t("There is no such case.") : t("That did not work")
-        let reason = error.code == .notFound ? "" : t.refusal(error)
+        var title = error.code == .notFound ? t("There is no such case.") : t("That did not work")
+        var reason = error.code == .notFound ? "" : t.refusal(error)
+        var next = (path: "/", label: t("Go back"))
+        // The holder of a link knows that the case existed.
+        if error.code == .notFound, reader?.onlyCase.isEmpty == false {
+            title = t("This link no longer opens the case")
+            reason = t("The case now belongs to another customer, or was removed.")
+            next = (SignInPage.Audience.customer.path, t("See your cases"))
+        }
         return Frame.page(
             t,
             in: .signIn,
@@ -18,7 +25,7 @@ enum ErrorPage {
             reader: reader,
             body: """
                 <body class="mine"><main><h1>\(title)</h1><p>\(reason)</p>
-                \(Frame.keptDrafts(t))<p><a class="button" href="/">\(t("Go back"))</a></p></main></body>
+                \(Frame.keptDrafts(t))<p><a class="button" href="\(next.path)">\(next.label)</a></p></main></body>
                 """
         )
     }

@@ -68,7 +68,7 @@ async function deliver(sent, buttons) {
   for (const button of buttons) button.disabled = false;
   delete sent.form.dataset.underWay;
   if (answer.status < 500) renewKey(sent.form);
-  const isSignIn = new URL(answer.url, location).pathname === "/signin";
+  const isSignIn = new URL(answer.url, location).pathname.endsWith("/signin");
   if (answer.ok && !isSignIn) accepted(sent, answer, parse(text));
   else refused(sent, answer, parse(text));
 }

@@ -11,7 +11,7 @@ enum ProblemBanner {
         let t = session.t
         let rows = problems.map { problem -> HTML in
             let headline = problem.headline(t)
-            let page = session.me.role == .admin ? page(for: problem) : nil
+            let page = session.me.isAdmin ? page(for: problem) : nil
             let link = page.map {
                 #" <a class="link" href="\#($0)">\#(t("Fix this"))</a>"# as HTML
             }

@@ -1,100 +1,136 @@
 import CaseClient
 import Foundation
 import Hummingbird
+import Translations
 
 extension Area {
-    /// Signing in and out, and the pages that an email's links open.
+    /// The first account, and signing in and out.
     static let signIn = Area(loads: ["Customer", "SignIn"], routes: DeskRoutes.addSignIn)
 }
 
 extension DeskRoutes {
-    fileprivate func addSignIn(to router: DeskRouter) {
-        router.get("signin") { request, _ in
-            html(SignInPage.html(language(of: request), key: client.makeKey()))
-        }
-        // The landing page of the links in mails.
-        router.get("case") { request, _ in
-            html(
-                SignInPage.html(language(of: request), key: client.makeKey(), isForCustomers: true)
-            )
-        }
-        // The pages that open when a customer clicks a link in a mail to accept or reject a
-        // solution.
-        for answer in SolutionAnswer.allCases {
-            router.get("case/\(answer.rawValue)") { request, _ in
-                html(SignInPage.html(language(of: request), key: client.makeKey(), answer))
-            }
-        }
-        router.post("signin") { request, _ in try await signIn(request) }
-        router.post("signout") { request, _ in try await signOut(request) }
-    }
-
-    /// The maximum size of the unauthenticated sign-in form, in bytes. It fits a token and a
-    /// customer's comment on a solution.
+    /// The maximum size of a form without a session, in bytes. It fits a token and a customer's
+    /// comment on a solution.
     static let signInBytesMax = 32 << 10
 
-    /// Exchanges the sign-in form's token for a session. If the form is submitted twice, both
-    /// requests get the same session. Otherwise the second would fail for a single-use token.
-    private func signIn(_ request: Request) async throws -> Response {
-        let form = try await values(request, upTo: Self.signInBytesMax)
-        let token = form["token"].trimmingCharacters(in: .whitespacesAndNewlines)
+    fileprivate func addSignIn(to router: DeskRouter) {
+        for audience in [SignInPage.Audience.staff, .customer] {
+            router.get(RouterPath(audience.path)) { request, _ in
+                try await anonymous(request) { html(try await signInPage(audience, Form($0)).html) }
+            }
+            publicForm(router, audience.requestPath) { try await requestLink(audience, $0, $1) }
+        }
+        for path: RouterPath in ["signin/email", "signin/link"] {
+            router.get(path) { _, _ in Response.redirect(to: "/signin") }
+        }
+        addCaseLinks(to: router)
+        publicForm(router, "signin") { _, form in try await signIn(form) }
+        publicForm(router, "signin/link", openLink)
+        router.post("signout") { request, _ in
+            try await anonymous(request) { _ in try await signOut(request) }
+        }
+        router.get("setup") { request, _ in
+            try await anonymous(request) { try await firstAccountPage(Form($0)) }
+        }
+        publicForm(router, "setup") { _, form in try await setUp(form) }
+    }
+
+    /// Runs a route that needs no session. A failed call becomes an error page.
+    func anonymous(
+        _ request: Request,
+        _ body: (Language) async throws -> Response
+    ) async throws -> Response {
+        let t = language(of: request)
         do {
-            let session = try await client.directory.signIn(
-                options: CaseCallOptions(idempotencyKey: form["key"], token: token)
-            )
-            let me = try await identify(session.secret)
-            if let answer = SolutionAnswer(rawValue: form["answer"]), !me.onlyCase.isEmpty {
-                try await say(answer, form, on: CaseID(checking: me.onlyCase), session.secret)
-            }
-            var response = Response.redirect(to: Self.home(of: me))
-            response.setCookie(
-                try Session.cookie(
-                    session.secret,
-                    expiresAt: session.expiresAtMs,
-                    now: now(),
-                    isSecure: isSecure
-                )
-            )
-            return response
+            return try await body(t)
         } catch let error as CaseClientError {
-            let isWrong = error.code == .unauthenticated || error.code == .invalidArgument
-            guard error.kind != .wrongStatus else {
-                return html(SignInPage.closed(language(of: request)), status: .conflict)
+            return html(ErrorPage.html(t, error), status: Self.status(of: error))
+        }
+    }
+
+    private func publicForm(
+        _ router: DeskRouter,
+        _ path: String,
+        _ body: @escaping @Sendable (Request, Form) async throws -> Response
+    ) {
+        router.post(RouterPath(path)) { request, _ in
+            try await anonymous(request) { t in
+                try await body(request, Form(t, values(request, upTo: Self.signInBytesMax)))
             }
-            guard isWrong else {
-                return html(
-                    ErrorPage.html(language(of: request), error),
-                    status: Self.status(of: error)
-                )
+        }
+    }
+
+    func signInPage(_ audience: SignInPage.Audience, _ form: Form) async throws -> SignInPage {
+        let welcome = try await client.access.welcome()
+        return SignInPage(audience: audience, welcome: welcome, form: form, key: client.makeKey())
+    }
+
+    // MARK: Sessions
+
+    func signIn(_ form: Form) async throws -> Response {
+        let (t, token) = (form.t, form["token"])
+        do {
+            return try await startSession(token, form)
+        } catch let error as CaseClientError where error.kind == .wrongStatus {
+            return html(CaseLinkPage.closed(t), status: .conflict)
+        } catch let error as CaseClientError where error.isWrongToken {
+            guard form["typed"].isEmpty else {
+                let words =
+                    token.isEmpty
+                    ? t("This field is required.") : t("This token is not valid, or has expired.")
+                return try await refuse(.staff, t, words, at: "token")
             }
-            return html(
-                SignInPage.html(language(of: request), key: client.makeKey(), isWrong: true),
-                status: .unauthorized
+            return try await refuse(
+                Self.isCustomers(token) ? .customer : .staff,
+                t,
+                t("This link has expired, or was already used.")
             )
         }
     }
 
-    /// Accepts or rejects a solution. If the case no longer allows this, the customer's words
-    /// become a comment. Throws if the case has ended, so that the page keeps the words.
-    private func say(
-        _ answer: SolutionAnswer,
-        _ form: FormValues,
-        on caseID: CaseID,
-        _ token: String
-    ) async throws {
-        let words = form["text"]
-        do throws(CaseClientError) {
-            try await client.cases.execute(
-                answer == .works ? .acceptSolution(saying: words) : .rejectSolution(reason: words),
-                on: caseID,
-                options: CaseCallOptions(idempotencyKey: form["key"], token: token)
-            )
-        } catch {
-            guard error.refused else { throw error }
-            guard !words.allSatisfy(\.isWhitespace) else { return }
-            let options = CaseCallOptions(idempotencyKey: "\(form["key"]) comment", token: token)
-            try await client.cases.execute(.comment(words), on: caseID, options: options)
+    func refuse(
+        _ audience: SignInPage.Audience,
+        _ t: Language,
+        _ words: String,
+        at field: String = ""
+    ) async throws -> Response {
+        var form = Form(t)
+        form.reject(field, words)
+        return html(try await signInPage(audience, form).html, status: .unauthorized)
+    }
+
+    private static func isCustomers(_ token: String) -> Bool { token.hasPrefix("ccl_") }
+
+    /// Exchanges a token for a session, and opens the user's first page. If the form is submitted
+    /// twice, both requests get the same session. Otherwise the second would fail for a one-time
+    /// token.
+    func startSession(_ token: String, _ form: Form) async throws -> Response {
+        let session = try await client.directory.signIn(
+            options: CaseCallOptions(idempotencyKey: form["key"], token: token)
+        )
+        let me = try await identify(session.secret)
+        if let answer = SolutionAnswer(rawValue: form["answer"]), !me.onlyCase.isEmpty {
+            do {
+                try await say(
+                    answer,
+                    form.values,
+                    on: CaseID(checking: me.onlyCase),
+                    session.secret
+                )
+            } catch let error as CaseClientError where error.code == .notFound {
+                return html(ErrorPage.html(form.t, error, reader: me), status: .notFound)
+            }
         }
+        var response = Response.redirect(to: Self.home(of: me))
+        try keep(session.secret, until: session.expiresAtMs, in: &response)
+        return response
+    }
+
+    /// Sets the session cookie. `end` is in milliseconds since 1970.
+    func keep(_ token: String, until end: Int64, in response: inout Response) throws {
+        response.setCookie(
+            try Session.cookie(token, expiresAt: end, now: now(), isSecure: isSecure)
+        )
     }
 
     /// Ends the session in the cluster. If that fails, the browser keeps its cookie and shows an
@@ -106,17 +142,22 @@ extension DeskRoutes {
                 try await client.directory.signOut(options: CaseCallOptions(token: token))
             }
         } catch {
-            // These two codes mean that the session has already ended or never existed, so signing
-            // out can continue.
-            guard error.code == .unauthenticated || error.code == .invalidArgument else {
-                return html(
-                    ErrorPage.html(language(of: request), error),
-                    status: Self.status(of: error)
-                )
-            }
+            // The session has already ended or never existed, so signing out can continue.
+            guard error.isWrongToken else { throw error }
         }
-        var response = Response.redirect(to: "/signin")
-        response.setCookie(try Session.cookie("", expiresAt: 0, now: now(), isSecure: isSecure))
+        let audience: SignInPage.Audience = Self.isCustomers(token) ? .customer : .staff
+        var response = Response.redirect(to: audience.path)
+        try keep("", until: 0, in: &response)
         return response
+    }
+}
+
+extension CaseClientError {
+    var isWrongToken: Bool { code == .unauthenticated || code == .invalidArgument }
+}
+
+extension Form {
+    mutating func rejectAddress() {
+        reject("email", t("Enter an email address, such as name@example.com."))
     }
 }

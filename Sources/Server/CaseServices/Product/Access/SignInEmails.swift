@@ -3,11 +3,12 @@ import CaseDirectory
 import Mail
 import Primitives
 import ShardRuntime
+import Translations
 
 /// Sends invitations and sign-in links. They bypass the outbox, which stores what it sends, so each
 /// gets one attempt.
 struct SignInEmails: Sendable {
-    enum Kind: Sendable {
+    enum Kind: Equatable, Sendable {
         case invitation(from: String)
         case staffLink
         case customerLink
@@ -42,7 +43,12 @@ struct SignInEmails: Sendable {
             date: accounts.context.clock.now(),
             isAutomatic: true
         )
-        mail.write(kind, link: link, company: state.companyName, language: language)
+        mail.write(
+            kind,
+            link: link,
+            company: state.companyName,
+            in: state.language(preferring: language)
+        )
         let mailbox = state.mailbox(sender)
         let ownServer = mailbox?.usesRelay == false ? mailbox : nil
         let outcome: MailRelay.Outcome
@@ -85,15 +91,39 @@ struct SignInEmails: Sendable {
 }
 
 extension OutgoingMail {
+    /// Fills in the subject and the body. They repeat nothing that a stranger has typed.
     fileprivate mutating func write(
         _ kind: SignInEmails.Kind,
         link: String,
         company: String,
-        language: String
+        in t: Language
     ) {
-        subject = "Your sign-in link"
-        setBody(
-            EmailLayout(company: company, languageCode: "en", [.buttons([.init("Sign in", link)])])
-        )
+        let name = company.isEmpty ? "CaseCluster" : company
+        let blocks: [EmailLayout.Block]
+        switch kind {
+        case .invitation(let inviter):
+            subject = t("You are invited to the help desk of \(name)")
+            blocks = [
+                .plain(
+                    inviter.isEmpty
+                        ? t("You are invited to work at the help desk of \(name).")
+                        : t("\(inviter) has invited you to work at the help desk of \(name).")
+                ),
+                .buttons([.init(t("Accept invitation"), link)]),
+                .note(t("This link works once, for 7 days. Don't forward it: it signs in as you.")),
+            ]
+        case .staffLink, .customerLink:
+            subject = t("Your sign-in link for \(name)")
+            blocks = [
+                .plain(t("Open this link in the browser in which you asked for it.")),
+                .buttons([.init(kind == .staffLink ? t("Sign in") : t("See your cases"), link)]),
+                .note(
+                    t(
+                        "This link works once, for 10 minutes. If you did not ask for it, ignore this email."
+                    )
+                ),
+            ]
+        }
+        setBody(EmailLayout(company: company, languageCode: t.code, blocks))
     }
 }

@@ -1,0 +1,38 @@
+import CaseClient
+import Translations
+
+/// Tells an admin that an invitation was emailed, or why not, and then shows its link to copy.
+struct InvitationNotice {
+    let invitation: InviteResponse
+    let person: Principal
+    /// This node's own `scheme://host:port`, for the time before the public address is set.
+    let deskOrigin: String
+
+    func html(_ t: Language) -> HTML {
+        guard !invitation.emailed else {
+            let words = t("The invitation was sent to \(person.email). It works once, for 7 days.")
+            return #"<section id="invitation" role="status"><p>\#(words)</p></section>"#
+        }
+        let name = person.displayName.isEmpty ? person.name : person.displayName
+        let link =
+            invitation.link.isEmpty ? "\(deskOrigin)/signin#\(invitation.secret)" : invitation.link
+        let reason = invitation.obstacle.map { obstacle -> HTML in
+            #"<p class="soon">\#(Self.reason(obstacle, name: name, t))</p>"#
+        }
+        return """
+            <section id="invitation" role="status">\(reason)
+            <label for="invitation-link">\(t("Give this link to \(name). It works once, for 7 days, and is shown only now."))</label>
+            <div class="row"><input id="invitation-link" readonly value="\(link)">
+            <button type="button" data-copy="\(link)" data-copied="\(t("Copied"))">\(t("Copy link"))</button></div></section>
+            """
+    }
+
+    private static func reason(_ obstacle: EmailObstacle, name: String, _ t: Language) -> String {
+        switch obstacle {
+        case .noAddress: t("No email was sent, because \(name) has no email address.")
+        case .noMailbox: t("No email was sent, because no mailbox is connected yet.")
+        case .noDeskAddress: t("No email was sent, because the public address is not set yet.")
+        case .sendingFailed: t("No email was sent, because the mail server did not accept it.")
+        }
+    }
+}
