@@ -143,7 +143,8 @@ let programs = [
         "Sources/Programs/casenode",
         uses: [
             "CaseAPI", "CaseBackup", "CaseClient", "CaseDesk", "CaseDirectory", "CaseServer",
-            "CaseServices", "Primitives", "ArgumentParser", "Logging", "ServiceLifecycle", "Yams",
+            "CaseServices", "Primitives", "Translations", "ArgumentParser", "Logging",
+            "ServiceLifecycle", "Yams",
         ]
     ),
     program(

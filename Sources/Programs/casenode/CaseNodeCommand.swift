@@ -7,6 +7,7 @@ import Foundation
 import Logging
 import Primitives
 import ServiceLifecycle
+import Translations
 
 /// `casenode`: runs one node of the cluster. Without flags it runs a complete single-node cluster
 /// on loopback.
@@ -69,6 +70,9 @@ struct CaseNodeCommand: AsyncParsableCommand {
             return handler
         }
         let logger = Logger(label: "casenode")
+        for error in Language.loadingErrors {
+            logger.error("a language is left out", metadata: ["reason": "\(error)"])
+        }
         do {
             let node = try await Node.start(configuration, logger: logger)
             let console = await console(configuration, node, logger)

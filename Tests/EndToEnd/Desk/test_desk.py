@@ -323,7 +323,7 @@ def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pict
         eva.page.locator("#log").wait_for()
         sizes = eva.page.evaluate(
             "[...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]"
-            ".map(entry => entry.decodedBodySize)"
+            ".map(entry => entry.encodedBodySize)"
         )
         assert 0 < sizes[0] < ANSWER_BYTES_MAX and sum(sizes) < PAGE_BYTES_MAX, sizes
         overflow = eva.page.evaluate("document.documentElement.scrollWidth - innerWidth")

@@ -15,7 +15,8 @@ enum Frame {
         body: HTML
     ) -> HTML {
         """
-        <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No answer yet. Your text is kept, and sent once, as soon as somebody answers."))" data-late="\(t("late"))"
+        <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No answer yet. Your text is kept, and sent once, as soon as somebody answers."))"
+        data-overdue-by="\(t("{time} overdue"))" data-overdue-since="\(t("Overdue since {time}"))"
         \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – CaseCluster</title>
         <link rel="icon" href="data:,">\(area.assets.links)</head>\(body)</html>
