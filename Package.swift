@@ -107,7 +107,7 @@ let server = [
         uses: [
             "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime",
             "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "ReplicaStore",
-            "ShardRuntime", "Logging", "NIOCore", "NIOPosix",
+            "ShardRuntime", "Translations", "Logging", "NIOCore", "NIOPosix",
         ],
         embeds: true
     ),

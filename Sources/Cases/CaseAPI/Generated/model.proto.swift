@@ -623,6 +623,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var escalation: Escalation?
         internal var parkedReason: String = ""
         internal var externalWait: ExternalWait?
+        internal var waitsForCustomer: Bool = false
         internal var resolvedAtMs: Int64 = 0
         internal var dueAtMs: Int64 = 0
         internal var closedAtMs: Int64 = 0
@@ -675,6 +676,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(42, self.turn)
             writer.optional(41, self.draft)
             writer.plain(40, self.queuedAtMs)
+            writer.plain(34, self.waitsForCustomer)
             writer.plain(33, self.solutionDueMs)
             writer.plain(32, self.answerDueMs)
             writer.plain(31, self.answersTo)
@@ -744,6 +746,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.answersTo = try reader.plain(31)
             self.answerDueMs = try reader.plain(32)
             self.solutionDueMs = try reader.plain(33)
+            self.waitsForCustomer = try reader.plain(34)
             self.queuedAtMs = try reader.plain(40)
             self.draft = try reader.optional(41)
             self.turn = try reader.plain(42)
@@ -862,6 +865,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public var externalWait: ExternalWait? {
         get { box.value.externalWait }
         _modify { Box.makeUnique(&box); yield &box.value.externalWait }
+    }
+    /// True if the case is pending and waits for the customer, not for an external party.
+    public var waitsForCustomer: Bool {
+        get { box.value.waitsForCustomer }
+        _modify { Box.makeUnique(&box); yield &box.value.waitsForCustomer }
     }
     /// The time at which the current solution was proposed, or 0 if there is none.
     package var resolvedAtMs: Int64 {
@@ -1049,7 +1057,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

@@ -99,6 +99,8 @@ extension CaseRecord {
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
         if publicAfter > 0 { shown.channelInfo = [] }
         shown.title = publicTitle
+        // The customer may know that it is their turn, but not who else the case waits for.
+        if pendingReason == .requester { shown.pendingReason = .requester }
         // Customers see `dueAt` only on a resolved case, where it is the deadline for reopening the
         // case.
         if status != .resolved { shown.dueAt = nil }

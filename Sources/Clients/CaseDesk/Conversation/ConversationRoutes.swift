@@ -28,7 +28,9 @@ extension DeskRoutes {
         _ name: String,
         _ form: FormValues
     ) async throws -> Response {
-        let isCustomer = session.me.role == .requester
+        if session.me.role == .requester {
+            return try await actAsCustomer(session, caseID, name, form)
+        }
         // A text marked as a note is saved as a note, regardless of the button pressed.
         let isNote = form["kind"] == "note" && ["comment", "request-info"].contains(name)
         let name = isNote ? "note" : name
@@ -39,10 +41,6 @@ extension DeskRoutes {
         let desk = Desk(client: client, session: session)
         do {
             try await desk.execute(action, named: name, on: CaseID(checking: caseID), form)
-            // The customer can no longer see a withdrawn case, so return to their list.
-            guard !isCustomer else {
-                return .redirect(to: name == "withdraw" ? "/my" : "/my/\(caseID)")
-            }
             let isGone =
                 name == "transfer-to-queue"
                 ? try await desk.actions(on: CaseID(checking: caseID))?.contains("take-back")
@@ -54,7 +52,7 @@ extension DeskRoutes {
             if name == "update", error.field == "update" {
                 return .redirect(to: "/desk/\(view.address)/\(caseID)")
             }
-            guard !isCustomer, Self.isForms(error) else { throw error }
+            guard Self.isForms(error) else { throw error }
             var page = DeskPage(
                 session: session,
                 content: try await desk.load(view, caseID),

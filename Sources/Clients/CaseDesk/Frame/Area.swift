@@ -6,6 +6,7 @@ struct Area: Sendable {
         .conversation,
         .customer,
         .dashboard,
+        .emailPreview,
         .inbox,
         .live,
         .navigation,

@@ -18,15 +18,21 @@ enum ErrorPage {
             reason = t("The case now belongs to another customer, or was removed.")
             next = (SignInPage.Audience.customer.path, t("See your cases"))
         }
+        let content: HTML = """
+            <h1>\(title)</h1><p>\(reason)</p>
+            \(Frame.keptDrafts(t))<p><a class="button" href="\(next.path)">\(next.label)</a></p>
+            """
+        // Somebody who is not signed in may be a customer too.
+        guard let reader, reader.role != .requester else {
+            let frame = CustomerFrame(t: t, company: reader?.centre ?? "", reader: reader)
+            return frame.page(title: title, content)
+        }
         return Frame.page(
             t,
             in: .signIn,
             title: title,
             reader: reader,
-            body: """
-                <body class="mine"><main><h1>\(title)</h1><p>\(reason)</p>
-                \(Frame.keptDrafts(t))<p><a class="button" href="\(next.path)">\(next.label)</a></p></main></body>
-                """
+            body: #"<body class="mine"><main>\#(content)</main></body>"#
         )
     }
 }

@@ -11,6 +11,7 @@ enum Frame {
         _ t: Language,
         in area: Area,
         title: String,
+        site: String = "CaseCluster",
         reader: Principal? = nil,
         body: HTML
     ) -> HTML {
@@ -18,7 +19,7 @@ enum Frame {
         <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No answer yet. Your text is kept, and sent once, as soon as somebody answers."))"
         data-overdue-by="\(t("{time} overdue"))" data-overdue-since="\(t("Overdue since {time}"))"
         \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
-        <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – CaseCluster</title>
+        <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(site)</title>
         <link rel="icon" href="data:,">\(area.assets.links)</head>\(body)</html>
         """
     }

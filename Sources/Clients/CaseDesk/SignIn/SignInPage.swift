@@ -28,6 +28,7 @@ struct SignInPage {
         Self.frame(
             t,
             company: welcome.company,
+            for: audience,
             title: audience == .staff ? t("Sign in") : t("See your cases"),
             """
             <div data-sign-in>\(Frame.alert(form.errors[""] ?? ""))\(byEmail)\(audience == .staff ? otherWays : nil)</div>
@@ -46,6 +47,7 @@ struct SignInPage {
         return Self.frame(
             t,
             company: welcome.company,
+            for: audience,
             title: t("Check your email"),
             """
             <div data-sign-in><p role="status">\(words)</p>
@@ -57,13 +59,22 @@ struct SignInPage {
     }
 
     /// Wraps the content of a page for somebody who is not signed in.
-    static func frame(_ t: Language, company: String, title: String, _ content: HTML) -> HTML {
-        Frame.page(
+    static func frame(
+        _ t: Language,
+        company: String,
+        for audience: Audience = .staff,
+        title: String,
+        _ content: HTML
+    ) -> HTML {
+        let fallback = audience == .staff ? "CaseCluster" : t("Customer support")
+        let site = company.isEmpty ? fallback : company
+        return Frame.page(
             t,
             in: .signIn,
             title: title,
+            site: site,
             body: """
-                <body class="mine sign-in"><header class="top"><b>\(company.isEmpty ? "CaseCluster" : company)</b></header>
+                <body class="mine sign-in"><header class="top"><b translate="no">\(site)</b></header>
                 <main><h1>\(title)</h1>\(content)</main></body>
                 """
         )

@@ -23,7 +23,6 @@ extension DeskRoutes {
         for path: RouterPath in ["signin/email", "signin/link"] {
             router.get(path) { _, _ in Response.redirect(to: "/signin") }
         }
-        addCaseLinks(to: router)
         publicForm(router, "signin") { _, form in try await signIn(form) }
         publicForm(router, "signin/link", openLink)
         router.post("signout") { request, _ in
@@ -69,10 +68,9 @@ extension DeskRoutes {
 
     func signIn(_ form: Form) async throws -> Response {
         let (t, token) = (form.t, form["token"])
+        if form.values.given("answer") != nil { return try await openCaseLink(form) }
         do {
             return try await startSession(token, form)
-        } catch let error as CaseClientError where error.kind == .wrongStatus {
-            return html(CaseLinkPage.closed(t), status: .conflict)
         } catch let error as CaseClientError where error.isWrongToken {
             guard form["typed"].isEmpty else {
                 let words =
@@ -109,18 +107,6 @@ extension DeskRoutes {
             options: CaseCallOptions(idempotencyKey: form["key"], token: token)
         )
         let me = try await identify(session.secret)
-        if let answer = SolutionAnswer(rawValue: form["answer"]), !me.onlyCase.isEmpty {
-            do {
-                try await say(
-                    answer,
-                    form.values,
-                    on: CaseID(checking: me.onlyCase),
-                    session.secret
-                )
-            } catch let error as CaseClientError where error.code == .notFound {
-                return html(ErrorPage.html(form.t, error, reader: me), status: .notFound)
-            }
-        }
         var response = Response.redirect(to: Self.home(of: me))
         try keep(session.secret, until: session.expiresAtMs, in: &response)
         return response

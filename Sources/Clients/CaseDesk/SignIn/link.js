@@ -23,14 +23,7 @@ function fillSetup() {
   fields.secret.closest(".field")?.toggleAttribute("hidden", true);
 }
 
-function fillCaseLink() {
-  const form = document.querySelector("#signin");
-  if (!form || location.hash.length < 2) return;
-  form.elements.token.value = location.hash.slice(1);
-  history.replaceState(null, "", "/signin");
-}
-
-for (const step of [openLink, fillSetup, fillCaseLink]) {
+for (const step of [openLink, fillSetup]) {
   addEventListener("hashchange", step);
   step();
 }

@@ -7,6 +7,7 @@ extension Case {
     package init(_ record: CaseRecord, forStaff: Bool) {
         // Remove staff-only fields here too, in case the caller has not done so.
         self.init(forStaff ? record : record.redactedForRequester())
+        waitsForCustomer = record.status == .pending && record.pendingReason == .requester
         guard forStaff else {
             queuedAtMs = 0
             return

@@ -1,0 +1,18 @@
+import CaseClient
+import Foundation
+import Translations
+
+extension EmailPreview {
+    /// A sample reply as a customer gets it, to stand inside a form of settings. It follows the
+    /// form's unsaved fields `centre-name`, `sender-name`, `signature` and `language`.
+    /// - Parameter queue: the queue that sends the sample. Empty for the default queue.
+    static func frame(_ t: Language, queue: String = "") -> HTML {
+        let address =
+            "/email/frame?queue=\(queue.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")"
+        return """
+            <iframe class="email-frame" name="email-preview" title="\(t("Preview of an email"))" sandbox \
+            src="\(address)" data-email-preview></iframe><noscript><button formaction="\(address)" \
+            formtarget="email-preview" formnovalidate>\(t("Update the preview"))</button></noscript>
+            """
+    }
+}

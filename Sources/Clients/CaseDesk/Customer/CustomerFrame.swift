@@ -1,0 +1,73 @@
+import CaseClient
+import Translations
+
+/// The frame of every page for customers. It names the company, and never this product.
+struct CustomerFrame {
+    let t: Language
+    /// May be empty.
+    let company: String
+    /// The signed-in customer.
+    var reader: Principal?
+
+    func page(title: String, _ content: HTML, linksToList: Bool = true) -> HTML {
+        Frame.page(
+            t,
+            in: .customer,
+            title: title,
+            site: name,
+            reader: reader,
+            body: """
+                <body class="mine"><header class="top"><b class="cut" translate="no">\(name)</b><span class="push"></span>\
+                \(linksToList ? listLink : nil)\(signOut)</header><main>\(content)</main></body>
+                """
+        )
+    }
+
+    private var name: String { company.isEmpty ? t("Customer support") : company }
+
+    /// The link in an email opens one case. The list needs a sign-in, which proves the address.
+    private var listLink: HTML? {
+        reader.map {
+            #"<a class="button bare" href="\#($0.onlyCase.isEmpty ? "/my" : "/my/signin")">\#(t("Your cases"))</a>"#
+        }
+    }
+
+    private var signOut: HTML? {
+        guard reader != nil else { return nil }
+        return """
+            <form method="post" action="/signout"><button class="icon bare" aria-label="\(t("Sign out"))" \
+            title="\(t("Sign out"))">\(Icon.out.html())</button></form>
+            """
+    }
+}
+
+extension CustomerFrame {
+    init(_ session: Session) {
+        self.init(t: session.t, company: session.me.centre, reader: session.me)
+    }
+}
+
+extension Case {
+    /// True if the case waits for the customer to reply, or to say whether it is solved.
+    var awaitsCustomer: Bool {
+        status == .resolved || waitsForCustomer
+    }
+
+    var hasEnded: Bool { status == .closed || status == .archived }
+
+    /// The status in a customer's words. Queues, owners and parking are the company's business.
+    func customerStatus(_ t: Language) -> String {
+        switch status {
+        case .new, .escalated, .assigned: t("Received", context: "a case, to its customer")
+        case .pending where awaitsCustomer: t("Waiting for your reply")
+        case .resolved: t("Resolved", context: "a case, to its customer")
+        case .closed, .archived: t("Closed", context: "a case, to its customer")
+        default: t("In progress", context: "a case, to its customer")
+        }
+    }
+
+    /// The subject. A case whose title is internal has its number instead, which is in English.
+    func customerSubject(_ t: Language) -> String {
+        title == "Case \(id)" ? t("Case \(id)") : title
+    }
+}

@@ -1,0 +1,69 @@
+import CaseClient
+import Foundation
+import Hummingbird
+
+extension Area {
+    /// Our emails as their recipients get them.
+    static let emailPreview = Area(loads: ["EmailPreview"], routes: DeskRoutes.addEmailPreview)
+}
+
+extension DeskRoutes {
+    /// A forwarded email holds a stranger's markup, so a preview may load and run nothing.
+    private static let emailPolicy =
+        "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'; sandbox"
+    private static let previewedSettings = ["centre-name", "sender-name", "signature", "language"]
+
+    fileprivate func addEmailPreview(to router: DeskRouter) {
+        page(router, "email/preview") { session, request, _ in
+            let query = try Self.previewQuery(request)
+            let caseID = try CaseID(checking: query["case"])
+            let page = EmailPreviewPage(
+                session: session,
+                email: try await preview(session, query),
+                caseID: caseID,
+                entry: UInt64(query["entry"]) ?? 0
+            )
+            return html(page.html)
+        }
+        page(router, "email/frame") { session, request, _ in
+            try await emailFrame(session, Self.previewQuery(request))
+        }
+        form(router, "email/frame") { session, request, _, values in
+            var values = values
+            values["queue"] = try Self.previewQuery(request)["queue"]
+            return try await emailFrame(session, values)
+        }
+    }
+
+    private static func previewQuery(_ request: Request) throws -> FormValues {
+        try FormValues(decoding: Array((request.uri.query ?? "").utf8))
+    }
+
+    private func preview(_ session: Session, _ values: FormValues) async throws -> EmailPreview {
+        var request = PreviewEmailRequest()
+        if let text = values.given("case") { request.caseID = try CaseID(checking: text) }
+        (request.number, request.queue) = (UInt64(values["entry"]) ?? 0, values["queue"])
+        request.settings = Self.previewedSettings.compactMap { name in
+            values.given(name).map { NamedValue(name, $0) }
+        }
+        return try await client.cases.previewEmail(request, options: .init(token: session.token))
+    }
+
+    private func emailFrame(_ session: Session, _ values: FormValues) async throws -> Response {
+        var response: Response
+        do {
+            response = html(try await preview(session, values).document(session.t))
+        } catch let error as CaseClientError {
+            // The usual error page refuses to stand in a frame.
+            response = html(
+                """
+                <!doctype html><html lang="\(session.t.code)"><meta name="color-scheme" content="light dark">\
+                <p style="font-family:system-ui,sans-serif">\(session.t.refusal(error))</p></html>
+                """,
+                status: Self.status(of: error)
+            )
+        }
+        response.headers[.contentSecurityPolicy] = Self.emailPolicy
+        return response
+    }
+}
