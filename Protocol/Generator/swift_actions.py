@@ -148,7 +148,7 @@ class Action:
         b = self.row.button
         fields = ", ".join(f".{camel(name)}" for name in b.form)
         return (f'ActionButton(action: "{self.label}", label: Phrase({literal(b.label)}), icon: .{b.icon}, key: "{b.key}", '
-                f"fields: [{fields}], isNext: {literal(b.next)}, leavesDesk: {literal(b.leaves)})")
+                f"fields: [{fields}], isNext: {literal(b.next)}, opensNextCase: {literal(b.leaves)}, actsAtOnce: {literal(b.at_once)})")
 
     def check(self):
         """The request's fields become the values of the nodes' action of the same name, in their order."""

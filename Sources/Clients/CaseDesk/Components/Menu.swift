@@ -6,15 +6,20 @@ struct Menu: Component {
     let label: String
     /// If set, the button shows this icon in place of its label.
     var icon: Icon?
+    /// The key that opens the menu.
+    var key = ""
+    var isOpen = false
     let items: [HTML]
 
     var html: HTML {
         guard !items.isEmpty else { return .nothing }
+        let shortcut: HTML? = key.isEmpty ? nil : #" data-key="\#(key)""#
         let button: HTML =
             icon.map {
-                #"<summary aria-label="\#(label)" title="\#(label)">\#($0.html())</summary>"#
+                #"<summary aria-label="\#(label)" title="\#(label)"\#(shortcut)>\#($0.html())</summary>"#
             }
-            ?? "<summary>\(label)\(Icon.down.html())</summary>"
-        return #"<details class="move more">\#(button)<div>\#(items)</div></details>"#
+            ?? "<summary\(shortcut)>\(label)\(Icon.down.html())</summary>"
+        return
+            #"<details class="move more"\#(isOpen ? " open" : "")>\#(button)<div>\#(items)</div></details>"#
     }
 }

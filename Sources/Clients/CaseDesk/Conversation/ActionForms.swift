@@ -2,45 +2,17 @@ import CaseClient
 import Foundation
 import Translations
 
-/// The buttons for the actions that the cluster currently allows the caller on a case. An action
-/// that needs input opens a small form.
+/// Renders the button of a case action. An action that takes input opens a small form.
 struct ActionForms {
-    /// The number of buttons shown directly. The rest are in the "More" menu.
-    private static let shown = 4
     /// The maximum number of recent incoming messages that the "Forward" form offers.
     private static let forwardChoicesMax = 10
+    private static let noteFormID = "resolve-with-note"
 
     let t: Language
     let content: Desk.Content
     let record: Case
     let client: CaseClient
     let rejection: DeskPage.RejectedForm?
-
-    var html: HTML {
-        let buttons = ActionButton.all.filter { spec in
-            record.actions.contains(spec.action) && (spec.action != "assign-to-me" || mayTake)
-                && (!spec.fields.contains(.agent) || !agents(for: spec).isEmpty)
-                && (!spec.fields.contains(.queue) || !queues.isEmpty)
-        }
-        let rest = buttons.dropFirst(Self.shown)
-        let isOpen = rest.contains { $0.action == rejection?.action }
-        let more: HTML =
-            rest.isEmpty
-            ? .nothing
-            : """
-            <details class="move more"\(isOpen ? " open" as HTML : .nothing)><summary title="\(t("More"))" aria-label="\(t("More"))">\
-            \(Icon.more.html())</summary><div>\(rest.map { button($0) })</div></details>
-            """
-        return "\(buttons.prefix(Self.shown).map { button($0) })\(more)"
-    }
-
-    /// True if no colleague owns the case, or if its owner is offline or an AI agent.
-    private var mayTake: Bool {
-        guard let owner = content.colleagues.first(where: { $0.name == record.owner }) else {
-            return true
-        }
-        return owner.role == .aiAgent || owner.presence == .offline
-    }
 
     /// Renders the hidden fields of a case's forms, including the idempotency key that makes
     /// resubmitting safe.
@@ -60,140 +32,195 @@ struct ActionForms {
         """
     }
 
-    /// Renders an action's fields and button for use elsewhere on the page. Returns nil if the
-    /// action is not available.
-    func fields(of action: String) -> HTML? {
-        guard record.actions.contains(action),
-            let spec = ActionButton.named(action),
-            !spec.fields.contains(.queue) || !queues.isEmpty
-        else { return nil }
-        let title = spec.title(t)
-        return
-            #"\#(spec.fields.map { field($0, of: spec, nil) })<button class="primary">\#(title)</button>"#
+    // MARK: Choices
+
+    /// True if the cluster allows the action, and its form has something to choose from.
+    func offers(_ button: ActionButton) -> Bool {
+        if button.fields.contains(.queue) { return !transferChoices.isEmpty }
+        return record.actions.contains(button.action)
+            && (button.action != "assign-to-me" || mayTake)
+            && (!button.fields.contains(.agent) || !agents.isEmpty)
+    }
+
+    /// True if no colleague owns the case, or if its owner is offline or an AI agent.
+    private var mayTake: Bool {
+        guard let owner = content.colleagues.first(where: { $0.name == record.owner }) else {
+            return true
+        }
+        return owner.role == .aiAgent || owner.presence == .offline
     }
 
     /// The queues that the case can be transferred to. Queues whose team has no members are
     /// excluded.
-    private var queues: [Queue] {
+    var queues: [Queue] {
+        guard record.actions.contains("transfer-to-queue") else { return [] }
         let served = Set(content.colleagues.flatMap(\.teams))
         return content.allQueues.filter { $0.name != record.queue && served.contains($0.team) }
     }
 
-    /// The colleagues who can receive the case. Supervisors may choose from all teams, agents only
-    /// from their own.
-    private func agents(for spec: ActionButton) -> [Principal] {
-        content.colleagues.filter { colleague in
-            colleague.name != record.owner
-                && (colleague.role == .agent || colleague.role == .supervisor)
-                && (spec.action == "reassign" || colleague.teams.contains(record.team))
+    private var agents: [Principal] {
+        content.colleagues.filter {
+            $0.name != record.owner && ($0.role == .agent || $0.role == .supervisor)
         }
     }
 
-    private func button(_ spec: ActionButton) -> HTML {
-        let key: HTML = spec.key.isEmpty ? .nothing : " <kbd>\(spec.key)</kbd>"
-        let title = spec.title(t)
-        let label: HTML = "\(spec.icon.html())<span>\(title)</span>\(key)"
-        let cssClass = !spec.isNext ? "" : spec.fields.isEmpty ? "next primary" : "next"
-        let hint: HTML = #"class="\#(cssClass)" data-key="\#(spec.key)" title="\#(title)""#
-        let target = "/cases/\(record.id)/\(spec.action)"
-        let frame = Self.frame(record, content.view, client)
-        guard !spec.fields.isEmpty else {
-            return """
-                <form method="post" action="\(target)" data-live>\(frame)\(Frame.hidden("from", record.owner))
-                <button \(hint)>\(label)</button></form>
-                """
+    /// The other queues, and the teammates of the case's team. See `ActionRequest`.
+    private var transferChoices: [Field.Option] {
+        let teammates =
+            record.actions.contains("transfer-to-agent")
+            ? agents.filter { $0.teams.contains(record.team) } : []
+        return queues.map { ("queue.\($0.name)", t("Queue: \($0.title)")) }
+            + teammates.map { ("agent.\($0.name)", $0.title) }
+    }
+
+    // MARK: Buttons
+
+    func isRefused(_ button: ActionButton) -> Bool { rejection?.form["part"] == id(of: button) }
+
+    var isNoteRefused: Bool { rejection?.form["part"] == Self.noteFormID }
+
+    private func id(of button: ActionButton) -> String { "do-\(button.action)" }
+
+    /// The menu's second way to resolve an answered case, which takes a resolution note.
+    var resolveWithNote: [HTML] {
+        guard var button = ActionButton.named("propose-solution"), offers(button),
+            record.messageIsOptional
+        else { return [] }
+        (button.label, button.key, button.fields) = (Phrase("Resolve with a note"), "", [.note])
+        return [html(button, id: Self.noteFormID, path: "propose-solution?note")]
+    }
+
+    /// `isNext` highlights the button as the usual next step.
+    func html(_ button: ActionButton, isNext: Bool = false) -> HTML {
+        let path = button.fields.contains(.queue) ? "transfer" : button.action
+        return html(button, id: id(of: button), path: path, isNext: isNext)
+    }
+
+    private func html(
+        _ button: ActionButton,
+        id: String,
+        path: String,
+        isNext: Bool = false
+    ) -> HTML {
+        let (title, form) = (t(button.label), CaseForm(id, t, rejection: rejection))
+        let key: HTML? = button.key.isEmpty ? nil : #"<kbd aria-hidden="true">\#(button.key)</kbd>"#
+        let label: HTML = "\(button.icon.html())<span>\(title)</span>\(key)"
+        let shortcut: HTML? = key.map { _ in
+            #" data-key="\#(button.key)" title="\#(title) (\#(button.key))""#
         }
-        let isRefused = rejection?.action == spec.action
-        // The script resolves an answered case with one click, unless the agent has typed something.
-        let atOnce: HTML =
-            spec.action == "propose-solution" && record.messageIsOptional
-            ? " data-at-once" : .nothing
+        let hints: HTML = #"data-command="\#(title)"\#(shortcut)\#(isNext ? " data-usual" : "")"#
+        func wrapped(_ fields: HTML) -> HTML {
+            form.html(
+                action: "/cases/\(record.id)/\(path)",
+                attributes: button.opensNextCase ? " data-next" : .nothing,
+                "\(Self.frame(record, content.view, client))\(fields)"
+            )
+        }
+        // A cluster below version 5 still demands a reason. Its refusal brings the field.
+        let isAtOnce = button.actsAtOnce && form.form.errors["reason"] == nil
+        guard !isAtOnce, !button.fields.isEmpty else {
+            let resolves = button.action == "propose-solution" ? " data-resolve" : ""
+            return wrapped(
+                "\(Frame.hidden("from", record.owner))<button \(hints)\(resolves)>\(label)</button>"
+            )
+        }
+        let files = button.fields.contains(.text) ? MessageBody.filePicker(t) : nil
+        let fields: HTML = """
+            \(button.fields.map { field($0, of: button, form) })<button class="primary">\(title)</button>\(files)
+            """
         return """
-            <details class="move" name="move"\(isRefused ? " open" : "" as HTML)><summary \(hint)\(atOnce)>\(label)</summary>
-            <form method="post" action="\(target)" id="do-\(spec.action)" data-live>\(frame)
-            \(spec.fields.map { field($0, of: spec, isRefused ? rejection?.form : nil) })
-            <button class="primary">\(title)</button>\(spec.fields.contains(.message) || spec.fields.contains(.text) ? MessageBody.filePicker(t) : .nothing)</form></details>
+            <details class="move" name="move"\(form.isRefused ? " open" : "")><summary \(hints)>\(label)</summary>\
+            \(wrapped(fields))</details>
             """
     }
 
+    // MARK: Fields
+
     private func field(
-        _ field: ActionButton.Field,
-        of spec: ActionButton,
-        _ typed: FormValues?
+        _ input: ActionButton.Input,
+        of button: ActionButton,
+        _ form: CaseForm
     ) -> HTML {
-        let value = typed?[field.rawValue] ?? ""
-        func select(_ title: String, _ options: [(value: String, text: String)]) -> HTML {
-            let rows = options.map { option -> HTML in
-                let mark: HTML = option.value == value ? " selected" : .nothing
-                return #"<option value="\#(option.value)"\#(mark)>\#(option.text)</option>"#
-            }
-            return #"<label>\#(title)<select name="\#(field.rawValue)">\#(rows)</select></label>"#
-        }
-        func area(_ title: String, isRequired: Bool) -> HTML {
-            let mark: HTML = isRequired ? " required" : .nothing
-            return
-                #"<label>\#(title)<textarea name="\#(field.rawValue)"\#(mark)>\#(value)</textarea></label>"#
-        }
-        switch field {
-        case .message:
-            let people = Recipients(
-                t: t,
-                record: record,
-                view: content.view,
-                client: client,
-                typed: typed
-            )
-            let text = area(t("Message to the customer"), isRequired: !record.messageIsOptional)
-            return record.noWay
-                ? .nothing : "\(text)\(people.html(id: .nothing))"
+        let name = input.rawValue
+        switch input {
+        case .note where button.action == "close":
+            let hint = t("Only staff see them. A closed case can't be reopened.")
+            return form.field(name, t("Close notes"), .paragraphs, hint: hint, isRequired: true)
         case .note:
-            guard spec.fields.contains(.message) else {
-                return area(t("Close notes (internal)"), isRequired: true)
-            }
-            return area(t("Resolution note (internal, optional)"), isRequired: false)
-        case .reason, .party:
-            let title = field == .party ? t("To whom") : t("Reason")
-            return
-                #"<label>\#(title)<input name="\#(field.rawValue)" value="\#(value)" required></label>"#
-        case .to:
-            return
-                #"<label>\#(t("Mail address"))<input name="to" type="email" value="\#(value)" required></label>"#
+            return form.field(
+                name,
+                t("Resolution note"),
+                .paragraphs,
+                hint: t("Only staff see it.")
+            )
+        case .reason: return form.field(name, t("Reason (optional)"))
+        case .party:
+            let hint = t("With an email address here, their reply opens the case again.")
+            return form.field(name, t("Third party"), hint: hint, isRequired: true)
+        case .to: return form.field(name, t("Email address"), .line("email"), isRequired: true)
         case .text:
-            return area(
-                t("Your text; the customer does not see it"),
-                isRequired: true
-            )
-        case .entry:
-            let incoming =
-                content.opened?.entries.filter {
-                    $0.kind == .created && !$0.isByStaff && !$0.staffOnly
-                        || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
-                } ?? []
-            let choices = incoming.suffix(Self.forwardChoicesMax).reversed().map {
-                ("\($0.number)", String($0.text.prefix(40)))
-            }
-            return select(
-                t("With this message and its files"),
-                choices + [("0", t("None"))]
-            )
+            let hint = t("The customer does not see it.")
+            return form.field(name, t("Message"), .paragraphs, hint: hint, isRequired: true)
+        case .entry: return form.field(name, t("Message to forward"), .select(forwardChoices))
         case .mark:
-            return select(t("Mark"), (1...5).reversed().map { ("\($0)", "\($0) / 5") })
-        case .remarks:
-            return area(t("Remarks"), isRequired: false)
+            let ratings = (1...5).reversed().map { ("\($0)", "\($0) / 5") }
+            return form.field(name, t("Rating"), .select(ratings))
+        case .remarks: return form.field(name, t("Remarks"), .paragraphs)
         case .sure:
-            return #"<label><input type="checkbox" required> \#(t("There is no way back"))</label>"#
+            let label = t("Erase all messages and customer details. This can't be undone.")
+            return form.field(name, label, .checkbox, isRequired: true)
         case .agent:
-            return select(t("To whom"), agents(for: spec).map { ($0.name, $0.title) })
-        case .queue:
-            return select(t("Queue"), queues.map { ($0.name, $0.title) })
+            return form.field(name, t("Assign to"), .select(agents.map { ($0.name, $0.title) }))
+        case .queue: return form.field("to", t("Transfer to"), .select(transferChoices))
         case .target:
-            let teams = Set(content.allQueues.map(\.team)).sorted()
-            return select(t("To whom"), [("", t("a supervisor"))] + teams.map { ($0, $0) })
-        case .until:
-            let spans =
-                [1, 4, 24].map { ("\($0)", "\($0) \(t("h"))") }
-                + [3, 7].map { ("\($0 * 24)", "\($0) \(t("days"))") }
-            return select(t("Until"), [("", t("until I take it up"))] + spans)
+            let teams = Set(content.allQueues.map(\.team)).sorted().map {
+                ($0, t("Team: \(content.allQueues.title(ofTeam: $0))"))
+            }
+            return form.field(name, t("Escalate to"), .select([("", t("A supervisor"))] + teams))
+        case .until: return until(form)
         }
+    }
+
+    private var forwardChoices: [Field.Option] {
+        let incoming =
+            content.opened?.entries.filter {
+                $0.kind == .created && !$0.isByStaff && !$0.staffOnly
+                    || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
+            } ?? []
+        return incoming.suffix(Self.forwardChoicesMax).reversed().map {
+            ("\($0.number)", String($0.text.prefix(40)))
+        } + [("0", t("No message"))]
+    }
+
+    /// The presets park at once. The unseen button comes first, so that Enter in a field does not
+    /// choose a preset.
+    private func until(_ form: CaseForm) -> HTML {
+        let presets = ParkTime.allCases.map { preset -> HTML in
+            let label =
+                switch preset {
+                case .later: t("In \(ParkTime.laterHours) hours")
+                case .tomorrow: t("Tomorrow at \(ParkTime.morningHour):00")
+                case .monday: t("Next Monday at \(ParkTime.morningHour):00")
+                }
+            return """
+                <button name="preset" value="\(preset.rawValue)" data-command="\(t("Park: \(label)"))">\(Icon.clock.html())\(label)</button>
+                """
+        }
+        let hint = t("Without a date, the case comes back after the queue's waiting time.")
+        return """
+            <button class="unseen" tabindex="-1" aria-hidden="true"></button><div class="choices">\(presets)</div>\
+            \(form.field("until", t("Until another time"), .line("datetime-local"), hint: hint))\
+            <small class="without-script">\(t("Times are in UTC."))</small>\(Frame.hidden("zone", ""))
+            """
+    }
+}
+
+extension [Queue] {
+    /// The display name of a queue, or its name if it has been removed.
+    func title(of queue: String) -> String { first { $0.name == queue }?.title ?? queue }
+
+    /// The desk loads no teams. A team is usually named as its queue, whose display name serves.
+    func title(ofTeam team: String) -> String {
+        first { $0.name == team && $0.team == team }?.title ?? team
     }
 }

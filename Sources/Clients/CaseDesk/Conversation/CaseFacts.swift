@@ -5,147 +5,207 @@ import Translations
 
 /// The side panel with a case's customer and properties. Users with permission edit each value in
 /// place.
-struct CaseFacts {
+struct CaseFacts: Component {
     let session: Session
-    let content: Desk.Content
     let opened: Desk.Opened
-    let client: CaseClient
-    let actionForms: ActionForms
+    let forms: ActionForms
 
     private var t: Language { session.t }
     private var record: Case { opened.record }
+    private var content: Desk.Content { forms.content }
 
     var html: HTML {
         let name = t.customer(of: record)
         let requester = record.requester
-        let ways = [(Icon.mail, requester.address), (.call, requester.phone)].filter {
-            !$0.1.isEmpty && $0.1 != name
-        }
-        let lines = ways.map { way -> HTML in
-            #"<li>\#(way.0.html())<span class="cut">\#(way.1)</span></li>"#
-        }
-        var facts: [(String, HTML)] = [
-            (t("Channel"), "\(t.word(for: record.channel))"),
-            (t("Priority"), priority), (t("Queue"), queue), (t("Tags"), tags),
-        ]
-        if let survey = record.survey {
-            facts.append((t("Rating"), "\(survey.rating) / 5 \(survey.text)"))
-        }
-        facts += record.fields.map { ($0.name, "\($0.value)") }
+        let ways = [(Icon.mail, requester.address), (.call, requester.phone)]
+            .filter { !$0.1.isEmpty && $0.1 != name }
+            .map {
+                #"<li>\#($0.0.html())<span class="cut" title="\#($0.1)">\#($0.1)</span></li>"#
+                    as HTML
+            }
+        let facts = facts.map { "<dt>\($0.0)</dt><dd>\($0.1)</dd>" as HTML }
+        let copy = t("Copy the case number")
         return """
             <div id="customer"><section><div class="who">\(Frame.face(name, isOurs: false, isLarge: true))<b>\(name)</b></div>
-            <ul class="ways">\(lines)</ul>\(customer)</section>
-            <dl>\(facts.map { "<dt>\($0.0)</dt><dd>\($0.1)</dd>" as HTML })</dl>\(others)
-            <small>\(t("Case")) \(record.id)</small></div>
+            <ul class="ways">\(ways)</ul>\(customer)</section>
+            <section><h2>\(t("Case"))</h2><dl>\(facts)</dl></section>\(others)
+            <small class="row">\(t("Case \(record.id.description)"))<button type="button" class="icon bare with-script" data-copy="\(record.id)" data-copied="\(t("Copied"))"
+            data-command aria-label="\(copy)" title="\(copy)">\(Icon.copy.html())</button></small></div>
             """
     }
 
-    /// Renders a value that opens a small edit form, or plain text if the user may not change it.
-    /// `part` distinguishes forms that post the same action.
-    private func change(
-        _ action: String,
-        _ part: String,
+    private var facts: [(String, HTML)] {
+        var facts = [(t("Priority"), priority), (t("Queue"), queue), (t("Tags"), tags)]
+        let deadlines = SLADeadline.all(of: record).map { deadline -> HTML in
+            #"<span class="\#(deadline.cssClass(at: session.now))">\#(deadline.text(t, at: session.now))</span>"#
+        }
+        if !deadlines.isEmpty { facts.append((t("SLA"), "\(deadlines)")) }
+        if let wait = record.externalWait { facts.append((t("Waiting on"), "\(wait.party)")) }
+        if let survey = record.survey {
+            facts.append((t("CSAT"), "\(survey.rating) / 5 \(survey.text)"))
+        }
+        return facts + record.fields.map { ($0.name, "\($0.value)") }
+    }
+
+    /// Renders a value that opens a small form, or plain text if the user may not change it.
+    /// `command` names the change in the palette.
+    private func editable(
         _ value: HTML,
+        by action: String,
+        command: String,
+        key: String = "",
+        _ form: CaseForm,
         _ fields: HTML
     ) -> HTML {
         guard record.actions.contains(action) else { return value }
+        let shortcut: HTML? = key.isEmpty ? nil : #" data-key="\#(key)""#
+        // The query keeps the drafts of forms that post the same action apart.
+        let markup = form.html(
+            action: "/cases/\(record.id)/\(action)?\(form.id)",
+            "\(frame)\(fields)"
+        )
         return """
-            <details class="move value" name="move"><summary title="\(t("Change"))">\(value)\(Icon.down.html())</summary>
-            <form method="post" action="/cases/\(record.id)/\(action)?\(part)" data-live>\
-            \(ActionForms.frame(record, content.view, client, hasVersion: false))\(fields)</form></details>
+            <details class="move value" name="move"\(form.isRefused ? " open" : "")><summary title="\(command)" \
+            data-command="\(command)"\(shortcut)>\(value)\(Icon.down.html())</summary>\(markup)</details>
             """
     }
 
-    private func field(_ name: String, _ title: String, _ value: String, _ type: String) -> HTML {
-        #"<label>\#(title)<input name="\#(name)" type="\#(type)" value="\#(value)"></label>"#
+    private var frame: HTML {
+        ActionForms.frame(record, content.view, forms.client, hasVersion: false)
     }
 
-    private var save: HTML { #"<button class="primary">\#(t("Save"))</button>"# }
+    private func form(_ id: String, _ values: [String: String] = [:]) -> CaseForm {
+        CaseForm("edit-\(id)", t, values: values, rejection: forms.rejection)
+    }
+
+    private func submit(_ label: String) -> HTML { #"<button class="primary">\#(label)</button>"# }
+
+    private func subject(_ form: CaseForm) -> HTML {
+        form.field("title", t("Subject"), hint: t("The customer sees it."), isRequired: true)
+    }
 
     /// The title above the conversation.
     var title: HTML {
-        let value: HTML = #"<span class="cut" id="title">\#(record.title)</span>"#
-        let input: HTML = """
-            <label>\(t("Subject (the customer sees it)"))<input name="title" value="\(record.title)" required></label>\(save)
-            """
-        return change("update", "title", value, input)
+        let form = form("title", ["title": record.title])
+        return editable(
+            #"<span class="cut" id="title">\#(record.title)</span>"#,
+            by: "update",
+            command: t("Change the subject"),
+            form,
+            "\(subject(form))\(submit(t("Save")))"
+        )
     }
 
     private var priority: HTML {
-        let cssClass =
-            record.priority == .urgent ? "late" : record.priority == .high ? "soon" : ""
-        let value: HTML =
-            #"<span class="\#(cssClass)">\#(t.word(for: record.priority))</span>"#
-        let choices = [Priority.urgent, .high, .normal, .low].map { priority -> HTML in
-            let mark: HTML = priority == record.priority ? #" aria-current="true""# : .nothing
+        func word(_ priority: Priority?) -> HTML {
+            let cssClass = priority == .urgent ? "late" : priority == .high ? "soon" : ""
+            return #"<span class="\#(cssClass)">\#(t.word(for: priority))</span>"#
+        }
+        let choices = zip(1..., [Priority.urgent, .high, .normal, .low]).map {
+            key,
+            choice -> HTML in
+            let mark: HTML? = choice == record.priority ? #" aria-current="true""# : nil
             return """
-                <button name="priority" value="\(priority.label)"\(mark)>\(t.word(for: priority))</button>
+                <button name="priority" value="\(choice.label)" data-key="\(key)" data-command="\(t("Set priority to \(t.word(for: choice))"))"\(mark)>\
+                \(word(choice))<kbd aria-hidden="true">\(key)</kbd></button>
                 """
         }
-        return change("update", "priority", value, #"<div class="choices">\#(choices)</div>"#)
+        return editable(
+            word(record.priority),
+            by: "update",
+            command: t("Change the priority"),
+            form("priority"),
+            #"<div class="choices">\#(choices)</div>"#
+        )
     }
 
-    /// The queue field. Choosing another queue transfers the case.
+    /// Choosing another queue transfers the case.
     private var queue: HTML {
-        let title = content.allQueues.first { $0.name == record.queue }?.title ?? record.queue
-        guard let fields = actionForms.fields(of: "transfer-to-queue") else { return "\(title)" }
-        return change("transfer-to-queue", "queue", "\(title)", fields)
+        let (title, queues) = (content.allQueues.title(of: record.queue), forms.queues)
+        guard !queues.isEmpty else { return "\(title)" }
+        let form = form("queue")
+        return editable(
+            "\(title)",
+            by: "transfer-to-queue",
+            command: t("Change the queue"),
+            form,
+            """
+            \(form.field("queue", t("Transfer to"), .select(queues.map { ($0.name, $0.title) })))\
+            \(form.field("reason", t("Reason (optional)")))\(submit(t("Transfer")))
+            """
+        )
     }
 
     private var tags: HTML {
         let mayRemove = record.actions.contains("remove-tag")
         let tags = record.tags.map { tag -> HTML in
             guard mayRemove else { return #"<span class="tag">\#(tag)</span>"# }
+            let remove = t("Remove the tag \(tag)")
             return """
-                <form class="tag" method="post" action="/cases/\(record.id)/remove-tag" data-live>\
-                \(ActionForms.frame(record, content.view, client, hasVersion: false))\(Frame.hidden("text", tag))\(tag)\
-                <button class="bare" aria-label="\(t("Remove")) \(tag)" title="\(t("Remove"))">\(Icon.close.html())</button></form>
+                <form class="tag" method="post" action="/cases/\(record.id)/remove-tag" data-live>\(frame)\(Frame.hidden("text", tag))\(tag)\
+                <button class="bare" data-command aria-label="\(remove)" title="\(remove)">\(Icon.close.html())</button></form>
                 """
         }
         guard record.actions.contains("add-tag") else { return "\(tags)" }
-        let input: HTML = """
-            <label>\(t("New tag"))<input name="text" maxlength="80" required></label>\(save)
+        let form = form("tags")
+        let add = editable(
+            #"<span class="unseen">\#(t("Add a tag"))</span>\#(Icon.plus.html())"#,
+            by: "add-tag",
+            command: t("Add a tag"),
+            key: "L",
+            form,
             """
-        let add: HTML = #"<span class="unseen">\#(t("New tag"))</span>\#(Icon.plus.html())"#
-        return "\(tags)\(change("add-tag", "new", add, input))"
+            \(form.field("text", t("Tag"), isRequired: true, attributes: #"maxlength="80""#))\(submit(t("Add")))
+            """
+        )
+        return "\(tags)\(add)"
     }
 
-    private var customer: HTML {
-        guard record.actions.contains("update") else { return .nothing }
+    private var customer: HTML? {
+        guard record.actions.contains("update") else { return nil }
         let requester = record.requester
-        return change(
-            "update",
+        let form = form(
             "customer",
+            [
+                "name": requester.name, "address": requester.address, "phone": requester.phone,
+                "title": record.title,
+            ]
+        )
+        let hint = t("A customer with a new address sees only what is written from now on.")
+        return editable(
             "\(t("Change the customer"))",
+            by: "update",
+            command: t("Change the customer"),
+            form,
             """
-            \(field("name", t("Name"), requester.name, "text"))\(field("address", t("Mail address"), requester.address, "email"))
-            \(field("phone", t("Phone"), requester.phone, "tel"))\(field("title", t("Subject (the customer sees it)"), record.title, "text"))
-            <small>\(t("A customer with a new address sees only what is written from now on."))</small>\(save)
+            \(form.field("name", t("Name")))\(form.field("address", t("Email address"), .line("email"), hint: hint))\
+            \(form.field("phone", t("Phone number"), .line("tel")))\(subject(form))\(submit(t("Save")))
             """
         )
     }
 
-    private var others: HTML {
-        guard !opened.others.isEmpty else { return .nothing }
+    private var others: HTML? {
+        guard !opened.others.isEmpty else { return nil }
         let rows = opened.others.map { other -> HTML in
+            let elsewhere = t("Another team has this case")
             let link: HTML =
                 other.isOutline
-                ? #" title="\#(t("Another team has it"))""#
+                ? #" title="\#(elsewhere)""#
                 : #" href="/desk/\#(content.view.address)/\#(other.id)""#
             let icon =
                 other.isOutline
-                ? Icon.people.html(t("Another team has it"))
-                : Icon.of(other.status).html(t.word(for: other.status))
-            return """
-                <li><a\(link)>\(icon)<b class="cut">\(other.title)</b>\(Frame.time(other.shownAt, .short))</a></li>
-                """
+                ? Icon.people.html(elsewhere)
+                : Icon.of(other.channel).html(t.word(for: other.channel))
+            let state: HTML =
+                other.isOutline || other.closedAtMs > 0
+                ? Frame.time(other.shownAt, .short) : "<small>\(t.word(for: other.status))</small>"
+            return #"<li><a\#(link)>\#(icon)<b class="cut">\#(other.title)</b>\#(state)</a></li>"#
         }
         let view = DeskView.customer(record.requester.principal.rawValue)
-        let all: HTML =
-            opened.hasMoreOthers
-            ? #"<a class="link" href="/desk/\#(view.address)">\#(t("All cases of this customer"))</a>"#
-            : .nothing
-        return
-            #"<div class="others"><h2>\#(t("Other cases"))</h2><ul>\#(rows)</ul>\#(all)</div>"#
+        let command = t("All cases of this customer")
+        return """
+            <section class="others"><header class="row"><h2>\(t("Other cases"))</h2><a class="link push" href="/desk/\(view.address)" \
+            data-command="\(command)" title="\(command)">\(t("Show all"))</a></header><ul>\(rows)</ul></section>
+            """
     }
 }

@@ -30,100 +30,32 @@ struct CasePane {
             customerChangedAt: opened.entries.last { $0.kind == .field && $0.field == "requester" }?
                 .number ?? 0
         )
-        let facts = CaseFacts(
-            session: session,
-            content: content,
-            opened: opened,
-            client: client,
-            actionForms: actionForms
-        )
-        let cut: HTML =
-            opened.entries.first.map { $0.number > 1 } ?? false
-            ? #"<li class="entry event"><a class="link" href="?all=1">\#(t("Show everything"))</a></li>"#
-            : .nothing
-        return """
-            <main class="talk">\(header(facts))
-            <div class="log" tabindex="0" role="region" aria-label="\(t("History"))">
-            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries))</ol></div>\(notice(log))\(recipients.missing)\(composer)</main>
-            <aside class="about" id="about" aria-label="\(t("Customer"))"><a class="button icon bare close" href="#"
-            aria-label="\(t("Close"))">\(Icon.close.html())</a>\(facts.html)</aside>
-            """
-    }
-
-    // MARK: Above the conversation
-
-    private var actionForms: ActionForms {
-        ActionForms(
+        let forms = ActionForms(
             t: t,
             content: content,
             record: record,
             client: client,
             rejection: rejection
         )
-    }
-
-    private func header(_ facts: CaseFacts) -> HTML {
-        let owner = record.owner.isEmpty ? t("nobody") : content.name(of: record.owner)
-        let channel = Icon.of(record.channel).html(t.word(for: record.channel))
+        let facts = CaseFacts(session: session, opened: opened, forms: forms)
+        let header = CaseHeader(
+            session: session,
+            forms: forms,
+            title: facts.title,
+            readers: opened.readers
+        )
+        let notice = RefusalNotice(session: session, opened: opened, log: log, rejection: rejection)
+        let cut: HTML? =
+            opened.entries.first?.number ?? 1 > 1
+            ? #"<li class="entry event"><a class="link" href="?all=1">\#(t("Show earlier messages"))</a></li>"#
+            : nil
         return """
-            <header><a class="button icon bare back" href="/desk/\(content.view.address)" aria-label="\(t("Cases"))">\
-            \(Icon.back.html())</a><h1>\(facts.title)</h1>
-            <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
-            <div class="facts">\(channel)\(Frame.status(record.status, t)) · <b class="cut">\(owner)</b>
-            \(record.noAnswer ? #"<span class="soon">\#(t("No answer came"))</span>"# as HTML : .nothing)
-            \(record.helpCalls.isEmpty ? CaseRow.slaDeadline(record, t, at: session.now) : CaseRow.help(record, t))</div><div class="moves">\(actionForms.html)</div></div>
-            <a class="button icon bare about-case" href="#about" aria-label="\(t("Customer"))" title="\(t("Customer"))">\
-            \(Icon.person.html())</a>\(readers)</header>
-            """
-    }
-
-    private var readers: HTML {
-        let names = opened.readers.map { content.name(of: $0) }.joined(separator: ", ")
-        let words: HTML =
-            names.isEmpty
-            ? .nothing
-            : #"\#(Icon.eye.html())\#(names)<span class="unseen"> \#(t("looks at this case too."))</span>"#
-        return #"<small class="row" id="readers" role="status">\#(words)</small>"#
-    }
-
-    /// Shows why a form was rejected, next to the unsent text.
-    private func notice(_ log: ConversationLog) -> HTML {
-        guard let rejection else { return #"<div id="notice" role="alert" hidden></div>"# }
-        let isStale = rejection.error.kind == .staleVersion
-        let text =
-            isStale ? collisionNotice(rejection, log) : "<b>\(t.refusal(rejection.error))</b>"
-        return #"<div id="notice" role="alert">\#(text)</div>"#
-    }
-
-    /// Shows the changes that others made while the agent was typing, and a button to submit
-    /// anyway.
-    private func collisionNotice(_ rejection: DeskPage.RejectedForm, _ log: ConversationLog) -> HTML
-    {
-        let collision = CollisionCheck(rejection.form, for: rejection.action, by: session.me.name)
-        let entries = opened.entries.filter { collision.contains($0) }
-        func names(_ isTheirs: (CaseEntry) -> Bool) -> String {
-            let all = entries.filter(isTheirs).map(log.author)
-            return Set(all).sorted().joined(separator: ", ")
-        }
-        let sentences = [
-            (names { $0.kind == .comment && $0.isByStaff }, t("answered while you wrote.")),
-            (names { $0.kind == .comment && !$0.isByStaff }, t("has written while you wrote.")),
-            (
-                names { $0.kind != .comment && $0.isByStaff },
-                t("changed this case while you wrote.")
-            ),
-        ].filter { !$0.0.isEmpty }.map { "\($0.0) \($0.1)" }
-        let isText = ["comment", "request-info"].contains(rejection.action)
-        let form = isText ? "composer" : "do-\(rejection.action)"
-        let anyway: HTML =
-            record.actions.contains(rejection.action)
-            ? """
-            <button class="primary" form="\(form)" formaction="/cases/\(record.id)/\(rejection.action)">\
-            \(isText ? t("Send anyway") : t("Do it anyway"))</button>
-            """ : .nothing
-        return """
-            <header><b>\(sentences.isEmpty ? t("Something happened while you wrote.") : sentences.joined(separator: " "))</b>\(anyway)</header>
-            <ol class="entries">\(log.entries(entries))</ol>
+            <main class="talk">\(header)
+            <div class="log" tabindex="0" role="region" aria-label="\(t("Conversation"))">
+            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries, for: session.me.name))</ol></div>\(notice)\
+            \(recipients.missing)\(composer)</main>
+            <aside class="about" id="about" aria-label="\(t("Customer and case details"))"><a class="button icon bare close" href="#"
+            aria-label="\(t("Hide the details"))">\(Icon.close.html())</a>\(facts)</aside>
             """
     }
 

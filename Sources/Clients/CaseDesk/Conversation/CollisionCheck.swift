@@ -11,7 +11,7 @@ struct CollisionCheck {
     /// The user has seen all customer messages up to this case version.
     let seen: UInt64
     /// True if the user typed text for this action, or judged the last message. Other actions, such
-    /// as "Take", run even if the case has new messages.
+    /// as "Accept", run even if the case has new messages.
     let isWritten: Bool
     /// The principal who submitted the form.
     let writer: String
@@ -20,7 +20,9 @@ struct CollisionCheck {
     init(_ form: FormValues, for action: String, by writer: String) {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
-        isWritten = action == "thanks" || ActionButton.named(action)?.fields.isEmpty != true
+        isWritten =
+            ["thanks", "propose-solution"].contains(action)
+            || ActionButton.named(action)?.fields.isEmpty != true
         self.writer = writer
     }
 

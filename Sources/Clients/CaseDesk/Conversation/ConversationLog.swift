@@ -42,18 +42,34 @@ struct ConversationLog {
         let text: HTML
     }
 
-    func entries(_ entries: [CaseEntry]) -> [HTML] {
+    /// - Parameter reader: the user whose first unread message gets the attribute `data-unread`.
+    func entries(_ entries: [CaseEntry], for reader: String? = nil) -> [HTML] {
         let arrived = Set(
             entries.filter { $0.kind == .delivery && $0.text.isEmpty }.map(\.from)
         )
+        // The cluster does not record reading. A message counts as read if the reader has written
+        // since, or a colleague has answered it.
+        var readUpTo = reader.map { reader in
+            entries.last {
+                $0.kind == .comment && $0.isByStaff || $0.kind == .note && $0.actor == reader
+            }?.number ?? 0
+        }
+        let transitions = Dictionary(
+            entries.filter { $0.kind == .status && $0.field == "status" }.map { ($0.version, $0) }
+        ) { first, _ in first }
         var lines: [HTML] = []
         var steps: [Step] = []
         for entry in entries {
-            if let text = step(entry) {
+            let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
+            let mark: HTML? = isFirstUnread ? " data-unread" : nil
+            let event = EventLine(log: self, entry: entry, transition: transitions[entry.version])
+            if let text = event.html {
                 steps.append(Step(entry: entry, text: text))
-            } else if let said = said(entry, hasArrived: arrived.contains("\(entry.number)")) {
+            } else if let said = said(entry, mark, hasArrived: arrived.contains("\(entry.number)"))
+            {
                 lines += folded(steps) + [said]
                 steps = []
+                if isFirstUnread { readUpTo = nil }
             }
         }
         return links { $0 != .followedUpBy } + lines + folded(steps) + links { $0 == .followedUpBy }
@@ -63,55 +79,57 @@ struct ConversationLog {
     /// before it.
     private func links(_ isThere: (LinkKind?) -> Bool) -> [HTML] {
         record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
+            let other: HTML = #"<a class="link" href="\#(link.caseID)">\#(link.caseID)</a>"#
             let words =
                 switch link.kind {
-                case .followUpOf: t("Follows")
-                case .followedUpBy: t("Goes on in")
-                default: t("See also")
+                case .followUpOf: t.markup("Follow-up to case \(other)")
+                case .followedUpBy: t.markup("Continued in case \(other)")
+                default: t.markup("Related to case \(other)")
                 }
-            return """
-                <li class="entry event"><span>\(words) <a class="link" href="\(link.caseID)">\(link.caseID)</a></span></li>
-                """
+            return #"<li class="entry event"><span>\#(words)</span></li>"#
         }
     }
 
     // MARK: Words
 
-    private func said(_ entry: CaseEntry, hasArrived: Bool) -> HTML? {
+    private func said(_ entry: CaseEntry, _ mark: HTML?, hasArrived: Bool) -> HTML? {
         switch entry.kind {
+        // The cluster notes in English why it released a case. An event says the same.
+        case .note where entry.role == .system && entry.interaction.isEmpty: return nil
         case .created, .comment, .interaction, .note, .review:
-            guard entry.chat.isEmpty else {
-                return "\(entry.chat.map { said($0, isFormer: isFromBeforeChange(entry)) })"
+            guard !entry.chat.isEmpty else { return text(of: entry, mark, hasArrived) }
+            let lines = entry.chat.enumerated().map { index, line in
+                said(line, index == 0 ? mark : nil, isFormer: isFromBeforeChange(entry))
             }
-            return text(of: entry, hasArrived)
+            return "\(lines)"
         case .delivery where !entry.text.isEmpty:
             return """
-                <li class="entry event late">\(Icon.warning.html())<span>\(t("Not delivered")) \(Frame.time(entry.atMs))<br>
-                <small>\(t("The mail server says")): \(entry.text)</small></span></li>
+                <li class="entry event late"\(mark)>\(Icon.warning.html())<div>\(t("Not delivered to \(entry.to)")) · \(Frame.time(entry.atMs))\
+                \(Frame.technicalDetails(entry.text, t, id: "failure-\(entry.number)"))</div></li>
                 """
         default: return nil
         }
     }
 
-    private func text(of entry: CaseEntry, _ hasArrived: Bool) -> HTML {
+    private func text(of entry: CaseEntry, _ mark: HTML?, _ hasArrived: Bool) -> HTML {
         let side = side(of: entry)
         let author = author(entry)
         let body = MessageBody(t: t, caseID: record.id, entry: entry)
         return """
-            <li class="entry\(side.cssClass)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
+            <li class="entry\(side.cssClass)"\(mark)>\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
             \(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 
     /// Renders one chat message.
-    private func said(_ line: ChatLine, isFormer: Bool) -> HTML {
+    private func said(_ line: ChatLine, _ mark: HTML?, isFormer: Bool) -> HTML {
         let isOurs = line.role != .requester
-        let mark: HTML = line.role == .aiAgent ? "<span>\(t("a program"))</span>" : .nothing
+        let role: HTML? = line.role == .aiAgent ? "<span>\(t("AI agent"))</span>" : nil
         let author = isOurs || isFormer ? line.name : customer
         return """
-            <li class="entry\(isOurs ? " us" : "")">\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.atMs))
-            \(Icon.chat.html(t("Chat")))\(mark)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
+            <li class="entry\(isOurs ? " us" : "")"\(mark)>\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.atMs))
+            \(Icon.chat.html(t("Chat")))\(role)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
             """
     }
 
@@ -138,9 +156,9 @@ struct ConversationLog {
     }
 
     func author(_ entry: CaseEntry) -> String {
-        if !entry.linkSentTo.isEmpty { return "\(t("Via the link sent to")) \(entry.linkSentTo)" }
+        if !entry.linkSentTo.isEmpty { return t("\(entry.linkSentTo) (via email link)") }
         if entry.fact("channel") == "call" {
-            return entry.fact("agent").map(name) ?? t("Record of a call")
+            return entry.fact("agent").map(name) ?? t("Call record")
         }
         switch entry.role {
         case .requester, .intake:
@@ -151,10 +169,10 @@ struct ConversationLog {
             let signedIn =
                 entry.role == .requester ? entry.actor.replacing("mailto:", with: "") : nil
             let address = entry.from.isEmpty ? entry.fact("from") ?? signedIn : entry.from
-            guard let name = entry.fact("from-name") else { return address ?? t("by itself") }
+            guard let name = entry.fact("from-name") else { return address ?? t("Unknown sender") }
             // Show the address too, because any sender can use a customer's name.
             return address.map { $0.contains("@") ? "\(name) (\($0))" : name } ?? name
-        case .system: return t("Automatic mail")
+        case .system: return t("Automatic email")
         default: return entry.actorName.isEmpty ? name(entry.actor) : entry.actorName
         }
     }
@@ -168,19 +186,20 @@ struct ConversationLog {
     /// The labels next to the author, such as "Internal note".
     private func remarks(_ entry: CaseEntry, _ side: Side) -> [String] {
         var remarks: [String] = []
-        if entry.kind == .review { remarks.append("\(t("Mark")) \(entry.to) / 5") }
+        if entry.kind == .review { remarks.append(t("Review: \(entry.to) out of 5")) }
         if side == .notes { remarks.append(t("Internal note")) }
-        if side == .machine || entry.role == .aiAgent { remarks.append(t("a program")) }
+        if side == .machine { remarks.append(t("Automated message")) }
+        if entry.role == .aiAgent { remarks.append(t("AI agent")) }
         if side != .notes, isFromBeforeChange(entry) {
             remarks.append(t("Hidden from the new customer"))
         }
         return remarks
             + entry.interaction.compactMap { fact -> String? in
                 switch (fact.name, fact.value) {
-                case ("through", let address): "\(t("through")) \(address)"
+                case ("through", let address): t("Via \(address)")
                 case ("to", let address) where entry.kind == .note && side == .notes:
-                    "\(t("forwarded to")) \(address)"
-                case ("answers-our-mail", "no"): t("answers none of our mails")
+                    t("Forwarded to \(address)")
+                case ("answers-our-mail", "no"): t("Not a reply to one of our emails")
                 default: nil
                 }
             }
@@ -188,15 +207,14 @@ struct ConversationLog {
 
     private func delivery(of entry: CaseEntry, _ hasArrived: Bool) -> HTML {
         if hasArrived {
-            return #"<span class="fine push">\#(Icon.check.html()) \#(t("delivered"))</span>"#
+            return #"<span class="fine push">\#(Icon.check.html()) \#(t("Delivered"))</span>"#
         }
         guard let mail = record.deliveries.first(where: { $0.number == entry.number }) else {
             return .nothing
         }
-        let cssClass = mail.problem.isEmpty ? "" : "soon "
-        return """
-            <span class="\(cssClass)push" title="\(mail.problem)">\(Icon.clock.html()) \(t("on its way"))</span>
-            """
+        return mail.problem.isEmpty
+            ? #"<span class="push">\#(Icon.clock.html()) \#(t("Sending"))</span>"#
+            : #"<span class="soon push">\#(Icon.clock.html()) \#(t("Delayed, still trying"))</span>"#
     }
 
     // MARK: Steps
@@ -206,69 +224,15 @@ struct ConversationLog {
         guard let last = steps.last else { return [] }
         let time = Frame.time(last.entry.atMs)
         guard steps.count > 1 else {
-            return [#"<li class="entry event"><span>\#(last.text) \#(time)</span></li>"#]
+            return [#"<li class="entry event"><span>\#(last.text) · \#(time)</span></li>"#]
         }
         let all = steps.dropFirst().reduce(steps[0].text) { "\($0) · \($1.text)" as HTML }
-        let lines = steps.map { "<li>\($0.text) \(Frame.time($0.entry.atMs))</li>" as HTML }
+        let lines = steps.map { "<li>\($0.text) · \(Frame.time($0.entry.atMs))</li>" as HTML }
         return [
             """
             <li class="entry event"><details id="steps-\(steps[0].entry.number)"><summary class="row">\(Icon.down.html())<span class="cut">\(all)</span>
-            \(time)</summary><ul>\(lines)</ul></details></li>
+            · \(time)</summary><ul>\(lines)</ul></details></li>
             """
         ]
-    }
-
-    /// Describes an event in one line. Returns nil for messages and for events that another line
-    /// already covers.
-    private func step(_ entry: CaseEntry) -> HTML? {
-        func by(_ words: String, _ reason: String = "") -> HTML {
-            let link =
-                "\(t("via the link sent to")) \(entry.linkSentTo)"
-            let person = entry.linkSentTo.isEmpty ? "\(t("by")) \(author(entry))" : link
-            let actor = entry.role == .system ? t("by itself") : person
-            return "\(words) \(actor)\(reason.isEmpty ? "" : ": \(reason)")"
-        }
-        switch (entry.kind, entry.field) {
-        case (.created, _) where entry.isByStaff && entry.text.isEmpty:
-            return by(t("Created"))
-        case (.comment, _) where entry.role == .intake && entry.from.isEmpty:
-            return "\(t("Acknowledged by mail"))"
-        case (.status, "status"):
-            let action = ActionName(label: entry.action)
-            return action.flatMap { t.step($0) }.map { by($0, entry.text) }
-        case (.status, "help"):
-            return "\(t("Needs help")): \(t.reason(ofHelp: entry.to))"
-        case (.status, "helped"): return by(t("Help is there"))
-        case (.status, "escalation"): return by(t("Escalated"), entry.text)
-        case (.status, "parked"): return by(t("Parked"), entry.text)
-        case (.status, "waiting") where entry.to != "requester":
-            return by("\(t("Waits for")) \(entry.to),", entry.text)
-        // Skip self-assignment: the status line already names the agent who took the case.
-        case (.assignment, "owner") where !entry.to.isEmpty && entry.to != entry.actor:
-            return by("\(t("Given to")) \(name(entry.to))", entry.text)
-        case (.assignment, "queue"):
-            let queue = queues.first { $0.name == entry.to }?.title ?? entry.to
-            return by("\(t("Moved to")) \(queue)", entry.text)
-        // Hide the change of the requester's ID. The history already shows the changes of name and
-        // address that come with it.
-        case (.field, "requester"): return nil
-        case (.field, "sender"):
-            let kind = SenderKind(label: entry.to)
-            let words = t.words(for: kind, sender: entry.from, customer: customer)
-            return by(kind == .participant ? "\(words)," : "\(entry.from): \(words),")
-        case (.field, let field):
-            // Skip links to other cases. They are shown separately, before and after the
-            // conversation.
-            return LinkKind(label: field) == nil ? by(change(entry)) : nil
-        case (.erased, _): return by(t("Erased"), entry.text)
-        default: return nil
-        }
-    }
-
-    private func change(_ entry: CaseEntry) -> String {
-        let title = t.title(ofField: entry.field)
-        guard !entry.to.isEmpty else { return "\(title): \(t("without")) \(entry.from)" }
-        let priority = entry.field == "priority" ? Priority(label: entry.to) : nil
-        return "\(title): \(priority.map { t.word(for: $0) } ?? entry.to)"
     }
 }

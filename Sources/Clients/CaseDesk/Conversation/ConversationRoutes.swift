@@ -31,21 +31,19 @@ extension DeskRoutes {
         if session.me.role == .requester {
             return try await actAsCustomer(session, caseID, name, form)
         }
-        // A text marked as a note is saved as a note, regardless of the button pressed.
-        let isNote = form["kind"] == "note" && ["comment", "request-info"].contains(name)
-        let name = isNote ? "note" : name
-        let view = DeskView(form["view"]) ?? .mine
-        guard let action = CaseOperation.requested(name, by: form, now: session.now) else {
-            return Response(status: .notFound)
-        }
-        let desk = Desk(client: client, session: session)
+        let (request, view) = (ActionRequest(name, form), DeskView(form["view"]) ?? .mine)
+        let (name, desk) = (request.name, Desk(client: client, session: session))
         do {
-            try await desk.execute(action, named: name, on: CaseID(checking: caseID), form)
-            let isGone =
-                name == "transfer-to-queue"
-                ? try await desk.actions(on: CaseID(checking: caseID))?.contains("take-back")
-                    != true
-                : ActionButton.named(name)?.leavesDesk == true
+            guard let action = try request.operation(now: session.now) else {
+                return Response(status: .notFound)
+            }
+            let id = try CaseID(checking: caseID)
+            try await desk.execute(action, named: name, on: id, form)
+            let mayHide = [
+                "transfer-to-queue", "transfer-to-agent", "escalate", "decline", "delete",
+            ]
+            var isGone = name == "erase"
+            if mayHide.contains(name) { isGone = try await desk.actions(on: id) == nil }
             return .redirect(to: "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")")
         } catch let error as CaseClientError {
             // Treat an update that changes nothing as successful.

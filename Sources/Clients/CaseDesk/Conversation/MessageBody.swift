@@ -32,9 +32,7 @@ struct MessageBody {
             return
                 #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
         }
-        let quotation = entry.interaction.filter { $0.name == "folded" }.map {
-            fold("\($0.value) \(t("lines of older text folded"))")
-        }
+        let quotation = entry.fact("folded").map { _ in fold(t("Show quoted text")) }
         return #"<p class="text">\#(Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
     }
 
@@ -109,7 +107,7 @@ struct MessageBody {
                 ? "\(file.byteCount / 1_000 + 1) kB" : "\(Double(file.byteCount / 100_000) / 10) MB"
             return """
                 <li><a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
-                <a class="link" href="\(address)" download aria-label="\(t("Save")) \(file.fileName)">\(t("Save")) · \(ending ?? "")\(size)</a></li>
+                <a class="link" href="\(address)" download aria-label="\(t("Download \(file.fileName)"))">\(t("Download")) · \(ending ?? "")\(size)</a></li>
                 """
         }
         return #"<ul class="files">\#(items)</ul>"#

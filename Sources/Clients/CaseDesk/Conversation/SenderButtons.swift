@@ -1,7 +1,7 @@
 import CaseClient
 import Translations
 
-/// The buttons below a third-party mail, with which staff classify its sender.
+/// The menu below a third-party mail, with which staff classify its sender.
 struct SenderButtons {
     let t: Language
     let record: Case
@@ -11,38 +11,42 @@ struct SenderButtons {
     func html(below entry: CaseEntry) -> HTML {
         if entry.kind == .created { return originalSender(of: entry) }
         guard entry.field == "third-party", entry.from.contains("@") else { return .nothing }
-        let name = entry.interaction.first { $0.name == "from-name" }?.value ?? entry.from
-        let own = t("A matter of {name}’s own").replacing("{name}", with: name)
         if let link = record.links.first(where: { $0.entry == entry.number }) {
-            return
-                #"<small>\#(own): <a class="link" href="\#(link.caseID)">\#(link.caseID)</a></small>"#
+            let other: HTML = #"<a class="link" href="\#(link.caseID)">\#(link.caseID)</a>"#
+            return "<small>\(t.markup("Split into case \(other)"))</small>"
         }
-        // The button that adds the sender to Cc shows their mail address, because display names can
-        // be forged.
-        func words(for kind: SenderKind) -> String {
-            t.words(for: kind, sender: entry.from, customer: t.customer(of: record))
+        let mayMark = record.actions.contains("mark-sender")
+        func mark(_ kind: SenderKind, _ title: String) -> [HTML] {
+            mayMark ? [#"<button name="as" value="\#(kind.label)">\#(title)</button>"#] : []
         }
-        func mark(_ kind: SenderKind, _ title: String) -> HTML {
-            guard record.actions.contains("mark-sender") else { return .nothing }
-            return #"<button name="as" value="\#(kind.label)">\#(title)</button>"#
-        }
+        let (address, customer) = (entry.from, t.customer(of: record))
         let choices: HTML
         if let sender = record.senders.first(where: {
-            $0.address.lowercased() == entry.from.lowercased()
+            $0.address.lowercased() == address.lowercased()
         }) {
-            choices = "<small>\(words(for: sender.kind))</small>\(mark(.other, t("Undo")))"
+            let role =
+                switch sender.kind {
+                case .customer: t("Another address of \(customer)")
+                case .machine: t("Automated sender")
+                default: t("Added as Cc")
+                }
+            choices = "<small>\(role)</small>\(mark(.other, t("Undo")))"
         } else {
-            let marks = [SenderKind.customer, .participant, .machine].map {
-                mark($0, words(for: $0))
-            }
-            let split: HTML =
+            let split: [HTML] =
                 record.actions.contains("split")
-                ? #"<button formaction="/cases/\#(record.id)/split">\#(own)</button>"# : .nothing
-            choices = "\(marks)\(split)"
+                ? [
+                    #"<button formaction="/cases/\#(record.id)/split">\#(t("Split into a new case"))</button>"#
+                ] : []
+            // The Cc button shows the sender's address, because display names can be forged.
+            let items =
+                mark(.customer, t("Treat as \(customer)"))
+                + mark(.participant, t("Add \(address) as Cc")) + split
+                + mark(.machine, t("Mark as automated sender"))
+            choices = Menu(label: t("This sender is not the customer"), items: items).html
         }
         return """
             <form class="sender row" method="post" action="/cases/\(record.id)/mark-sender?\(entry.number)" data-live>\
-            \(ActionForms.frame(record, view, client, hasVersion: false))\(Frame.hidden("address", entry.from))\
+            \(ActionForms.frame(record, view, client, hasVersion: false))\(Frame.hidden("address", address))\
             \(Frame.hidden("entry", "\(entry.number)"))\(choices)</form>
             """
     }

@@ -79,6 +79,15 @@ enum Frame {
         text.isEmpty ? .nothing : #"<p class="late" role="alert">\#(text)</p>"#
     }
 
+    /// Folds away a server's own words, which are English in every language.
+    static func technicalDetails(_ text: String, _ t: Language, id: String) -> HTML? {
+        guard !text.isEmpty else { return nil }
+        return """
+            <details class="technical" id="\(id)"><summary>\(t("Technical details"))</summary>\
+            <span lang="en" translate="no">\(text)</span></details>
+            """
+    }
+
     static func hidden(_ name: String, _ value: String) -> HTML {
         #"<input type="hidden" name="\#(name)" value="\#(value)">"#
     }

@@ -9,7 +9,7 @@ enum Icon: String, CaseIterable {
     // Navigation
     case inbox, people, clock, board, gear, changes, person
     // Indicators
-    case clip, eye, program, warning, bell
+    case clip, eye, program, warning, bell, copy
 
     /// Renders the icon. Without a `label`, screen readers ignore it, so pass one unless adjacent
     /// text has the same meaning.
@@ -91,6 +91,7 @@ enum Icon: String, CaseIterable {
                 "M1.5 8S4 3.5 8 3.5 14.5 8 14.5 8 12 12.5 8 12.5 1.5 8 1.5 8zM8 9.7a1.7 1.7 0 1 0 0-3.4 1.7 1.7 0 0 0 0 3.4z"
             )
         case .program: line("M8 2.5 9.4 6.6 13.5 8 9.4 9.4 8 13.5 6.6 9.4 2.5 8l4.1-1.4z")
+        case .copy: line("M5.5 5.5h8v8h-8zM10.5 3V2.5h-8v8H3")
         case .warning: line("M8 2.5 14 13H2zM8 6.5v3M8 11.3h.01")
         }
     }

@@ -5,107 +5,104 @@ extension Language {
     /// Returns a message for the user, based on the error's kind. The error's own message is meant
     /// for programs and logs.
     func refusal(_ error: CaseClientError, namesField: Bool = true) -> String {
-        guard let kind = error.kind else { return self("That did not work") }
+        guard let kind = error.kind else { return words(for: .damaged) }
+        let name = String(error.field.split(separator: ".").last?.prefix { $0 != "[" } ?? "")
+        let isInvalid = kind == .invalid || kind == .invalidRequest
         let isMissing = kind == .invalidRequest && error.message.hasSuffix("is required")
-        let text = words(for: isMissing ? .missing : kind)
-        guard namesField, let field = field(error.field) else { return text }
-        return [.exists, .invalid, .invalidRequest, .missing, .tooLong, .tooMany].contains(kind)
-            ? "\(field): \(text)" : text
+        let text =
+            isMissing
+            ? words(for: .missing) : (isInvalid ? advice(for: name) : nil) ?? words(for: kind)
+        guard namesField, isInvalid || [.exists, .missing, .tooLong, .tooMany].contains(kind),
+            let label = label(ofField: name)
+        else { return text }
+        return self("\(label): \(text)", context: "a field's label and its error")
     }
 
     func words(for kind: ErrorKind) -> String {
         switch kind {
-        case .alreadyDone:
-            self("That was done before, and can be done once.")
+        case .alreadyDone: self("This has already been done.")
         case .otherCustomer:
             self(
-                "That address belongs to another customer. If they are one person, ask an admin to move it."
+                "That address belongs to another customer. If they are the same person, ask an admin to move it."
             )
-        case .draftsOnly:
-            self("In this queue programs write drafts, and people send them.")
-        case .needsSupervisor:
-            self("It was handed up to a supervisor: they alone can do that.")
+        case .draftsOnly: self("In this queue, AI agents can only write drafts.")
+        case .needsSupervisor: self("This case was escalated, so only a supervisor can do that.")
         case .notByLink:
             self(
-                "The link in an email lets you read, answer, close and rate this case. For anything else, write to us."
+                "The link in our email lets you read, reply to, close and rate this case. For anything else, write to us."
             )
         case .notDue: self("It is too early for that.")
-        case .notFound: self("That is not there any more.")
-        case .notOwner:
-            self("Only whoever has the case can do that.")
-        case .notRequester:
-            self("This case belongs to another customer.")
+        case .notFound: self("That no longer exists.")
+        case .notOwner: self("Only the case's owner or a supervisor can do that.")
+        case .notRequester: self("This case belongs to another customer.")
         case .noWay:
-            self("Nobody would read it: add the customer's mail address, or call them.")
-        case .overLimit:
-            self("They have as many cases as they can take.")
+            self("A reply can't reach this customer. Add their email address, or call them.")
+        case .overLimit: self("That would exceed the agent's case limit.")
         case .ownerAtWork:
-            self("A colleague has this case and is at work on it: ask them, or a supervisor.")
-        case .staleVersion: self("Something happened while you wrote.")
+            self("A teammate is working on this case. Ask them or a supervisor to transfer it.")
+        case .staleVersion: self("This case was updated in the meantime.")
         case .unsuitableAgent:
-            self(
-                "This colleague can't have it: they are not there, not in its team, or lack its skills."
-            )
-        case .wrongRole: self("That is not for you to do.")
-        case .wrongStatus:
-            self("The case has moved on: that can't be done with it now.")
-        case .wrongTeam:
-            self("The case belongs to another team.")
-        case .exists: self("Somebody or something has that already.")
+            self("That teammate is unavailable, is not in the case's team, or lacks its skills.")
+        case .wrongRole: self("You don't have permission to do that.")
+        case .wrongStatus: self("That is not possible in the case's current status.")
+        case .wrongTeam: self("This case belongs to another team.")
+        case .exists: self("This is already in use.")
         case .invalid, .invalidRequest: self("This value is not valid.")
         case .missing: self("This field is required.")
-        case .tooLarge, .tooLong: self("That is too long.")
-        case .tooMany: self("Those are too many.")
+        case .tooLarge, .tooLong: self("This is too long.")
+        case .tooMany: self("The limit has been reached.")
         case .directoryChanged:
-            self("Somebody has changed this meanwhile: look at it again.")
-        case .inUse: self("It is still in use.")
-        case .lastAdmin:
-            self(
-                "Nobody could manage this centre after that: give another admin an access token first."
-            )
-        case .readOnly:
-            self("This is a backup, opened for reading. Nothing can be changed here.")
-        case .noClockStep: self("The clock is right by now.")
-        case .idUsed, .nightIncomplete, .nightRunning, .noPeers, .unfitChange, .version,
-            .wrongNight:
-            self("The machines can't do that now.")
-        case .damaged, .misconfigured: self("That did not work.")
+            self("Somebody else changed this in the meantime. Check it and try again.")
+        case .inUse: self("This is still in use.")
+        case .lastAdmin: self("This would leave no admin. Make somebody else an admin first.")
+        case .readOnly: self("This is a read-only copy of a backup. Nothing can be changed here.")
+        case .noClockStep: self("The clock is already correct.")
+        case .version: self("An admin must upgrade the cluster before this works.")
+        case .idUsed, .nightIncomplete, .nightRunning, .noPeers, .unfitChange, .wrongNight:
+            self("The cluster can't do that right now.")
+        case .damaged, .misconfigured: self("Something went wrong. Please tell an admin.")
         case .diskFull, .storage:
-            self(
-                "Nothing can be saved just now: tell your admin. What you have typed is kept here."
-            )
+            self("Nothing can be saved right now. Your text is kept here. Please tell an admin.")
         case .attachmentCapacityExceeded:
-            self("There is no room for this attachment just now. Send your message without it.")
-        case .keyReused:
-            self("That was sent before. Open the page again.")
-        case .queueClosed:
-            self("That queue is being removed: choose another one.")
-        case .tooManyCalls:
-            self("That was a lot at once. Wait a minute.")
-        case .unauthenticated: self("Sign in again.")
+            self("There is no room for this attachment right now. Send your message without it.")
+        case .keyReused: self("This form was already sent. Reload the page.")
+        case .queueClosed: self("That queue is being removed. Choose another one.")
+        case .tooManyCalls: self("Too many requests. Wait a minute and try again.")
+        case .unauthenticated: self("Please sign in again.")
         case .cancelled, .directoryOld, .feedTooOld, .notLeader, .outcomeUnknown, .overloaded,
-            .staleEpoch,
-            .starting, .stopping, .watchReplaced:
-            self("No answer just now. Try again in a moment: nothing is done twice.")
+            .staleEpoch, .starting, .stopping, .watchReplaced:
+            self("The server is not responding. Try again in a moment; nothing is sent twice.")
         }
     }
 
-    /// Returns the form label for a request field, or nil if no form has that field.
-    private func field(_ path: String) -> String? {
-        switch path.split(separator: ".").last?.prefix(while: { $0 != "[" }) {
+    /// Says what a valid value looks like, for the fields that have only one kind of mistake.
+    private func advice(for field: String) -> String? {
+        switch field {
+        case "until": self("Choose a date and time in the future.")
+        case "to", "copy_to", "bcc":
+            self("Enter a valid email address that is not one of your support addresses.")
+        case "sure": self("Tick the box to confirm.")
+        default: nil
+        }
+    }
+
+    /// Returns the label of a request's field, or nil if no form has that field.
+    private func label(ofField name: String) -> String? {
+        switch name {
         case "name", "display_name": self("Name")
-        case "address", "addresses", "requester_address": self("Mail address")
-        case "phone", "requester_phone": self("Phone")
+        case "address", "addresses", "requester_address": self("Email address")
+        case "phone", "requester_phone": self("Phone number")
         case "title": self("Subject")
-        case "text", "message", "question": self("Message to the customer")
-        case "note": self("Resolution note (internal, optional)")
-        case "notes": self("Close notes (internal)")
+        case "text", "message", "question": self("Message")
+        case "note": self("Internal note")
+        case "notes": self("Close notes")
         case "requester": self("Customer")
         case "reason": self("Reason")
-        case "party", "agent": self("To whom")
+        case "party": self("Third party")
+        case "agent": self("Agent")
         case "queue": self("Queue")
         case "tag", "tags": self("Tags")
-        case "words": self("Case or customer")
+        case "words": self("Search")
         default: nil
         }
     }

@@ -61,11 +61,11 @@ export function show(page, sent) {
   if (version !== before && (wasInSight || sent)) showLatest();
 }
 
-// Scrolls to the end of the conversation. If the messages since our last one are too long to fit, it shows their start.
+// Scrolls to the top of the first unread message, or of the last message if all are read.
 export function showLatest() {
   const log = document.querySelector(".log"), messages = [...document.querySelectorAll("#log > .entry:not(.event)")];
   if (!log || !messages.length) return;
-  const first = messages[messages.findLastIndex(entry => entry.matches(".us, .note")) + 1] ?? messages.at(-1);
+  const first = log.querySelector("[data-unread]") ?? messages.at(-1);
   log.scrollTop = 0;
   log.scrollTop = Math.min(0, first.getBoundingClientRect().top - log.getBoundingClientRect().top - 12);
   log.dataset.placed = log.scrollTop;

@@ -111,7 +111,24 @@ function writeOn(form, name) {
   (field?.offsetParent ? field : composer()?.elements.text)?.focus();
 }
 
+// Copies the errors beside the fields of the server's form into the one on screen, which keeps its text and files.
+// Returns true if there were any.
+function markFields(form, page) {
+  for (const error of form.querySelectorAll(".field > [role=alert]")) error.remove();
+  for (const field of form.querySelectorAll("[aria-invalid]")) field.removeAttribute("aria-invalid");
+  const wrong = [...page.getElementById(form.getAttribute("id"))?.querySelectorAll(".field [aria-invalid]") ?? []];
+  for (const fresh of wrong.toReversed()) {
+    const field = form.elements[fresh.name], error = fresh.closest(".field").querySelector("[role=alert]");
+    if (!field) continue;
+    for (const name of ["aria-invalid", "aria-describedby"]) field.setAttribute(name, fresh.getAttribute(name));
+    field.closest(".field > *").after(error.cloneNode(true));
+    field.focus();
+  }
+  return wrong.length > 0;
+}
+
 function refused({ form }, answer, page) {
+  const isBesideField = markFields(form, page);
   const notice = page.querySelector("#notice") ?? page.querySelector("[role=alert]:not([hidden])");
   const { version } = page.querySelector("#moves")?.dataset ?? {};
   const told = [...page.querySelectorAll("h1, h1 + p")].map(part => part.textContent).join(" ");
@@ -123,7 +140,7 @@ function refused({ form }, answer, page) {
   // submission is not rejected for the same changes.
   if (version && form.elements.version) form.elements.version.value = form.dataset.seen = version;
   keep(form);
-  say(...words);
+  say(...isBesideField ? [] : words);
 }
 
 function link(form, page) {

@@ -9,19 +9,32 @@ enum ProblemBanner {
     static func html(_ problems: [Problem], _ session: Session) -> HTML {
         guard !problems.isEmpty else { return #"<aside id="problems" hidden></aside>"# }
         let t = session.t
-        let rows = problems.map { problem -> HTML in
-            let headline = problem.headline(t)
-            let page = session.me.isAdmin ? page(for: problem) : nil
-            let link = page.map {
+        let rows = problems.enumerated().map { index, problem -> HTML in
+            let link = (session.me.isAdmin ? page(for: problem) : nil).map {
                 #" <a class="link" href="\#($0)">\#(t("Fix this"))</a>"# as HTML
             }
+            let details = Frame.technicalDetails(problem.reason, t, id: "problem-\(index)")
             return """
-                <li>\(Icon.warning.html())<p><b>\(headline):</b> <span lang="en">\(problem.reason)</span>\(link ?? .nothing)</p></li>
+                <li>\(Icon.warning.html())<div><p><b>\(problem.headline(t)).</b> \(consequence(of: problem, t))\(link)</p>\(details)</div></li>
                 """
         }
         return """
             <aside id="problems" aria-label="\(t("Problems"))" tabindex="0"><ul>\(rows)</ul></aside>
             """
+    }
+
+    /// Says what the problem means for the team's work.
+    private static func consequence(of problem: Problem, _ t: Language) -> String {
+        switch problem.kind {
+        case .mailbox: t("New emails may not become cases until an admin has fixed it.")
+        case .relay: t("They are sent automatically once it works again.")
+        case .backup: t("Recent changes may be missing from it.")
+        case .disk: t("An admin must free some space, or nothing can be saved there.")
+        case .certificate: t("An admin must renew it, or connections will fail.")
+        case .nodeDown: t("You can keep working, but an admin should start it again.")
+        case .queueWithoutAgents: t("Its cases wait until somebody joins its team.")
+        case nil: t("Please tell an admin.")
+        }
     }
 
     /// Returns the admin's page on which the problem can be repaired, if there is one.

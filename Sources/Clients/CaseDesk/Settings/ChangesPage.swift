@@ -71,3 +71,38 @@ struct ChangesPage: Sendable {
             """
     }
 }
+
+extension Language {
+    /// The label of a directory field. Rare fields keep the name that `casectl` uses.
+    func title(ofSetting name: String) -> String {
+        switch name {
+        case "name", "display_name": self("Name")
+        case "role": self("Role")
+        case "teams", "team": self("Team")
+        case "queues": self("Queues")
+        case "addresses": self("Mail address")
+        case "phones": self("Phone")
+        case "maximum": self("Maximum")
+        case "presence": self("Presence")
+        default: name.replacing("_", with: "-")
+        }
+    }
+
+    /// Translates the protocol's name for a kind of directory entry.
+    func subject(_ name: String) -> String {
+        switch name {
+        case "settings": self("Settings")
+        case "team": self("Team")
+        case "queue": self("Queue")
+        case "principal": self("Person")
+        case "token": self("Access")
+        case "reply": self("Reply")
+        case "node": self("Node")
+        case "mailbox": self("Mailbox")
+        case "provider": self("Provider")
+        case "backup": self("Backup")
+        case "restoration": self("Opened after a restore")
+        default: name
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import CaseClient
+import Translations
+
+/// The line of buttons above a case: the next step, Resolve, Park, Transfer, and a menu with the
+/// other actions that the cluster allows the user.
+///
+/// The three in the middle are disabled instead of hidden, so that each keeps its place.
+struct ActionBar: Component {
+    private static let fixed = ["propose-solution", "park", "transfer-to-queue"]
+
+    let forms: ActionForms
+    /// True for the roles that work on cases. Others see only the buttons that they can press.
+    let hasFixedButtons: Bool
+
+    private var t: Language { forms.t }
+    private var record: Case { forms.record }
+
+    var html: HTML {
+        let offered = ActionButton.all.filter(forms.offers)
+        let next = offered.first(where: \.isNext)
+        let fixed = Self.fixed.compactMap(ActionButton.named).map { button -> HTML in
+            if offered.contains(where: { $0.action == button.action }) { return forms.html(button) }
+            guard hasFixedButtons else { return .nothing }
+            return """
+                <button type="button" disabled title="\(obstacle(to: button))">\(button.icon.html())\
+                <span>\(t(button.label))</span></button>
+                """
+        }
+        let rest = offered.filter { $0.action != next?.action && !Self.fixed.contains($0.action) }
+        let more = Menu(
+            label: t("More actions"),
+            icon: .more,
+            key: ".",
+            isOpen: rest.contains(where: forms.isRefused) || forms.isNoteRefused,
+            items: forms.resolveWithNote + rest.map { forms.html($0) }
+        )
+        return
+            #"<div class="moves">\#(next.map { forms.html($0, isNext: true) })\#(fixed)\#(more)</div>"#
+    }
+
+    /// Says why a button is disabled.
+    private func obstacle(to button: ActionButton) -> String {
+        let isTransfer = button.action == "transfer-to-queue"
+        if isTransfer, record.actions.contains(button.action) {
+            return t("There is no other queue or teammate to transfer it to.")
+        }
+        if record.actions.contains("accept") { return t("Accept the case first.") }
+        return switch record.status {
+        case .new, .escalated: t("Assign the case to yourself first.")
+        case .assigned, .open, .parked, .pending:
+            record.actions.contains("propose-solution")
+                ? t.words(for: .wrongStatus) : t.words(for: .notOwner)
+        default: t.words(for: .wrongStatus)
+        }
+    }
+}

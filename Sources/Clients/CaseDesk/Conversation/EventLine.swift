@@ -1,0 +1,160 @@
+import CaseClient
+import CaseLabels
+import CaseModel
+import Foundation
+import Translations
+
+/// Words one event of a case's history as a sentence.
+struct EventLine {
+    let log: ConversationLog
+    let entry: CaseEntry
+    /// The status change of the same command, which has its action and its reason.
+    let transition: CaseEntry?
+
+    private var t: Language { log.t }
+    private var actor: String { log.author(entry) }
+    private var isAutomatic: Bool { entry.role == .system }
+
+    /// Nil for messages, and for events that another line covers.
+    var html: HTML? {
+        guard let sentence else { return nil }
+        let reason = entry.kind == .assignment ? transition?.text ?? "" : entry.text
+        // The cluster stores its own reasons in English. The sentence says the same.
+        let hasReason = !isAutomatic && !reason.isEmpty && entry.kind != .comment
+        return hasReason ? "\(sentence) <q>\(reason)</q>" : sentence
+    }
+
+    private var sentence: HTML? {
+        switch (entry.kind, entry.field) {
+        case (.created, _) where entry.isByStaff && entry.text.isEmpty:
+            t.markup("Created by \(actor)")
+        case (.comment, _) where entry.role == .intake && entry.from.isEmpty:
+            t.markup("Acknowledgement sent to the customer")
+        case (.comment, _) where isAutomatic && entry.text.isEmpty:
+            t.markup("Reminder sent to the customer")
+        case (.status, "status"): statusChange
+        case (.status, "help"): "\(t.alert(HelpReason(label: entry.to)))"
+        case (.status, "helped"): t.markup("Supervisor alert dismissed by \(actor)")
+        case (.status, "escalation"): escalation
+        case (.status, "parked"): parking
+        case (.status, "waiting") where entry.to != "requester":
+            t.markup("\(actor) is waiting on \(entry.to)")
+        case (.assignment, _) where ["take-back", "escalate"].contains(transition?.action): nil
+        case (.assignment, "owner") where !entry.to.isEmpty: assignment
+        case (.assignment, "queue"):
+            isAutomatic
+                ? t.markup("Transferred to \(log.queues.title(of: entry.to))")
+                : t.markup("Transferred to \(log.queues.title(of: entry.to)) by \(actor)")
+        case (.field, _): fieldChange
+        case (.survey, _): t.markup("\(actor) gave a satisfaction rating of \(entry.to) out of 5")
+        case (.erased, _):
+            isAutomatic ? t.markup("Erased automatically") : t.markup("Erased by \(actor)")
+        default: nil
+        }
+    }
+
+    /// `entry.to` is the end of the parking, or empty.
+    private var parking: HTML {
+        let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
+        guard let end = try? format.parse(entry.to) else { return t.markup("Parked by \(actor)") }
+        let time = Frame.time(Int64(end.timeIntervalSince1970) * 1_000)
+        return t.markup("Parked until \(time) by \(actor)")
+    }
+
+    private var assignment: HTML {
+        let owner = log.name(entry.to)
+        if isAutomatic { return t.markup("Auto-assigned to \(owner)") }
+        return entry.to == entry.actor
+            ? t.markup("Assigned to \(owner)") : t.markup("Assigned to \(owner) by \(actor)")
+    }
+
+    private var statusChange: HTML? {
+        switch ActionName(label: entry.action) {
+        case .accept: t.markup("Accepted by \(actor)")
+        case .decline:
+            isAutomatic
+                ? t.markup("Returned to the queue because it was not accepted in time")
+                : t.markup("Declined by \(actor)")
+        case .release: t.markup("Returned to the queue because its owner is unavailable")
+        case .takeBack: t.markup("Taken back by \(actor)")
+        case .resume:
+            isAutomatic ? t.markup("Resumed automatically") : t.markup("Resumed by \(actor)")
+        case .noAnswer where entry.to == CaseStatus.resolved.label:
+            t.markup("Resolved because no reply came")
+        case .noAnswer where entry.to != CaseStatus.escalated.label:
+            t.markup("Resumed because no reply came")
+        case .proposeSolution: t.markup("Resolved by \(actor)")
+        case .thanks: t.markup("Resolved without a reply by \(actor)")
+        case .acceptSolution: t.markup("Solution accepted by \(actor)")
+        case .rejectSolution: t.markup("Solution rejected by \(actor)")
+        case .reopen: t.markup("Reopened by \(actor)")
+        case .close: t.markup("Closed by \(actor)")
+        case .closeByTimer: t.markup("Closed automatically")
+        case .archive: t.markup("Archived automatically")
+        case .withdraw: t.markup("Withdrawn by \(actor)")
+        case .delete: t.markup("Moved to Trash by \(actor)")
+        case .restore: t.markup("Restored by \(actor)")
+        default: nil
+        }
+    }
+
+    private var escalation: HTML {
+        if isAutomatic { return t.markup("Escalated because no reply came") }
+        let parts = entry.to.split(separator: ":", maxSplits: 1).map(String.init)
+        guard parts.count == 2 else { return t.markup("Escalated to a supervisor by \(actor)") }
+        let target =
+            parts[0] == "team" ? log.queues.title(ofTeam: parts[1]) : log.queues.title(of: parts[1])
+        return t.markup("Escalated to \(target) by \(actor)")
+    }
+
+    private var fieldChange: HTML? {
+        let (old, new) = (entry.from, entry.to)
+        switch entry.field {
+        // The changes of name and address that come with a new customer have their own lines.
+        case "requester": return nil
+        case "unread": return t.markup("Marked as read by \(actor)")
+        case "title": return t.markup("Subject changed to “\(new)” by \(actor)")
+        case "priority":
+            return t.markup("Priority set to \(t.word(for: Priority(label: new))) by \(actor)")
+        case "tag":
+            return new.isEmpty
+                ? t.markup("Tag “\(old)” removed by \(actor)")
+                : t.markup("Tag “\(new)” added by \(actor)")
+        case "sender":
+            return switch SenderKind(label: new) {
+            case .customer: t.markup("\(old) added as the customer's address by \(actor)")
+            case .participant: t.markup("\(old) added as Cc by \(actor)")
+            case .machine: t.markup("\(old) marked as an automated sender by \(actor)")
+            default: t.markup("\(old) unmarked by \(actor)")
+            }
+        // Links stand before and after the conversation.
+        case let field where LinkKind(label: field) != nil: return nil
+        default:
+            return new.isEmpty
+                ? t.markup("\(fieldTitle) removed by \(actor)")
+                : t.markup("\(fieldTitle) changed to \(new) by \(actor)")
+        }
+    }
+
+    /// A custom field is shown by its own name.
+    private var fieldTitle: String {
+        switch entry.field {
+        case "requester.name": t("Customer's name")
+        case "requester.address": t("Email address")
+        case "requester.phone": t("Phone number")
+        default: String(entry.field.trimmingPrefix("fields."))
+        }
+    }
+}
+
+extension Language {
+    /// Says that supervisors are alerted, and why.
+    func alert(_ reason: HelpReason?) -> String {
+        switch reason {
+        case .answerLate: self("Supervisor alert: reply overdue")
+        case .solutionLate: self("Supervisor alert: resolution overdue")
+        case .urgent: self("Supervisor alert: urgent")
+        case nil: self("Supervisor alert")
+        }
+    }
+}

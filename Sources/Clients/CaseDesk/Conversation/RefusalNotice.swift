@@ -1,0 +1,67 @@
+import CaseClient
+import Translations
+
+/// Says above the composer why a form was refused, unless one of the form's fields says it.
+struct RefusalNotice: Component {
+    let session: Session
+    let opened: Desk.Opened
+    let log: ConversationLog
+    let rejection: DeskPage.RejectedForm?
+
+    private var t: Language { session.t }
+    private var record: Case { opened.record }
+
+    var html: HTML {
+        guard let rejection, !rejection.isBesideField(of: record, t) else {
+            return #"<div id="notice" role="alert" hidden></div>"#
+        }
+        let error = rejection.error
+        let needsReply =
+            rejection.action == "propose-solution" && error.kind == .missing
+            && error.field == "message"
+        let words =
+            needsReply
+            ? t("Write a reply to the customer before you resolve this case.") : t.refusal(error)
+        let text = error.kind == .staleVersion ? collision(rejection) : "<b>\(words)</b>"
+        return #"<div id="notice" role="alert">\#(text)</div>"#
+    }
+
+    /// Shows the changes that others made meanwhile, and a button to submit anyway.
+    private func collision(_ rejection: DeskPage.RejectedForm) -> HTML {
+        let collision = CollisionCheck(rejection.form, for: rejection.action, by: session.me.name)
+        let entries = opened.entries.filter { collision.contains($0) }
+        func names(_ isTheirs: (CaseEntry) -> Bool) -> String? {
+            let all = Set(entries.filter(isTheirs).map(log.author))
+            return all.isEmpty ? nil : all.sorted().joined(separator: ", ")
+        }
+        let sentences = [
+            names { $0.kind == .comment && $0.isByStaff }.map {
+                t("\($0) replied in the meantime.")
+            },
+            names { $0.kind == .comment && !$0.isByStaff }.map {
+                t("\($0) sent a new message in the meantime.")
+            },
+            names { $0.kind != .comment && $0.isByStaff }.map {
+                t("\($0) updated this case in the meantime.")
+            },
+        ].compactMap(\.self)
+        return """
+            <header><b>\(sentences.isEmpty ? t.words(for: .staleVersion) : sentences.joined(separator: " "))</b>\(anyway(rejection))</header>
+            <ol class="entries">\(log.entries(entries))</ol>
+            """
+    }
+
+    private func anyway(_ rejection: DeskPage.RejectedForm) -> HTML? {
+        guard record.actions.contains(rejection.action) else { return nil }
+        guard let form = rejection.form.given("part") else {
+            return """
+                <button class="primary" form="composer" formaction="/cases/\(record.id)/\(rejection.action)">\
+                \(t("Send anyway"))</button>
+                """
+        }
+        return """
+            <button class="primary" form="\(form)" name="preset" value="\(rejection.form["preset"])">\
+            \(t("Continue anyway"))</button>
+            """
+    }
+}

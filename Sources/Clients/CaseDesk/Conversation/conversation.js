@@ -1,0 +1,14 @@
+// The small conveniences of an open case.
+
+// The server reads a date in this zone.
+document.addEventListener("submit", ({ target }) => {
+  const zone = target.querySelector("input[type=hidden][name=zone]");
+  if (zone && target.closest("#moves")) zone.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
+}, true);
+
+// A click elsewhere closes the header's menus. Their forms keep what was typed.
+document.addEventListener("click", ({ target }) => {
+  for (const menu of document.querySelectorAll(".talk > header details[open]")) {
+    if (target.isConnected && !menu.contains(target)) menu.open = false;
+  }
+});
