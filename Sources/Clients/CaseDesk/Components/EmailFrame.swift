@@ -5,7 +5,7 @@ import Translations
 extension EmailPreview {
     /// A sample reply as a customer gets it, to stand inside a form of settings. It follows the
     /// form's unsaved fields `centre-name`, `sender-name`, `signature` and `language`.
-    /// - Parameter queue: the queue that sends the sample. Empty for the default queue.
+    /// `queue` sends the sample; empty selects the default queue.
     static func frame(_ t: Language, queue: String = "") -> HTML {
         let address =
             "/email/frame?queue=\(queue.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")"

@@ -58,7 +58,8 @@ extension DeskRoutes {
             let options = CaseCallOptions(idempotencyKey: values["key"], token: session.token)
             let receipt = try await client.cases.create(new, options: options)
             return .redirect(to: "/my/\(receipt.caseID)")
-        } catch  where Self.isForms(error) && session.me.onlyCase.isEmpty {
+        } catch {
+            guard Self.isForms(error), session.me.onlyCase.isEmpty else { throw error }
             form.reject(error, fields: ["message": "text"])
             return newCasePage(session, form)
         }
@@ -100,7 +101,10 @@ extension DeskRoutes {
                 try await client.cases.execute(action, on: caseID, options: options)
                 // The customer can no longer see a withdrawn case, so return to their list.
                 return .redirect(to: name == "withdraw" ? "/my" : "/my/\(caseID)")
-            } catch  where Self.isForms(error) && !["close", "withdraw"].contains(name) {
+            } catch {
+                guard Self.isForms(error), !["close", "withdraw"].contains(name) else {
+                    throw error
+                }
                 form.reject(error, fields: ["reason": "text"])
                 status = Self.status(of: error)
             }
