@@ -63,6 +63,15 @@ class Screen:
     def press(self, name):
         self.page.locator("#composer").get_by_role("button", name=name, exact=True).click()
 
+    def send(self, name="Send"):
+        """Sends the reply without waiting for the time for undo. The next case opens, unless the case is kept open."""
+        self.press(name)
+        self.send_now()
+
+    def send_now(self):
+        self.page.locator("#undo").get_by_role("button", name="Send now").click()
+        expect(self.page.locator("#undo")).to_have_count(0, timeout=30_000)
+
 
 class Floor:
     """Two agents, and a customer whose words come as a channel brings them."""

@@ -1,28 +1,115 @@
 import CaseClient
+import CaseModel
 import Foundation
 import Hummingbird
 
 extension Area {
-    /// Starting a case.
+    /// Writing: replies, internal notes and new cases.
     static let composer = Area(loads: ["Conversation", "Composer"], routes: DeskRoutes.addComposer)
 }
 
+// A form with the field `check` is only checked: the response is 204, or the form with its errors.
+// The script asks so before it begins the time for undo.
 extension DeskRoutes {
     fileprivate func addComposer(to router: DeskRouter) {
-        page(router, "new") { session, _, _ in
-            html(try await NewCasePage(client: client, session: session).html())
+        form(router, "cases/:case/reply") { session, _, context, values in
+            try await reply(session, on: context.parameters.require("case"), values)
         }
-        form(router, "new") { session, _, _, form in
-            let page = NewCasePage(client: client, session: session)
-            do {
-                let caseID = try await page.create(form)
-                // The new case may be in another team's queue, where the user cannot see it.
-                let desk = Desk(client: client, session: session)
-                let isSeen = try await desk.actions(on: caseID) != nil
-                return .redirect(to: "/desk/mine\(isSeen ? "/\(caseID)" : "")")
-            } catch let error as CaseClientError where Self.isForms(error) {
-                return html(try await page.html(form, error), status: Self.status(of: error))
+        form(router, "preview") { _, _, _, values in
+            guard values["text"].utf8.count <= CaseLimits.textBytesMax else {
+                throw HTTPError(.contentTooLarge)
+            }
+            // The renderer escapes the text. Without formatting, there is nothing to preview.
+            return html(HTML(stringLiteral: ReplyFormat.html(values["text"]) ?? ""))
+        }
+        for (path, isEmail) in [("new", false), ("new/email", true)] {
+            page(router, RouterPath(path)) { session, _, _ in
+                let queues = try await client.directory.queues(options: .init(token: session.token))
+                return html(
+                    try await page(NewCaseForm(session.t, isEmail: isEmail), queues, session)
+                )
+            }
+            form(router, RouterPath(path)) { session, _, _, values in
+                try await create(session, values, isEmail: isEmail || !values["send"].isEmpty)
             }
         }
+    }
+
+    private func reply(
+        _ session: Session,
+        on caseID: String,
+        _ values: FormValues
+    ) async throws -> Response {
+        let desk = Desk(client: client, session: session)
+        let view = DeskView(values["view"]) ?? .mine
+        let isCheck = values.given("check") != nil
+        var reply = ReplyForm(session.t, values)
+        var status = HTTPResponse.Status.badRequest
+        if reply.isValid, !isCheck {
+            do {
+                // A solution collides with the same changes as any other reply.
+                let name = reply.step == .note ? "note" : "comment"
+                try await desk.execute(
+                    reply.operation,
+                    named: name,
+                    on: CaseID(checking: caseID),
+                    values
+                )
+                return .redirect(to: "/desk/\(view.address)/\(caseID)")
+            } catch let error as CaseClientError where Self.isForms(error) {
+                reply.reject(error)
+                status = Self.status(of: error)
+            }
+        }
+        let content = try await desk.load(view, caseID, onlyCase: isCheck)
+        if reply.isValid, let opened = content.opened {
+            reply.check(opened, queues: content.allQueues, by: session.me.name)
+            guard !reply.isValid else { return Response(status: .noContent) }
+            status = .conflict
+        }
+        var page = DeskPage(session: session, content: content, client: client)
+        page.reply = reply
+        return html(page.html, status: status)
+    }
+
+    /// Creates a case that the user owns. A case for another team's queue waits there unassigned.
+    private func create(
+        _ session: Session,
+        _ values: FormValues,
+        isEmail: Bool
+    ) async throws -> Response {
+        let queues = try await client.directory.queues(options: .init(token: session.token))
+        var new = NewCaseForm(session.t, values, isEmail: isEmail, queues: queues)
+        guard new.form.isValid else {
+            return html(try await page(new, queues, session), status: .badRequest)
+        }
+        guard values.given("check") == nil else { return Response(status: .noContent) }
+        let team = queues.first { $0.name == values["queue"] }?.team
+        do {
+            let caseID = try await client.cases.create(
+                new.request(asOwner: team.map { session.hasView(ofTeam: $0) } ?? true),
+                options: CaseCallOptions(idempotencyKey: values["key"], token: session.token)
+            ).caseID
+            // The new case may be in another team's queue, where the user cannot see it.
+            let isSeen = try await Desk(client: client, session: session).actions(on: caseID) != nil
+            return .redirect(to: "/desk/mine\(isSeen ? "/\(caseID)" : "")")
+        } catch let error as CaseClientError where Self.isForms(error) {
+            new.reject(error)
+            return html(try await page(new, queues, session), status: Self.status(of: error))
+        }
+    }
+
+    private func page(
+        _ new: NewCaseForm,
+        _ queues: [Queue],
+        _ session: Session
+    ) async throws -> HTML {
+        NewCasePage(
+            session: session,
+            new: new,
+            queues: queues,
+            replies: try await client.directory.replies(options: .init(token: session.token)),
+            key: client.makeKey()
+        ).html
     }
 }

@@ -1,73 +1,76 @@
 import CaseClient
 import Translations
 
-/// The page on which staff create a case for a customer, typically during a phone call.
-struct NewCasePage: Sendable {
-    let client: CaseClient
+/// The pages "New email" and "New case". Each has its own address, and so its own draft: a note never
+/// becomes an email.
+struct NewCasePage: Component {
     let session: Session
+    let new: NewCaseForm
+    let queues: [Queue]
+    let replies: [SavedReply]
+    /// The idempotency key.
+    let key: String
 
-    private var options: CaseCallOptions { CaseCallOptions(token: session.token) }
+    private var t: Language { session.t }
+    private var form: Form { new.form }
 
-    /// Creates the case with the current user as owner. A case for another team's queue waits there
-    /// unassigned.
-    func create(_ form: FormValues) async throws -> CaseID {
-        let queues = try await client.directory.queues(options: options)
-        let team = queues.first { $0.name == form["queue"] }?.team
-        let isOwn = team.map { session.hasView(ofTeam: $0) } ?? true
-        let new = CreateRequest.with {
-            $0.title = form["title"]
-            $0.message = form["text"]
-            $0.queue = form["queue"]
-            $0.requester = .init(name: form["name"], address: form["address"], phone: form["phone"])
-            $0.files = form.files
-            $0.asOwner = isOwn
-            $0.send = !form["send"].isEmpty
-        }
-        let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
-        return try await client.cases.create(new, options: options).caseID
-    }
-
-    /// Renders the form. After a failed submission, it shows the typed values and the error.
-    func html(
-        _ form: FormValues = FormValues(),
-        _ failure: CaseClientError? = nil
-    ) async throws -> HTML {
-        let t = session.t
-        let queues = try await client.directory.queues(options: options)
+    var html: HTML {
         let own = queues.filter { session.hasView(ofTeam: $0.team) }
-        let others = queues.filter { !session.hasView(ofTeam: $0.team) }
-        let notice: HTML =
-            failure.map { #"<p class="late" role="alert">\#(t.refusal($0))</p>"# }
-            ?? .nothing
-        let options = (own + others).map { queue -> HTML in
-            let mark: HTML = queue.name == form["queue"] ? " selected" : .nothing
-            return #"<option value="\#(queue.name)"\#(mark)>\#(queue.title)</option>"#
-        }
-        func field(_ name: String, _ title: String, _ type: String) -> HTML {
-            #"<label>\#(title)<input name="\#(name)" type="\#(type)" value="\#(form[name])"></label>"#
-        }
+        let title = new.isEmail ? t("New email") : t("New case")
         return Frame.page(
             t,
             in: .composer,
-            title: t("New case"),
+            title: title,
             reader: session.me,
             body: Navigation(session: session, destination: .new, queues: own).body(
-                t("New case"),
-                """
-                <main class="page"><header><h1>\(t("New case"))</h1></header>\(notice)<form class="sheet" method="post" action="/new">
-                \(Frame.hidden("key", client.makeKey()))\(field("name", t("Name"), "text"))
-                \(field("phone", t("Phone"), "tel"))\(field("address", t("Mail address"), "email"))
-                <label>\(t("Queue"))<select name="queue">\(options)</select></label>
-                <label>\(t("Subject (the customer sees it)"))<input name="title" value="\(form["title"])" required></label>
-                <label class="first"><span class="as-note">\(t("Internal note"))</span><span class="as-reply">\(t("Message to the customer"))</span>
-                <textarea name="text" required>\(form["text"])</textarea></label>
-                <label><input type="checkbox" name="send" value="yes"\(form["send"].isEmpty ? .nothing : " checked" as HTML)>\
-                \(t("Send this text to the customer"))</label>
-                <footer><small id="draft" hidden>\(t("Draft kept"))</small><button type="reset" class="bare">\(t("Clear"))</button>
-                <a class="button" href="/desk/mine">\(t("Cancel"))</a>
-                <button class="primary">\(t("Create case"))</button></footer>\(MessageBody.filePicker(t))</form></main>
-                """
+                title,
+                #"<main class="page narrow"><header><h1>\#(title)</h1></header>\#(Frame.alert(form.errors[""] ?? ""))\#(editor)</main>"#
             )
         )
+    }
+
+    private var editor: HTML {
+        func tab(_ address: String, _ label: String, isChosen: Bool) -> HTML {
+            #"<a class="kind" href="\#(address)"\#(isChosen ? " aria-current=page" : "")>\#(label)</a>"#
+        }
+        let tools = EditingTools(t: t, replies: replies, customer: "", agent: session.me.title)
+        let prompt = new.isEmail ? t("Write to the customer") : t("Write an internal note")
+        let text = form.field(
+            "text",
+            t("Message"),
+            .paragraphs,
+            attributes: #"placeholder="\#(prompt)""#
+        )
+        let delay = SendDelay(t: t, sent: t("Email sent"), refused: t("Email not sent"))
+        let submit = new.isEmail ? t("Send") : t("Create case")
+        return """
+            <form class="editor start\(new.isEmail ? "" : " is-note")" method="post" action="\(new.isEmail ? "/new/email" : "/new")" \
+            novalidate data-live>\(Frame.hidden("key", key))
+            <header>\(tab("/new/email", t("Email"), isChosen: new.isEmail))\(tab("/new", t("Internal note"), isChosen: !new.isEmail))\
+            <small class="as-note">\(t("The customer sees only the subject"))</small></header>
+            <div class="heads">\(fields)</div>\(text)\(tools.panels)
+            <footer><span id="ways"><button class="primary" title="\(submit)  Ctrl Enter">\(submit)</button>\
+            <button type="reset" class="bare">\(t("Discard"))</button>\(new.isEmail ? delay.html : nil)</span>\(tools.buttons)</footer></form>
+            """
+    }
+
+    private var fields: HTML {
+        let first: HTML = form.isValid ? #"autocomplete="off" autofocus"# : #"autocomplete="off""#
+        let other: HTML = #"autocomplete="off""#
+        let sorted = [true, false].flatMap { isOwn in
+            queues.filter { session.hasView(ofTeam: $0.team) == isOwn }
+        }
+        let queue = form.field("queue", t("Queue"), .select(sorted.map { ($0.name, $0.title) }))
+        let subject = form.field("title", t("Subject"), isRequired: new.isEmail, attributes: other)
+        guard new.isEmail else {
+            return """
+                \(form.field("name", t("Name"), attributes: first))\(form.field("phone", t("Phone"), .line("tel"), attributes: other))\
+                \(form.field("address", t("Email"), .line("email"), attributes: other))\(queue)\(subject)
+                """
+        }
+        return """
+            \(form.field("address", t("To", context: "email"), .line("email"), isRequired: true, attributes: first))\
+            \(form.field("name", t("Name"), attributes: other))\(CopyFields.html(form))\(queue)\(subject)
+            """
     }
 }

@@ -1,7 +1,7 @@
 import CaseClient
 import Translations
 
-/// Shows all recipients of a reply, above the send button.
+/// Shows the recipients that a reply has by itself, as chips above the text.
 struct Recipients {
     let t: Language
     let record: Case
@@ -23,36 +23,37 @@ struct Recipients {
     /// Renders the customer and the Cc recipients. The agent can click a Cc recipient to include or
     /// exclude them. Each checkbox starts unchecked and reverses that recipient's default, so a
     /// saved draft holds only the agent's changes.
-    func html(id: HTML) -> HTML {
+    var html: HTML {
         guard !record.answersTo.isEmpty else {
             return
-                #"<div class="people as-reply soon"\#(id)><span>\#(t("No mail goes to this customer: they read answers on their page."))</span></div>"#
+                #"<div class="people as-reply soon" id="people">\#(t("No email is sent. The customer reads it on their page."))</div>"#
         }
-        func name(_ prefix: String, _ address: String, isNew: Bool = false) -> HTML {
-            let name = prefix + address
-            let isChecked = isNew || typed?.given(name) != nil
-            return #"name="\#(name)"\#(isChecked ? " checked" as HTML : .nothing)"#
+        func chip(_ prefix: String, _ address: String, label: String, isNew: Bool = false) -> HTML {
+            let isChecked = isNew || typed?.given(prefix + address) != nil
+            return """
+                <label class="tag \(prefix == Self.copy ? "out" : "in")" title="\(label)"><input type="checkbox" name="\(prefix + address)" \
+                value="\(address)" aria-label="\(label)"\(isChecked ? " checked" : "")>\
+                <span class="cut">\(t("Cc: \(address)"))</span>\(Icon.close.html())</label>
+                """
         }
         let copies = record.copies.map { address -> HTML in
             let field = "\(Self.shown)-\(address)"
             // A recipient who arrived while the agent wrote is left out until the agent adds them.
             let isNew = typed?.given(Self.shown) != nil && typed?.given(field) == nil
-            return """
-                <label class="in" title="\(t("Leave out"))"><input type="checkbox" \(name(Self.without, address, isNew: isNew)) value="\(address)"
-                aria-label="\(t("Leave out")) \(address)"><span class="cut">\(address)</span>\(Frame.hidden(field, address))</label>
-                """
+            let chip = chip(Self.without, address, label: t("Leave out \(address)"), isNew: isNew)
+            return "\(chip)\(Frame.hidden(field, address))"
         }
-        let offer: HTML =
-            otherWriter.map {
-                """
-                <label class="out" title="\(t("Also to"))"><input type="checkbox" \(name(Self.copy, $0)) value="\($0)"
-                aria-label="\(t("Also to")) \($0)"><span class="cut">\($0)</span></label>
-                """
-            } ?? .nothing
+        let offer = otherWriter.map { chip(Self.copy, $0, label: t("Add \($0) as Cc")) }
         return """
-            <div class="people as-reply"\(id)><span class="cut">\(t("to")) \(record.answersTo)</span>\(copies)\(offer)\
-            \(Frame.hidden(Self.shown, "yes"))</div>
+            <div class="people as-reply" id="people"><span class="tag" title="\(record.answersTo)">\
+            <span class="cut">\(t("To: \(record.answersTo)"))</span></span>\(copies)\(offer)\(Frame.hidden(Self.shown, "yes"))</div>
             """
+    }
+
+    /// The Cc recipients whose chips a submitted form had switched on.
+    static func chosen(in form: FormValues) -> [String] {
+        let removed = Set(form.all(without))
+        return form.all(copy) + form.all("\(shown)-").filter { !removed.contains($0) }
     }
 
     /// The address of the last message's sender, if it is not already a recipient of replies.
@@ -72,25 +73,26 @@ struct Recipients {
             record.requester.phone.isEmpty
             ? .nothing
             : """
-            <a class="button" href="tel:\(record.requester.phone)">\(Icon.call.html())\(t("Call back")) \(record.requester.phone)</a>
+            <a class="button" href="tel:\(record.requester.phone)">\(Icon.call.html())\(t("Call back \(record.requester.phone)"))</a>
             """
         return """
-            <div id="unreached"><div class="unreached" id="people"><b>\(t("No answer would reach them: no mail address is known."))</b>\(call)
+            <div id="unreached"><div class="unreached" id="people"><b>\(t("A reply can't reach this customer: they have no email address."))</b>\(call)
             <form class="row" method="post" action="/cases/\(record.id)/add-address" data-live>
-            \(ActionForms.frame(record, view, client))<input name="address" type="email" required aria-label="\(t("Mail address"))"
-            placeholder="\(t("Mail address"))"><button>\(t("Add an address"))</button></form></div></div>
+            \(ActionForms.frame(record, view, client))<input name="address" type="email" required aria-label="\(t("Email address"))"
+            placeholder="\(t("Email address"))"><button>\(t("Add email address"))</button></form></div></div>
             """
     }
 }
 
 extension CaseOperation {
-    /// Returns this operation with the Cc recipients that the form showed, and no others.
-    func inCopy(_ form: FormValues) -> CaseOperation {
-        let (added, removed) = (form.all(Recipients.copy), form.all(Recipients.without))
+    /// Returns this operation with the Cc recipients that the form showed or that were `typed`, and
+    /// no others.
+    func inCopy(_ form: FormValues, adding typed: [String] = []) -> CaseOperation {
+        let chosen = Recipients.chosen(in: form)
+        let added = chosen + typed.filter { !chosen.contains($0) }
         guard form.given(Recipients.shown) != nil else {
-            return inCopy(to: added, without: removed)
+            return inCopy(to: added, without: form.all(Recipients.without))
         }
-        let kept = form.all("\(Recipients.shown)-").filter { !removed.contains($0) }
-        return inCopy(to: added + kept, without: removed).withoutOtherCopies()
+        return inCopy(to: added).withoutOtherCopies()
     }
 }

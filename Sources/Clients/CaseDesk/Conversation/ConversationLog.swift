@@ -118,7 +118,7 @@ struct ConversationLog {
         return """
             <li class="entry\(side.cssClass)"\(mark)>\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
-            \(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
+            \(Addressees(entry).markup(t))\(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 

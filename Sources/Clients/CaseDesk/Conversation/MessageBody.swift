@@ -117,26 +117,15 @@ struct MessageBody {
     /// the buttons.
     static func filePicker(
         _ t: Language,
-        formats: Bool = false,
         takesPhotos: Bool = false
     ) -> HTML {
         let photo: HTML =
             takesPhotos
             ? #"<label class="button bare">\#(t("Take a photo"))<input class="unseen" type="file" accept="image/*" capture="environment"></label>"#
             : .nothing
-        let marks = [
-            ("**|**", t("Bold")), ("- |", t("List")),
-            ("[|](https://)", t("Link")),
-        ]
-        let buttons =
-            formats
-            ? marks.map {
-                #"<button type="button" class="bare" tabindex="-1" data-mark="\#($0)">\#($1)</button>"#
-                    as HTML
-            } : []
         return """
-            <div class="attach" data-remove="\(t("Remove"))" data-limit="\(t("At most 20 files, of 25 MB in all."))"><label class="button bare">\(Icon.clip.html())\(t("Files"))<input
-            class="unseen" type="file" multiple></label>\(photo)\(buttons)<span></span></div>
+            <div class="attach" data-remove="\(t("Remove \("{}")"))" data-limit="\(t("At most 20 files, of 25 MB in all."))"><label class="button bare">\(Icon.clip.html())\(t("Files"))<input
+            class="unseen" type="file" multiple></label>\(photo)<span></span></div>
             """
     }
 }

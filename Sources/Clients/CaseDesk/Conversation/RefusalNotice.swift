@@ -7,11 +7,15 @@ struct RefusalNotice: Component {
     let opened: Desk.Opened
     let log: ConversationLog
     let rejection: DeskPage.RejectedForm?
+    var reply: ReplyForm?
 
     private var t: Language { session.t }
     private var record: Case { opened.record }
 
     var html: HTML {
+        if let reply, let text = words(for: reply) {
+            return #"<div id="notice" role="alert">\#(text)</div>"#
+        }
         guard let rejection, !rejection.isBesideField(of: record, t) else {
             return #"<div id="notice" role="alert" hidden></div>"#
         }
@@ -22,13 +26,23 @@ struct RefusalNotice: Component {
         let words =
             needsReply
             ? t("Write a reply to the customer before you resolve this case.") : t.refusal(error)
-        let text = error.kind == .staleVersion ? collision(rejection) : "<b>\(words)</b>"
+        let check = CollisionCheck(rejection.form, for: rejection.action, by: session.me.name)
+        let text =
+            error.kind == .staleVersion ? collision(check, anyway(rejection)) : "<b>\(words)</b>"
         return #"<div id="notice" role="alert">\#(text)</div>"#
     }
 
+    private func words(for reply: ReplyForm) -> HTML? {
+        guard reply.collides else { return reply.form.errors[""].map { "<b>\($0)</b>" } }
+        let anyway: HTML? =
+            record.actions.contains(reply.step.action)
+            ? #"<button class="primary" form="composer" name="step" value="\#(reply.step.rawValue)">\#(t("Send anyway"))</button>"#
+            : nil
+        return collision(reply.collisionCheck(by: session.me.name), anyway)
+    }
+
     /// Shows the changes that others made meanwhile, and a button to submit anyway.
-    private func collision(_ rejection: DeskPage.RejectedForm) -> HTML {
-        let collision = CollisionCheck(rejection.form, for: rejection.action, by: session.me.name)
+    private func collision(_ collision: CollisionCheck, _ anyway: HTML?) -> HTML {
         let entries = opened.entries.filter { collision.contains($0) }
         func names(_ isTheirs: (CaseEntry) -> Bool) -> String? {
             let all = Set(entries.filter(isTheirs).map(log.author))
@@ -46,19 +60,14 @@ struct RefusalNotice: Component {
             },
         ].compactMap(\.self)
         return """
-            <header><b>\(sentences.isEmpty ? t.words(for: .staleVersion) : sentences.joined(separator: " "))</b>\(anyway(rejection))</header>
+            <header><b>\(sentences.isEmpty ? t.words(for: .staleVersion) : sentences.joined(separator: " "))</b>\(anyway)</header>
             <ol class="entries">\(log.entries(entries))</ol>
             """
     }
 
     private func anyway(_ rejection: DeskPage.RejectedForm) -> HTML? {
-        guard record.actions.contains(rejection.action) else { return nil }
-        guard let form = rejection.form.given("part") else {
-            return """
-                <button class="primary" form="composer" formaction="/cases/\(record.id)/\(rejection.action)">\
-                \(t("Send anyway"))</button>
-                """
-        }
+        guard record.actions.contains(rejection.action), let form = rejection.form.given("part")
+        else { return nil }
         return """
             <button class="primary" form="\(form)" name="preset" value="\(rejection.form["preset"])">\
             \(t("Continue anyway"))</button>

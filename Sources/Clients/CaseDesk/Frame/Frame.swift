@@ -16,7 +16,8 @@ enum Frame {
         body: HTML
     ) -> HTML {
         """
-        <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No answer yet. Your text is kept, and sent once, as soon as somebody answers."))"
+        <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No connection. Your text is saved, and will be sent once when the server responds."))"
+        data-unreadable="\(t("The file can't be read. Choose it again."))"
         data-overdue-by="\(t("{time} overdue"))" data-overdue-since="\(t("Overdue since {time}"))"
         \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(site)</title>

@@ -6,6 +6,8 @@ enum Icon: String, CaseIterable {
     case new, escalated, open, waiting, parked, solved, bin
     // Actions
     case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts
+    // Writing
+    case bold, list, link
     // Navigation
     case inbox, people, clock, board, gear, changes, person
     // Indicators
@@ -71,6 +73,13 @@ enum Icon: String, CaseIterable {
         case .undo: line("M5.5 3 2.5 6l3 3M2.5 6H10a3.5 3.5 0 0 1 0 7H6")
         case .out: line("M9 3H3.5v10H9M6.5 8h7.5M11 5l3 3-3 3")
         case .texts: line("M3 4h10M3 8h10M3 12h6")
+        case .bold: line("M5 3h3.5a2.5 2.5 0 0 1 0 5H5zM5 8h4.2a2.5 2.5 0 0 1 0 5H5z")
+        case .list: line("M6 4h7.5M6 8h7.5M6 12h7.5M3 4h.01M3 8h.01M3 12h.01")
+        case .link:
+            line(
+                "M7 9a2.5 2.5 0 0 0 3.6 0l2-2A2.5 2.5 0 0 0 9 3.4l-.6.6"
+                    + "M9 7a2.5 2.5 0 0 0-3.6 0l-2 2A2.5 2.5 0 0 0 7 12.6l.6-.6"
+            )
         case .inbox: line("M2 9l2-5.5h8L14 9v4H2zM2 9h3.5L6.5 11h3L10.5 9H14")
         case .people:
             line(

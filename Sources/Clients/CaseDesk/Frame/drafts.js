@@ -2,13 +2,7 @@
 //
 // A draft is keyed by its form's URL and its author. It stores the case version at which typing began. Once sent, it
 // also stores its idempotency key, so that a reload cannot submit it twice.
-//
-// The persistent copy is encrypted with a key that the cluster gives only to the author, so the browser's next user
-// cannot read it. An unencrypted copy in sessionStorage covers the time until the persistent copy is written, and is
-// removed when the user changes.
-const { reader, draftKey } = document.documentElement.dataset;
-// The number of days after which an untouched draft is deleted.
-const daysMax = 90;
+import { dropOwn, reader, store, stored, storedNames } from "./storage.js";
 
 const isTicked = field => field.matches("[type=radio], [type=checkbox]");
 const isText = field => field.matches("textarea, input") && !isTicked(field);
@@ -24,6 +18,12 @@ const formsIn = root => [...root.querySelectorAll("form")].filter(isKept);
 const valueOf = field => field.type === "checkbox" && !field.checked ? "" : field.value;
 const valuesOf = form => Object.fromEntries(
   fieldsOf(form).filter(field => field.type !== "radio" || field.checked).map(field => [field.name, valueOf(field)]));
+
+export const draftOf = form => ({ values: valuesOf(form), version: form.elements.version?.value, seen: form.dataset.seen });
+export const formNamed = name => formsIn(document).find(form => nameOf(form) === name);
+export const composer = () => document.querySelector("#composer");
+// The composer's visible text is in `text`, and that of its other tab in `other`.
+const replyAndNote = ({ kind, text, other } = {}) => kind === "note" ? [other, text] : [text, other];
 
 // True if the user has typed in the form. Such a form keeps its case version during live updates, so that the server
 // can detect changes made while the user was typing.
@@ -44,104 +44,6 @@ function mark(form, hasDraft) {
   if (hint) hint.hidden = !hasDraft;
 }
 
-// Draft storage: sessionStorage and IndexedDB.
-
-const windowName = name => `draft ${reader} ${name}`;
-for (const name of Object.keys(sessionStorage)) {
-  if (name.startsWith("draft ") && !name.startsWith(windowName(""))) sessionStorage.removeItem(name);
-}
-
-const request = indexedDB.open("casecluster", 1);
-request.onupgradeneeded = () => request.result.createObjectStore("drafts");
-const database = new Promise((done, fail) => {
-  request.onsuccess = () => done(request.result);
-  request.onerror = () => fail(request.error);
-});
-// IndexedDB may be unavailable in a private window. The error can be ignored here, because all code that awaits
-// `database` gets the same error.
-database.catch(() => {});
-
-async function inStore(mode, work) {
-  const change = (await database).transaction("drafts", mode, { durability: "strict" });
-  const found = work(change.objectStore("drafts"));
-  return new Promise((done, fail) => {
-    change.oncomplete = () => done(found.result);
-    change.onabort = () => fail(change.error);
-  });
-}
-
-// Web Crypto is available only over HTTPS and on localhost.
-const keyBytes = Uint8Array.from(atob(draftKey ?? ""), letter => letter.charCodeAt(0));
-const secret = draftKey && crypto.subtle
-  ? crypto.subtle.importKey("raw", keyBytes, "AES-GCM", false, ["encrypt", "decrypt"]) : null;
-
-// The latest unsaved text of each draft. Null means that the draft must be deleted.
-const unstored = new Map();
-let isStoring = false;
-async function store(name, text) {
-  unstored.set(name, text);
-  // Save to sessionStorage first, because the user may leave before the IndexedDB write finishes. An empty string tells
-  // the next page to delete the draft from IndexedDB.
-  sessionStorage.setItem(windowName(name), text ?? "");
-  if (!secret || isStoring) return;
-  isStoring = true;
-  while (unstored.size) {
-    const [[next, latest]] = unstored;
-    try {
-      await seal(next, latest);
-      if (unstored.get(next) === latest) sessionStorage.removeItem(windowName(next));
-    } catch {
-      // The draft could not be saved to IndexedDB, probably because it is full. The draft stays in sessionStorage.
-    }
-    // If the draft changed during the write, leave it in `unstored` so that it is written again.
-    if (unstored.get(next) === latest) unstored.delete(next);
-  }
-  isStoring = false;
-}
-
-async function seal(name, text) {
-  const place = `${reader} ${name}`;
-  if (text === null) return inStore("readwrite", drafts => drafts.delete(place));
-  const iv = crypto.getRandomValues(new Uint8Array(12));
-  const sealed = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, await secret, new TextEncoder().encode(text));
-  return inStore("readwrite", drafts => drafts.put({ iv, sealed, at: Date.now() }, place));
-}
-
-async function stored(name) {
-  const own = sessionStorage.getItem(windowName(name));
-  if (own !== null || !secret) return own;
-  try {
-    const found = await inStore("readonly", drafts => drafts.get(`${reader} ${name}`));
-    if (!found) return null;
-    const text = await crypto.subtle.decrypt({ name: "AES-GCM", iv: found.iv }, await secret, found.sealed);
-    return new TextDecoder().decode(text);
-  } catch {
-    // The draft cannot be decrypted: it predates a cluster restore, which changes all users' keys.
-    return null;
-  }
-}
-
-function dropOld() {
-  const oldest = Date.now() - daysMax * 86_400_000;
-  return inStore("readwrite", drafts => {
-    const places = drafts.openCursor();
-    places.onsuccess = () => {
-      const place = places.result;
-      if (place?.value.at < oldest) place.delete();
-      place?.continue();
-    };
-    return places;
-  });
-}
-if (reader) {
-  dropOld().catch(() => {});
-  // Finish the writes that were interrupted when the user left the previous page.
-  for (const name of Object.keys(sessionStorage)) {
-    if (name.startsWith(windowName(""))) store(name.slice(windowName("").length), sessionStorage.getItem(name) || null);
-  }
-}
-
-
 // The forms whose draft is still loading. Text typed in the meantime is appended to the draft.
 const awaited = new Set();
 
@@ -154,7 +56,7 @@ export function keep(form, isSent = false) {
   if (!isBegun(form)) form.dataset.seen = version?.value ?? "";
   mark(form, true);
   if (awaited.has(form)) return;
-  const draft = { values: valuesOf(form), version: version?.value, seen: form.dataset.seen };
+  const draft = draftOf(form);
   if (isSent && key) draft.key = key.value;
   store(nameOf(form), JSON.stringify(draft));
 }
@@ -175,8 +77,8 @@ export function received(form, text) {
   tabs?.postMessage({ name: nameOf(form), text });
 }
 if (tabs) tabs.onmessage = ({ data: { name, text } }) => {
-  sessionStorage.removeItem(windowName(name));
-  const form = formsIn(document).find(form => nameOf(form) === name);
+  dropOwn(name);
+  const form = formNamed(name);
   if (!form || textOf(form) !== text) return;
   for (const field of shownTexts(form)) field.value = field.defaultValue;
   keep(form);
@@ -206,36 +108,58 @@ function fill(form, { values, version, seen, key }) {
     form.dataset.sent = "";
   }
   mark(form, true);
+  form.dispatchEvent(new Event("draft:filled", { bubbles: true }));
 }
 
 // Restores the drafts of the forms in a newly loaded page or region.
-export async function restore(root) {
+let restoring;
+export const restored = () => restoring;
+export function restore(root) {
   const forms = formsIn(root).filter(form => !isBegun(form));
   for (const form of forms) awaited.add(form);
-  const places = secret ? await inStore("readonly", drafts => drafts.getAllKeys()).catch(() => []) : [];
+  return restoring = Promise.all([restoring, load(forms)]).then(() => {});
+}
+
+async function load(forms) {
+  const names = await storedNames();
   for (const form of forms) {
-    const name = nameOf(form), isKnown = places.includes(`${reader} ${name}`) || sessionStorage.getItem(windowName(name));
-    const text = isKnown && await stored(name);
+    const text = names.has(nameOf(form)) && await stored(nameOf(form));
     // Skip a form that was submitted while its draft was loading.
     if (!awaited.delete(form)) continue;
     if (text) fill(form, JSON.parse(text));
     if (isWritten(form)) keep(form, "sent" in form.dataset);
-    goHome(form);
   }
 }
 
-// Shows the drafts for a case that has ended or that the user can no longer see, so that the user can copy them.
-export async function showKept() {
-  const place = document.querySelector("#kept"), id = location.pathname.split("/")[location.pathname.startsWith("/my/") ? 2 : 3];
-  if (!place?.hidden || !id) return;
-  for (const action of ["comment", "propose-solution"]) {
-    const { text, other, message } = JSON.parse(await stored(`/cases/${id}/${action}`) || "{}").values ?? {};
-    for (const words of [text, other, message].filter(Boolean)) {
-      place.append(Object.assign(document.createElement("textarea"), { value: words, readOnly: true }));
-      place.hidden = false;
-    }
+// Makes a message that was not sent a draft again. Text that the user has typed since then follows it.
+export async function putBack(name, draft) {
+  await restoring;
+  const [reply, note = ""] = replyAndNote(JSON.parse(await stored(name) || "{}").values);
+  const text = [draft.values.text, reply].filter(Boolean).join("\n\n");
+  const joined = { ...draft, values: { ...draft.values, text, other: note } }, form = formNamed(name);
+  const saving = store(name, JSON.stringify(joined));
+  if (form) {
+    for (const field of shownTexts(form)) field.value = field.defaultValue;
+    fill(form, joined);
   }
+  await saving;
 }
+
+// Shows the drafts that can't be sent any more, so that the user can copy them: the case has ended, or is a colleague's.
+export async function showKept() {
+  await restoring;
+  const id = location.pathname.split("/")[location.pathname.startsWith("/my/") ? 2 : 3];
+  if (!id || !document.querySelector("#kept")) return;
+  const drafts = await Promise.all(["reply", "comment"].map(action => stored(`/cases/${id}/${action}`)));
+  // A composer without a reply tab still shows the note.
+  const texts = drafts.flatMap(draft => replyAndNote(JSON.parse(draft || "{}").values).slice(0, composer() ? 1 : 2)).filter(Boolean);
+  // An update may have replaced the place while the drafts were read.
+  const place = document.querySelector("#kept");
+  if (!place?.hidden) return;
+  place.append(...texts.map(value => Object.assign(document.createElement("textarea"), { value, readOnly: true })));
+  place.hidden = !texts.length;
+}
+document.addEventListener("page:updated", showKept);
 
 // Copies the user's form input from the `old` part of the page into the `fresh` markup that replaces it.
 export function carry(old, fresh) {
@@ -243,7 +167,6 @@ export function carry(old, fresh) {
   for (const form of formsIn(old).filter(isBegun)) {
     const place = next.find(other => nameOf(other) === nameOf(form));
     if (place) pass(form, place);
-    else goHome(form);
   }
   // The update may have added a form to the page. Restore any saved draft for that form.
   const before = formsIn(old).map(nameOf);
@@ -251,61 +174,11 @@ export function carry(old, fresh) {
 }
 
 export function pass(form, next) {
-  if (isBegun(form)) fill(next, { seen: form.dataset.seen, values: valuesOf(form), version: form.elements.version?.value });
-}
-
-// The reply text is in only one form at a time. It is in the solution form while that form is open, and otherwise in
-// the main reply box (the composer).
-export const composer = () => document.querySelector("#composer");
-const isReply = () => composer()?.elements.kind?.value === "reply" && !("underWay" in composer().dataset);
-
-function move(from, to, source, target) {
-  const version = from.elements.version?.value, { seen } = from.dataset;
-  copyRecipients(from, to);
-  target.value = source.value;
-  source.value = source.defaultValue;
-  keep(from);
-  // When text moves to another form, also copy the case version at which the user began typing it.
-  if (!isBegun(to)) {
-    to.elements.version.value = version;
-    Object.assign(to.dataset, { begun: "", seen });
-  }
-  keep(to);
-}
-
-function goHome(form) {
-  const message = form.elements.message, text = composer()?.elements.text;
-  const isHidden = !form.isConnected || form.closest("details:not([open])");
-  if (!message?.value || !isHidden || "underWay" in form.dataset || !text || text.value || !isReply()) return;
-  move(form, composer(), message, text);
-}
-
-document.addEventListener("toggle", event => {
-  const details = event.target;
-  if (!details.open) return formsIn(details).forEach(goHome);
-  const form = formsIn(details).find(form => form.closest("details") === details);
-  const message = form?.elements.message, text = composer()?.elements.text;
-  if (!message) return;
-  if (composer()?.elements.other.value) document.querySelector("#as-reply")?.click();
-  if (text && !isBegun(form)) copyRecipients(composer(), form);
-  if (!message.value && text?.value && isReply()) move(composer(), form, text, message);
-}, true);
-
-// The composer and the solution form show the same recipients, so a choice in one holds in both.
-function copyRecipients(from, to) {
-  for (const box of to.querySelectorAll(".people [type=checkbox]")) {
-    box.checked = from.elements[box.name]?.checked ?? leavesOut(box);
-  }
+  if (isBegun(form)) fill(next, draftOf(form));
 }
 
 document.addEventListener("input", ({ target }) => {
   const { form } = target;
-  if (target.closest(".people")) {
-    for (const box of document.getElementsByName(target.name)) {
-      box.checked = target.checked;
-      keep(box.form);
-    }
-  }
   // Reply and note have a draft each, so that a note never becomes a reply.
   if (target.name === "kind" && form.elements.other) {
     const { text, other } = form.elements;

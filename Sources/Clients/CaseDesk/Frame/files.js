@@ -1,5 +1,5 @@
-// Handles attachments (selecting, pasting and dropping files), the file viewer beside the conversation, text formatting
-// and collapsed quotations.
+// Handles attachments (selecting, pasting and dropping files), the file viewer beside the conversation and collapsed
+// quotations.
 import { opened, say } from "./regions.js";
 
 const filesMax = 20, bytesMax = 25 << 20;
@@ -9,8 +9,7 @@ const make = (tag, properties) => Object.assign(document.createElement(tag), pro
 // the form. They are uploaded when the message is sent.
 const chosen = new Map();
 
-// Returns the files selected for a form. The "Resolve" form shares its files with the reply form. Notes and forwarded
-// messages each have their own files.
+// Returns the files selected for a form. Replies, notes and forwarded messages each have their own files.
 export function filesOf(form) {
   if (!form?.querySelector(".attach")) return [];
   return listOf(form.elements.kind?.value ?? (form.elements.to ? "forward" : "reply"));
@@ -26,7 +25,8 @@ export function showFiles() {
   for (const place of document.querySelectorAll(".attach")) {
     const form = place.closest("form"), files = filesOf(form);
     place.lastChild.replaceChildren(...files.map(file => make("button", {
-      type: "button", textContent: `${file.name} ×`, ariaLabel: `${place.dataset.remove} ${file.name}`, onclick: () => drop(files, [file]),
+      type: "button", textContent: `${file.name} ×`, ariaLabel: place.dataset.remove.replace("{}", () => file.name),
+      onclick: () => drop(files, [file]),
     })));
     if (form.elements.text) form.elements.text.required = !files.length;
   }
@@ -40,7 +40,7 @@ export function drop(files, gone) {
 }
 
 function add(event, added = []) {
-  const place = (event.target.closest("form") ?? document.querySelector(".composer, .sheet"))?.querySelector(".attach");
+  const place = (event.target.closest("form") ?? document.querySelector(".composer, .editor"))?.querySelector(".attach");
   if (!place || !added.length) return;
   event.preventDefault();
   const files = filesOf(place.closest("form")), all = [...files, ...added];
@@ -64,15 +64,7 @@ addEventListener("drop", event => add(event, event.dataTransfer.files));
 addEventListener("beforeunload", event => { if ([...chosen.values()].flat().length) event.preventDefault(); });
 
 addEventListener("click", event => {
-  const link = event.target.closest("[data-beside]"), { mark } = event.target.dataset;
-  if (mark) {
-    const field = event.target.form.elements.text, words = field.value.slice(field.selectionStart, field.selectionEnd);
-    const marked = words.split("\n").map(line => mark.split("|").join(line)).join("\n");
-    field.setRangeText(marked, field.selectionStart, field.selectionEnd, "end");
-    if (!words) field.selectionEnd -= mark.split("|")[1].length;
-    field.focus();
-    field.dispatchEvent(new Event("input", { bubbles: true }));
-  }
+  const link = event.target.closest("[data-beside]");
   if (!link || event.ctrlKey || event.metaKey) return;
   event.preventDefault();
   document.querySelector("#viewer")?.remove();

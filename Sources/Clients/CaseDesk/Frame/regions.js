@@ -48,7 +48,7 @@ export function show(page, sent) {
   writeTitle(page.title);
   document.dispatchEvent(new CustomEvent("page:received", { detail: page }));
   // This comes first, because the loop moves the composer's regions out of `page`.
-  exchangeComposer(page.querySelector("#composer"));
+  exchangeComposer(page.querySelector("#composer"), page.querySelector("#kept"));
   for (const id of regions) {
     const [old, fresh] = [document.getElementById(id), page.getElementById(id)];
     const isOwn = sent && old && (old.contains(sent) || sent.contains(old));
@@ -81,7 +81,7 @@ function replace(old, fresh, isOwn) {
   carry(old, fresh);
   if (old.outerHTML === fresh.outerHTML) return;
   // Preserve the checkboxes, so that deselected recipients stay deselected when new recipients appear.
-  const isWriting = [...document.querySelectorAll("#composer, #do-propose-solution")].some(isBegun);
+  const isWriting = Boolean(composer()) && isBegun(composer());
   for (const box of isOwn ? [] : fresh.querySelectorAll("[type=checkbox][name]")) {
     const known = old.querySelector(`[type=checkbox][name="${CSS.escape(box.name)}"]`);
     box.checked = known?.checked ?? (box.checked || isWriting && leavesOut(box));
@@ -113,11 +113,14 @@ function follow(form, before, now, isSeen) {
 
 // Replaces the composer if the available kinds of message (reply, note) have changed. A composer with text is replaced
 // only by one that offers more, which takes over the text.
-function exchangeComposer(next) {
+function exchangeComposer(next, kept) {
   const form = composer(), kinds = root => root?.querySelectorAll("[name=kind]").length ?? 0;
   const gained = kinds(next) - kinds(form);
   if (!gained || form && isBegun(form) && (gained < 0 || "underWay" in form.dataset)) return;
   const isFocused = form?.contains(document.activeElement);
+  // The place for a draft that can't be sent comes and goes with the reply tab.
+  document.querySelector("#kept")?.remove();
+  if (kept) form?.before(kept);
   if (!next) return form.remove();
   if (form) pass(form, next);
   form ? form.replaceWith(next) : document.querySelector("main").append(next);

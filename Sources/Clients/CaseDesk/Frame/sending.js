@@ -1,76 +1,92 @@
 // Submits forms, and retries until a node responds. The idempotency key makes retries safe. Typed text is cleared only
 // after the server has confirmed it.
+import { takeStrip } from "../Components/strip.js";
+import { nextCase } from "../Inbox/list.js";
 import { drop, filesOf } from "./files.js";
 import { composer, keep, received, renewKey, textOf } from "./drafts.js";
 import { parse, pause, say, show, whileUnderWay } from "./regions.js";
 import { arrive, visit } from "./visits.js";
 
-const { unanswered } = document.documentElement.dataset;
+const { unanswered, unreadable } = document.documentElement.dataset;
 
 const texts = "textarea, input:not([type=hidden], [type=radio], [type=checkbox])";
-const isWriting = () => document.activeElement?.matches(texts);
+export const isWriting = () => document.activeElement?.matches(texts);
 
-async function send(form, button) {
+// Functions that a form must wait for. Each gets the form's address, and returns false if the form must not be sent.
+export const gates = [];
+
+// Reads what a form would send now.
+export function collect(form, button) {
   const body = new URLSearchParams(new FormData(form, button));
   body.delete("other");
   body.set("seen", form.dataset.seen ?? "");
   const sent = { form, body, target: button?.getAttribute("formaction") ?? form.getAttribute("action"), text: textOf(form) };
-  sent.texts = [...form.querySelectorAll(texts)].map(field => [field, field.value]);
+  // Cc and Bcc belong to the reply's draft, and stay when a note is sent.
+  const isSent = field => body.get("kind") !== "note" || !field.closest(".as-reply");
+  sent.texts = [...form.querySelectorAll(texts)].filter(isSent).map(field => [field, field.value]);
   sent.chosen = filesOf(form);
   sent.files = [...sent.chosen];
-  for (const name of ["text", "message"]) {
-    if (body.get(name)?.trim() === "" && sent.files.length) body.set(name, sent.files.map(file => file.name).join(", "));
-  }
+  if (body.get("text")?.trim() === "" && sent.files.length) body.set("text", sent.files.map(file => file.name).join(", "));
+  return sent;
+}
+
+async function send(form, button) {
+  const sent = collect(form, button);
   keep(form, true);
   form.dataset.underWay = "";
   // Keep the focus in a text field, so that further typing starts the next message instead of triggering shortcuts.
-  if (!isWriting()) form.querySelector(texts)?.focus();
+  if (!isWriting()) (form.querySelector("textarea") ?? form.querySelector(texts))?.focus();
   const buttons = [...document.querySelectorAll("button")].filter(button => button.form === form);
   for (const button of buttons) button.disabled = true;
   await whileUnderWay(() => deliver(sent, buttons));
 }
 
-// Uploads the files that have no upload token yet, then sends the form. If the server refuses an upload, returns that
-// response and does not send the form.
-async function post({ target, body, files }) {
+// Uploads the files that have no upload token yet. Returns the response if the server refuses one.
+export async function upload({ target, body, files }) {
   const tokens = body.get("files")?.split(" ") ?? [];
   for (const file of files.slice(tokens.length)) {
     say(`↑ ${file.name}`);
-    const query = `case=${target.split("/")[2] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
+    const query = `case=${target.match(/^\/cases\/(\w+)/)?.[1] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
     // Read the file before uploading it. If the user has moved the file, `fetch` would fail as if the node were down.
     const bytes = await file.arrayBuffer().catch(() => null);
-    if (!bytes) return new Response("<h1>The file can't be read. Choose it again.</h1>", { status: 400 });
+    if (!bytes) return new Response(`<h1>${unreadable}</h1>`, { status: 400 });
     const answer = await fetch(`/files?${query}`, { method: "POST", body: bytes });
     if (!answer.ok || answer.redirected) return answer;
     tokens.push(await answer.text());
     body.set("files", tokens.join(" "));
   }
-  return fetch(target, { method: "POST", body });
 }
 
-async function deliver(sent, buttons) {
-  const fields = sent.texts.map(([field]) => field);
-  let answer;
-  while (!answer) {
+// Repeats `request` until a node responds. Returns the response, if `request` has one, and its page.
+export async function untilAnswered(request, onSilence = () => {}) {
+  for (;;) {
     try {
-      const found = await post(sent);
-      if (found.status !== 503) answer = found;
+      const answer = await request();
+      if (answer?.status !== 503) return answer && { answer, page: parse(await answer.text()) };
     } catch {
       // The node is unreachable. Retry below.
     }
-    if (answer) break;
     say(unanswered);
-    for (const field of fields) field.readOnly = true;
+    onSilence();
     await pause(1000);
   }
-  const text = await answer.text();
+}
+
+export const isAccepted = ({ answer }) => answer.ok && !new URL(answer.url, location).pathname.endsWith("/signin");
+
+async function deliver(sent, buttons) {
+  const { form, target, body } = sent, fields = sent.texts.map(([field]) => field);
+  const mayGo = (await Promise.all(gates.map(gate => gate(target)))).every(Boolean);
+  const result = mayGo && await untilAnswered(
+    async () => await upload(sent) ?? fetch(target, { method: "POST", body }),
+    () => { for (const field of fields) field.readOnly = true; });
   for (const field of fields) field.readOnly = false;
   for (const button of buttons) button.disabled = false;
-  delete sent.form.dataset.underWay;
-  if (answer.status < 500) renewKey(sent.form);
-  const isSignIn = new URL(answer.url, location).pathname.endsWith("/signin");
-  if (answer.ok && !isSignIn) accepted(sent, answer, parse(text));
-  else refused(sent, answer, parse(text));
+  delete form.dataset.underWay;
+  if (!result) return;
+  if (result.answer.status < 500) renewKey(form);
+  if (isAccepted(result)) accepted(sent, result);
+  else refused(form, result);
 }
 
 const isHere = page => {
@@ -78,8 +94,9 @@ const isHere = page => {
   return now !== undefined && now === next;
 };
 
-function accepted({ form, body, text, texts, chosen, files }, answer, page) {
+function accepted({ form, body, text, texts, chosen, files }, { answer, page }) {
   drop(chosen, files);
+  markErrors(form);
   const field = form.contains(document.activeElement) && document.activeElement.name;
   // The user may have switched between reply and note meanwhile, which moved the sent text aside.
   const isAside = body.has("kind") && form.elements.kind.value !== body.get("kind");
@@ -90,8 +107,15 @@ function accepted({ form, body, text, texts, chosen, files }, answer, page) {
   }
   received(form, text);
   keep(form);
-  if (!form.isConnected) return;
-  if (isHere(page)) {
+  // A live update may have replaced a form without text before its response came.
+  const movesOn = "next" in form.dataset && (form.isConnected || isHere(page)), strip = form.closest(".strip");
+  if (!form.isConnected && !isHere(page) && !strip) return takeStrip(page);
+  strip?.remove();
+  if (movesOn) {
+    takeStrip(page);
+    visit(nextCase());
+  } else if (isHere(page)) {
+    takeStrip(page);
     say();
     show(page, form);
     if (field) writeOn(form, field);
@@ -111,36 +135,40 @@ function writeOn(form, name) {
   (field?.offsetParent ? field : composer()?.elements.text)?.focus();
 }
 
-// Copies the errors beside the fields of the server's form into the one on screen, which keeps its text and files.
-// Returns true if there were any.
-function markFields(form, page) {
-  for (const error of form.querySelectorAll(".field > [role=alert]")) error.remove();
-  for (const field of form.querySelectorAll("[aria-invalid]")) field.removeAttribute("aria-invalid");
-  const wrong = [...page.getElementById(form.getAttribute("id"))?.querySelectorAll(".field [aria-invalid]") ?? []];
-  for (const fresh of wrong.toReversed()) {
-    const field = form.elements[fresh.name], error = fresh.closest(".field").querySelector("[role=alert]");
-    if (!field) continue;
-    for (const name of ["aria-invalid", "aria-describedby"]) field.setAttribute(name, fresh.getAttribute(name));
-    field.closest(".field > *").after(error.cloneNode(true));
-    field.focus();
+// Copies the errors of `fresh`, the server's version of a form, to the fields of `form`. Without `fresh`, removes them.
+// Returns the first field with an error.
+export function markErrors(form, fresh) {
+  for (const field of form.querySelectorAll(".field [name]")) {
+    const [box, next] = [field.closest(".field"), fresh?.querySelector(`.field [name="${CSS.escape(field.name)}"]`)];
+    const error = next?.closest(".field").querySelector(":scope > .late");
+    box.querySelector(":scope > .late")?.remove();
+    field.ariaInvalid = error ? "true" : null;
+    if (!error) continue;
+    field.setAttribute("aria-describedby", next.getAttribute("aria-describedby") ?? "");
+    box.insertBefore(error.cloneNode(true), box.querySelector(":scope > small"));
   }
-  return wrong.length > 0;
+  return form.querySelector("[aria-invalid]");
 }
 
-function refused({ form }, answer, page) {
-  const isBesideField = markFields(form, page);
-  const notice = page.querySelector("#notice") ?? page.querySelector("[role=alert]:not([hidden])");
+// Shows why the server refused a form, beside its fields or in the notice.
+export function refused(form, { answer, page }) {
+  const same = name => form.hasAttribute(name) && [...page.forms].find(other => other.getAttribute(name) === form.getAttribute(name));
+  const wrong = markErrors(form, same("id") || same("action") || undefined);
+  const notice = page.querySelector("#notice:not([hidden])") ?? page.querySelector("[role=alert]:not([hidden], .field *)");
   const { version } = page.querySelector("#moves")?.dataset ?? {};
   const told = [...page.querySelectorAll("h1, h1 + p")].map(part => part.textContent).join(" ");
-  const words = notice ? [...notice.childNodes] : [told || answer.status];
-  if (isHere(page)) show(page);
+  const words = notice ? [...notice.childNodes] : wrong ? [] : [told || answer.status];
+  const isShown = isHere(page);
+  if (isShown) show(page);
   // Sending failed after the user had opened another case. Add a link to the original case to the error message.
-  if (!form.isConnected) words.unshift(link(form, page));
+  if (!form.isConnected && !isShown) words.unshift(link(form, page));
   // The error message lists the changes that the user had missed. Update the form's case version, so that a second
   // submission is not rejected for the same changes.
   if (version && form.elements.version) form.elements.version.value = form.dataset.seen = version;
   keep(form);
-  say(...isBesideField ? [] : words);
+  say(...words);
+  form.dispatchEvent(new Event("draft:filled", { bubbles: true }));
+  wrong?.focus();
 }
 
 function link(form, page) {
@@ -158,14 +186,4 @@ document.addEventListener("submit", event => {
   if (!isOurs(event.target) || event.defaultPrevented) return;
   event.preventDefault();
   if (!("underWay" in event.target.dataset)) send(event.target, event.submitter);
-});
-
-// An answered case is resolved with one click. If the user has typed a text or chosen files, the form opens instead,
-// and shows what will be sent.
-document.addEventListener("click", event => {
-  const form = event.target.closest("details:not([open]) > [data-at-once]")?.nextElementSibling;
-  const { text, other } = composer()?.elements ?? {};
-  if (!form || "begun" in form.dataset || text?.value || other?.value || filesOf(form).length) return;
-  event.preventDefault();
-  form.requestSubmit();
 });

@@ -1,6 +1,7 @@
 // Opens another case from the same list. Only the case pane is replaced, so the list keeps its scroll position.
 import { showFiles } from "./files.js";
 import { writeTitle } from "../Navigation/alerts.js";
+import { takeStrip } from "../Components/strip.js";
 import { restore, showKept } from "./drafts.js";
 import { opened, parse, showLatest, whileUnderWay } from "./regions.js";
 import { writeTimes } from "./times.js";
@@ -54,8 +55,9 @@ function put(page) {
 export function arrive(root) {
   writeTimes(document);
   showLatest();
-  showKept();
   restore(root).then(showFiles);
+  showKept();
+  takeStrip(document);
 }
 
 // Returns the event's target link if it leads to a case in this list.

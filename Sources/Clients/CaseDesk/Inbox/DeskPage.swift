@@ -16,6 +16,8 @@ struct DeskPage {
     let content: Desk.Content
     let client: CaseClient
     var rejection: RejectedForm?
+    /// A submission of the composer that was refused.
+    var reply: ReplyForm?
 
     private var t: Language { session.t }
 
@@ -29,7 +31,8 @@ struct DeskPage {
                     content: content,
                     opened: $0,
                     client: client,
-                    rejection: rejection
+                    rejection: rejection,
+                    reply: reply
                 ).html
             } ?? empty
         let desk: HTML = """

@@ -171,3 +171,9 @@ export function findPlace() {
 }
 
 document.addEventListener("page:received", ({ detail: page }) => merge(page.querySelector("#cases")));
+
+// Returns the address of the list's next case, or of the list itself.
+export function nextCase() {
+  const row = document.querySelector(`#cases li[id]:not(.gone, [data-sending], #case-${openedCase()}) a[href]`);
+  return row?.href ?? `/desk/${location.pathname.split("/")[2]}`;
+}

@@ -40,14 +40,3 @@ document.addEventListener("keydown", event => {
   target.click();
   if (target.parentElement.open) target.parentElement.querySelector("input:not([type=hidden]), textarea, select")?.focus();
 });
-
-// Insert the clicked reply's text at the cursor, without overwriting anything that the user typed.
-document.addEventListener("click", event => {
-  const reply = event.target.closest("[data-text]");
-  if (!reply) return;
-  const { text } = composer().elements;
-  text.setRangeText(reply.dataset.text, text.selectionEnd, text.selectionEnd, "end");
-  reply.closest("details")?.removeAttribute("open");
-  text.dispatchEvent(new Event("input", { bubbles: true }));
-  text.focus();
-});

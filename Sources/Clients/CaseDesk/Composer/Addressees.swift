@@ -1,0 +1,25 @@
+import CaseClient
+import Translations
+
+/// The To, Cc and Bcc of one email in the conversation. Only staff's entries have Bcc recipients.
+struct Addressees {
+    let entry: CaseEntry
+
+    init(_ entry: CaseEntry) { self.entry = entry }
+
+    func markup(_ t: Language) -> HTML? {
+        func addresses(_ name: String) -> String {
+            var known = Set<String>()
+            return entry.interaction.filter { $0.name == name && known.insert($0.value).inserted }
+                .map(\.value).joined(separator: ", ")
+        }
+        guard addresses("channel") == "email" else { return nil }
+        let (to, cc, bcc) = (addresses("to"), addresses("cc"), addresses("bcc"))
+        let parts = [
+            to.isEmpty ? "" : t("To: \(to)"), cc.isEmpty ? "" : t("Cc: \(cc)"),
+            bcc.isEmpty ? "" : t("Bcc: \(bcc)"),
+        ].filter { !$0.isEmpty }
+        guard !parts.isEmpty else { return nil }
+        return #"<small class="addressees">\#(parts.joined(separator: " · "))</small>"#
+    }
+}

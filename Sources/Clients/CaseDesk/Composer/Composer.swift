@@ -1,0 +1,165 @@
+import CaseClient
+import CaseModel
+import Translations
+
+/// The form below a conversation, which sends every reply and internal note.
+///
+/// To prevent mix-ups, note mode colours the whole form and has its own button. The script keeps the
+/// other tab's draft in the field `other`.
+struct Composer: Component {
+    let session: Session
+    let content: Desk.Content
+    let opened: Desk.Opened
+    let client: CaseClient
+    /// A refused submission, which is shown as it was typed.
+    var refused: ReplyForm?
+
+    private var t: Language { session.t }
+    private var record: Case { opened.record }
+    private var form: Form { refused?.form ?? Form(t) }
+    private var mayReply: Bool { record.actions.contains("comment") }
+    private var customer: String { t.customer(of: record) }
+
+    var html: HTML {
+        let kept = mayReply ? nil : Frame.keptDrafts(t)
+        guard mayReply || record.actions.contains("note") else { return "\(kept)" }
+        let isNote = !mayReply || refused?.step == .note
+        let (toCustomer, toTeam) = (t("Reply to \(customer)"), t("Write an internal note"))
+        let prompt = isNote ? toTeam : toCustomer
+        let text = form.field(
+            "text",
+            t("Message"),
+            .paragraphs,
+            attributes: #"placeholder="\#(prompt)""#
+        )
+        let reply = mayReply ? tab("reply", t("Reply"), "R", toCustomer, isChosen: !isNote) : nil
+        let tools = EditingTools(
+            t: t,
+            replies: opened.replies,
+            customer: record.requester.name,
+            agent: session.me.title
+        )
+        // Tab leads from the text straight to "Send", so the tools come last in the markup.
+        return """
+            \(recipients.missing)\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
+            novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))
+            <header>\(reply)\(tab("note", t("Internal note"), "N", toTeam, isChosen: isNote))\
+            <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
+            \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(tools.panels)
+            <footer><span id="ways">\(mayReply ? sendButtons : nil)\
+            <button class="primary as-note" name="step" value="note" title="\(t("Add note"))  Ctrl Enter">\(t("Add note"))</button></span>\
+            \(tools.buttons)</footer></form>
+            """
+    }
+
+    private func tab(
+        _ kind: String,
+        _ label: String,
+        _ key: String,
+        _ prompt: String,
+        isChosen: Bool
+    ) -> HTML {
+        """
+        <label class="kind" data-key="\(key)" data-focus="#composer textarea" title="\(label)  \(key)"><input type="radio" name="kind" \
+        value="\(kind)" id="as-\(kind)" data-prompt="\(prompt)"\(isChosen ? " checked" : "")>\(label)</label>
+        """
+    }
+
+    // MARK: Recipients
+
+    private var recipients: Recipients {
+        Recipients(
+            t: t,
+            record: record,
+            view: content.view,
+            client: client,
+            typed: refused?.form.values
+        )
+    }
+
+    /// The recipients' chips, and the switch that shows the fields Cc and Bcc.
+    private var addressing: HTML {
+        let isTyped = !form["cc"].isEmpty || !form["bcc"].isEmpty
+        return """
+            \(recipients.html)<span class="as-reply" id="typed" data-remove="\(t("Remove \("{}")"))"></span>\
+            <label class="button bare push as-reply" data-command="\(t("Add Cc or Bcc"))" data-focus="#field-cc">\
+            <input class="unseen" type="checkbox" id="shows-copies"\(isTyped ? " checked" : "")>\(t("Cc/Bcc"))</label>
+            """
+    }
+
+    private var copies: HTML { #"<div class="copies as-reply">\#(CopyFields.html(form))</div>"# }
+
+    // MARK: Sending
+
+    private var sendButtons: HTML {
+        func button(_ step: ReplyForm.Step, _ label: String, _ attributes: HTML) -> HTML {
+            #"<button name="step" value="\#(step.rawValue)" \#(attributes)>\#(label)</button>"#
+        }
+        let pends = content.allQueues.first { $0.name == record.queue }?.commentPends ?? true
+        let isTurn = [.new, .escalated, .assigned, .open].contains(record.status)
+        let hint = pends && isTurn ? t("Send, and set the case to Pending") : t("Send")
+        var buttons = [
+            button(
+                .send,
+                t("Send"),
+                #"class="primary as-reply" data-key="Ctrl Enter" title="\#(hint)  Ctrl Enter""#
+            )
+        ]
+        if record.actions.contains("propose-solution") {
+            let label = t("Send and resolve")
+            let attributes: HTML = """
+                class="as-reply" data-key="Ctrl Shift Enter" title="\(label)  Ctrl Shift Enter" \
+                data-advice="\(t("To resolve this case, send your reply with “\(label)”."))"\
+                \(record.messageIsOptional ? "" : " data-required")
+                """
+            buttons.append(button(.resolve, label, attributes))
+        }
+        let other: HTML = #"class="bare as-reply" data-command"#
+        if pends, isTurn {
+            buttons.append(button(.keepOpen, t("Send and keep open"), other))
+        } else if !pends, record.actions.contains("request-info") {
+            buttons.append(button(.wait, t("Send and wait"), other))
+        }
+        let delay = SendDelay(
+            t: t,
+            sent: t("Sent to \(customer)"),
+            refused: t("Not sent to \(customer)")
+        )
+        return "\(buttons)\(isLiveChat ? nil : delay.html)"
+    }
+
+    /// A visitor who waits in a chat gets each line at once.
+    private var isLiveChat: Bool {
+        record.channel == .chat && !record.channelInfo.saysEnded
+            && !opened.entries.contains { $0.interaction.saysEnded }
+    }
+
+    /// Shows an AI agent's suggested reply, with a button that adds it to the reply field.
+    private var suggestion: HTML {
+        guard let draft = record.draft else { return #"<div id="suggestion" hidden></div>"# }
+        return """
+            <div id="suggestion"><header>\(Icon.program.html())<b translate="no">\(content.name(of: draft.by))</b>
+            <small class="cut">\(t("Suggested reply")) \(Frame.time(draft.atMs))</small>
+            <button type="button" class="push" data-text="\(draft.text)">\(t("Insert"))</button></header>
+            <p tabindex="0" translate="no">\(draft.text)</p></div>
+            """
+    }
+}
+
+/// Makes `outbox.js` wait before it sends the form around it, and holds the words of its strip.
+struct SendDelay: Component {
+    /// The time in which a message can be taken back.
+    static let seconds = 10
+
+    let t: Language
+    let sent: String
+    let refused: String
+
+    var html: HTML {
+        """
+        <span hidden data-delay="\(Self.seconds)" data-sent="\(sent)" data-refused="\(refused)" data-undo="\(t("Undo"))" \
+        data-now="\(t("Send now"))" data-open="\(t("Open", context: "verb"))" \
+        data-unsure="\(t("Check whether your last message was sent."))"></span>
+        """
+    }
+}

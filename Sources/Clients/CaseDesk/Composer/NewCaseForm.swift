@@ -1,0 +1,53 @@
+import CaseClient
+import Translations
+
+/// The form with which staff start a case: by an email to the customer, or with an internal note.
+struct NewCaseForm: Sendable {
+    private(set) var form: Form
+    let isEmail: Bool
+    private var copies: CopyFields?
+
+    /// An empty form.
+    init(_ t: Language, isEmail: Bool) {
+        form = Form(t)
+        self.isEmail = isEmail
+    }
+
+    /// Checks a submission.
+    init(_ t: Language, _ values: FormValues, isEmail: Bool, queues: [Queue]) {
+        form = Form(t, values)
+        self.isEmail = isEmail
+        _ = form.required("text")
+        let address = isEmail ? form.required("address") : form["address"]
+        if !address.isEmpty { form.reject(malformed: address, in: "address") }
+        guard isEmail else {
+            if address.isEmpty, form["name"].isEmpty, form["phone"].isEmpty {
+                form.reject("name", t("Enter the customer's name, email or phone number."))
+            }
+            return
+        }
+        _ = form.required("title")
+        form.reject(own: [address], of: queues, in: "address")
+        copies = CopyFields(&form)
+        copies?.rejectOwn(of: queues, in: &form)
+    }
+
+    func request(asOwner: Bool) -> CreateRequest {
+        .with {
+            $0.title = form["title"]
+            $0.message = form.values["text"]
+            $0.queue = form["queue"]
+            $0.requester = .init(name: form["name"], address: form["address"], phone: form["phone"])
+            $0.files = form.values.files
+            $0.asOwner = asOwner
+            $0.send = isEmail
+            if isEmail { $0.channel = .email }
+            ($0.copyTo, $0.bcc) = (copies?.cc ?? [], copies?.bcc ?? [])
+        }
+    }
+
+    mutating func reject(_ error: CaseClientError) {
+        guard !CopyFields.reject(error, in: &form) else { return }
+        form.reject(error, fields: ["message": "text", "files": "text", "requester": "name"])
+    }
+}

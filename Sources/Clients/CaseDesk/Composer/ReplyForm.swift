@@ -1,0 +1,73 @@
+import CaseClient
+import Translations
+
+/// A submission of the composer.
+struct ReplyForm: Sendable {
+    /// The button that was pressed.
+    enum Step: String {
+        case send, resolve, wait, note
+        case keepOpen = "keep-open"
+
+        /// The action's name in `Case.actions`.
+        var action: String {
+            switch self {
+            case .send, .keepOpen: "comment"
+            case .resolve: "propose-solution"
+            case .wait: "request-info"
+            case .note: "note"
+            }
+        }
+    }
+
+    private(set) var form: Form
+    let step: Step
+    /// True if others changed the case while the agent wrote, so that nothing was sent.
+    private(set) var collides = false
+    private var copies: CopyFields?
+
+    init(_ t: Language, _ values: FormValues) {
+        form = Form(t, values)
+        // A text marked as a note is saved as a note, regardless of the button pressed.
+        step = values["kind"] == "note" ? .note : Step(rawValue: values["step"]) ?? .send
+        _ = form.required("text")
+        if step != .note { copies = CopyFields(&form, besides: Recipients.chosen(in: values)) }
+    }
+
+    var isValid: Bool { form.isValid && !collides }
+
+    var operation: CaseOperation {
+        let (values, text) = (form.values, form.values["text"])
+        let operation: CaseOperation =
+            switch step {
+            case .send: .comment(text)
+            case .keepOpen: .comment(text, keepOpen: true)
+            case .resolve: .proposeSolution(message: text)
+            case .wait: .requestInfo(text)
+            case .note: .note(text)
+            }
+        guard let copies else { return operation.attaching(values.files) }
+        return operation.attaching(values.files).inCopy(values, adding: copies.cc)
+            .inBlindCopy(to: copies.bcc)
+    }
+
+    func collisionCheck(by writer: String) -> CollisionCheck {
+        // A solution collides with the same changes as any other reply.
+        CollisionCheck(form.values, for: "comment", by: writer)
+    }
+
+    /// Finds, without sending, the refusals that can be foreseen. The agent then sees them before
+    /// the next case opens, instead of after the time for undo.
+    mutating func check(_ opened: Desk.Opened, queues: [Queue], by writer: String) {
+        copies?.rejectOwn(of: queues, in: &form)
+        collides = opened.entries.contains(where: collisionCheck(by: writer).contains)
+        if !collides, !opened.record.actions.contains(step.action) {
+            form.reject("", form.t.words(for: .wrongStatus))
+        }
+    }
+
+    mutating func reject(_ error: CaseClientError) {
+        collides = error.kind == .staleVersion
+        guard !collides, !CopyFields.reject(error, in: &form) else { return }
+        form.reject(error, fields: ["message": "text", "question": "text", "files": "text"])
+    }
+}

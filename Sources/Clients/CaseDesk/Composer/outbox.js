@@ -1,0 +1,213 @@
+// Holds a reply or a new email back for some seconds, in which the user can undo it. See `SendDelay`.
+//
+// A message is stored like a draft from the click until the server has answered, and its page holds a lock on it. When
+// its time is over, or the user leaves the page, it is released: a mark without content goes to localStorage, which is
+// written at once. A later page finishes the messages of a page that is gone. It sends a released one again under the
+// same idempotency key, and makes any other a draft again.
+import { make, showStrip } from "../Components/strip.js";
+import { draftOf, formNamed, keep, putBack, received, renewKey, restored } from "../Frame/drafts.js";
+import { drop, showFiles } from "../Frame/files.js";
+import { opened, parse, refresh, say, show, whileUnderWay } from "../Frame/regions.js";
+import { collect, gates, isAccepted, isWriting, markErrors, refused, untilAnswered, upload } from "../Frame/sending.js";
+import { reader, store, stored, storedNames } from "../Frame/storage.js";
+import { visit } from "../Frame/visits.js";
+import { nextCase } from "../Inbox/list.js";
+
+// Browsers let at most 64 KiB of requests outlive a page.
+const keepAliveBytesMax = 60_000;
+// The cluster remembers an idempotency key for 24 hours. An older message could be sent twice.
+const repeatMillisecondsMax = 23 * 3_600_000;
+// A check that takes longer is skipped: sending finds the same refusals.
+const checkMilliseconds = 3000;
+
+// This page's messages that the server has not answered yet.
+const held = new Set();
+
+const markOf = message => `released ${reader} ${message.name}`;
+const canOutlive = message => message.body && message.body.length <= keepAliveBytesMax;
+const withLock = (name, work) => navigator.locks ? navigator.locks.request(`${reader} ${name}`, work) : work();
+const save = ({ name, target, body, draft, words, place }) => store(name, JSON.stringify({ name, target, body, draft, words, place }));
+
+async function discard(message) {
+  held.delete(message);
+  await store(message.name, null);
+  localStorage.removeItem(markOf(message));
+}
+
+function post(message) {
+  if (!localStorage.getItem(markOf(message))) localStorage.setItem(markOf(message), Date.now());
+  return fetch(message.target, { method: "POST", body: new URLSearchParams(message.body), keepalive: canOutlive(message) });
+}
+
+// Takes the form's text out of it, and sends it when the time for undo is over.
+function hold(form, button, { delay, ...words }) {
+  const sent = collect(form, button), choice = Promise.withResolvers(), { case: id } = form.dataset;
+  const message = {
+    name: `outbox ${sent.body.get("key")}`, target: sent.target, draft: draftOf(form), words, sent, choose: choice.resolve,
+    place: id ? `/desk/${form.elements.view.value}/${id}` : sent.target,
+    // A message with files is complete only when they are uploaded.
+    body: sent.files.length ? "" : String(sent.body),
+  };
+  const earlier = waitFor(message.target);
+  for (const other of held) other.choose("send");
+  held.add(message);
+  // "Send and keep open" says that there is more to do here.
+  const movesOn = id && button?.value !== "keep-open";
+  message.done = withLock(message.name, async () => {
+    const result = await earlier ? await prepare(message) : { isStopped: true };
+    delete form.dataset.underWay;
+    if (result && !(result.answer && isAccepted(result))) return giveBack(message, result.answer && result);
+    const strip = countDown(message, Number(delay)), row = document.getElementById(`case-${id}`);
+    row?.setAttribute("data-sending", "");
+    if (result) say();
+    if (result && movesOn && opened(document).case === id) visit(nextCase());
+    const isUndone = await choice.promise === "undo";
+    for (const button of strip.querySelectorAll("button")) button.remove();
+    if (isUndone) strip.remove();
+    const isSent = isUndone ? await giveBack(message) : await deliver(message);
+    strip.remove();
+    row?.removeAttribute("data-sending");
+    return isSent;
+  });
+  save(message);
+  clear(sent, id);
+  if (movesOn) document.activeElement.blur();
+  else form.elements.text.focus();
+}
+
+function clear({ form, texts, text, chosen, files }, isReply) {
+  form.dataset.underWay = "";
+  markErrors(form);
+  renewKey(form);
+  drop(chosen, files);
+  received(form, text);
+  // A new email stays in sight, dimmed, until its case opens.
+  form.inert = !isReply;
+  if (!isReply) return;
+  for (const [field] of texts) field.value = field.defaultValue;
+  keep(form);
+  form.dispatchEvent(new Event("draft:filled", { bubbles: true }));
+}
+
+// Uploads the files, and asks the server whether it would refuse the message. Returns nothing if no node responds.
+async function prepare(message) {
+  const { sent } = message, refusal = await untilAnswered(() => upload(sent));
+  if (refusal) return refusal;
+  message.body = String(sent.body);
+  save(message);
+  try {
+    const body = new URLSearchParams(`${message.body}&check=yes`);
+    const answer = await fetch(message.target, { method: "POST", body, signal: AbortSignal.timeout(checkMilliseconds) });
+    if (answer.status !== 503) return { answer, page: parse(await answer.text()) };
+  } catch {
+    // Sending is retried until a node responds.
+  }
+}
+
+function countDown({ words, choose }, seconds) {
+  const end = Date.now() + seconds * 1000, left = make("span", { className: "number", ariaHidden: "true" }, seconds);
+  const undo = make("button", { title: `${words.undo}  Z`, onclick: () => choose("undo") }, words.undo, left);
+  const now = make("button", { className: "icon bare", title: words.now, ariaLabel: words.now, onclick: () => choose("send") },
+    make("i", { className: "i i-move" }));
+  undo.dataset.key = "Z";
+  now.dataset.command = "";
+  const timer = setInterval(() => {
+    left.textContent = Math.ceil((end - Date.now()) / 1000);
+    if (Date.now() < end && undo.isConnected) return;
+    clearInterval(timer);
+    choose("send");
+  }, 250);
+  return showStrip(make("div", { className: "strip", id: "undo", role: "status" }, make("span", {}, words.sent), now, undo));
+}
+
+async function deliver(message) {
+  let wasSilent = false;
+  const result = await untilAnswered(() => post(message), () => { wasSilent = true; });
+  if (wasSilent) say();
+  if (!isAccepted(result)) return giveBack(message, result);
+  await discard(message);
+  if (formNamed(message.target)?.inert) visit(result.answer.url);
+  else if (opened(result.page).case && opened(result.page).case === opened(document).case) await whileUnderWay(async () => show(result.page));
+  return true;
+}
+
+// Makes the message a draft again, and leads the user to it. `refusal` is the server's response, if it has refused.
+async function giveBack(message, refusal) {
+  // Stop a page that is left meanwhile from sending it.
+  held.delete(message);
+  await putBack(message.target, message.draft);
+  message.sent?.chosen.push(...message.sent.files);
+  await discard(message);
+  // Don't take the keyboard away from another text, or the page from a user who has just chosen it.
+  const isBusy = !formNamed(message.target) && (!message.sent || isWriting() && document.activeElement.value);
+  if (refusal && isBusy) warn(message.words.refused, message, refusal);
+  else await open(message, refusal);
+  return false;
+}
+
+function warn(text, message, refusal) {
+  const onclick = () => {
+    strip.remove();
+    open(message, refusal);
+  };
+  const strip = showStrip(make("div", { className: "strip", role: "alert" }, make("span", {}, text), make("button", { onclick }, message.words.open)));
+}
+
+async function open({ target, place }, refusal) {
+  const isAway = !formNamed(target);
+  if (isAway) await visit(place);
+  await restored();
+  const form = formNamed(target);
+  if (!form) return;
+  form.inert = false;
+  showFiles();
+  form.elements.text.focus();
+  if (refusal) refused(form, refusal);
+  if (refusal && isAway) refresh("case");
+}
+
+// Sends the held messages that `target`, a form's address, must not overtake. Returns false if one was not sent.
+async function waitFor(target) {
+  const caseOf = address => address.match(/^\/cases\/\w+/)?.[0];
+  const earlier = [...held].filter(message => target === "/signout" || caseOf(target) && caseOf(target) === caseOf(message.target));
+  for (const message of earlier) message.choose("send");
+  return (await Promise.all(earlier.map(message => message.done))).every(Boolean);
+}
+gates.push(waitFor);
+
+document.addEventListener("submit", async event => {
+  const { target: form, submitter } = event, delay = form.querySelector("[data-delay]");
+  if (form.getAttribute("action") === "/signout" && held.size) {
+    event.preventDefault();
+    if (await waitFor("/signout")) form.submit();
+  } else if (delay && form.elements.kind?.value !== "note") {
+    event.preventDefault();
+    if (!("underWay" in form.dataset)) hold(form, submitter, delay.dataset);
+  }
+}, true);
+
+function leave() {
+  for (const message of held) {
+    if (!canOutlive(message) || localStorage.getItem(markOf(message))) continue;
+    message.choose("send");
+    // The next page learns the outcome.
+    post(message).catch(() => {});
+  }
+}
+addEventListener("pagehide", leave);
+// A phone freezes a tab in the background, and may then discard it.
+document.addEventListener("freeze", leave);
+addEventListener("beforeunload", event => { if (![...held].every(canOutlive)) event.preventDefault(); });
+
+async function finish(name) {
+  const message = JSON.parse(await stored(name) || "null");
+  if (!message) return;
+  const releasedAt = Number(localStorage.getItem(markOf(message)));
+  if (Date.now() - releasedAt < repeatMillisecondsMax) return deliver(message);
+  await putBack(message.target, message.draft);
+  await discard(message);
+  warn(releasedAt ? message.words.unsure : message.words.refused, message);
+}
+if (reader) storedNames().then(names => {
+  for (const name of names) if (name.startsWith("outbox ")) withLock(name, () => finish(name));
+});

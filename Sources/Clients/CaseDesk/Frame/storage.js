@@ -1,0 +1,119 @@
+// Keeps the user's drafts in the browser, by name.
+//
+// The persistent copy is encrypted with a key that the cluster gives only to the author, so the browser's next user
+// cannot read it. An unencrypted copy in sessionStorage covers the time until the persistent copy is written, and is
+// removed when the user changes.
+export const reader = document.documentElement.dataset.reader;
+const { draftKey } = document.documentElement.dataset;
+// The number of days after which an untouched draft is deleted.
+const daysMax = 90;
+
+const windowName = name => `draft ${reader} ${name}`;
+for (const name of Object.keys(sessionStorage)) {
+  if (name.startsWith("draft ") && !name.startsWith(windowName(""))) sessionStorage.removeItem(name);
+}
+
+const request = indexedDB.open("casecluster", 1);
+request.onupgradeneeded = () => request.result.createObjectStore("drafts");
+const database = new Promise((done, fail) => {
+  request.onsuccess = () => done(request.result);
+  request.onerror = () => fail(request.error);
+});
+// IndexedDB may be unavailable in a private window. The error can be ignored here, because all code that awaits
+// `database` gets the same error.
+database.catch(() => {});
+
+async function inStore(mode, work) {
+  const change = (await database).transaction("drafts", mode, { durability: "strict" });
+  const found = work(change.objectStore("drafts"));
+  return new Promise((done, fail) => {
+    change.oncomplete = () => done(found.result);
+    change.onabort = () => fail(change.error);
+  });
+}
+
+// Web Crypto is available only over HTTPS and on localhost.
+const keyBytes = Uint8Array.from(atob(draftKey ?? ""), letter => letter.charCodeAt(0));
+const secret = draftKey && crypto.subtle
+  ? crypto.subtle.importKey("raw", keyBytes, "AES-GCM", false, ["encrypt", "decrypt"]) : null;
+
+// The latest unsaved text of each draft. Null means that the draft must be deleted.
+const unstored = new Map();
+let storing = null;
+
+// Saves `text`, or deletes it if it is null. The promise settles when the persistent copy is up to date.
+export function store(name, text) {
+  unstored.set(name, text);
+  // Save to sessionStorage first, because the user may leave before the IndexedDB write finishes. An empty string tells
+  // the next page to delete the draft from IndexedDB.
+  sessionStorage.setItem(windowName(name), text ?? "");
+  if (secret) storing ??= storeAll();
+  return storing;
+}
+
+async function storeAll() {
+  while (unstored.size) {
+    const [[next, latest]] = unstored;
+    try {
+      await seal(next, latest);
+      if (unstored.get(next) === latest) dropOwn(next);
+    } catch {
+      // The draft could not be saved to IndexedDB, probably because it is full. The draft stays in sessionStorage.
+    }
+    // If the draft changed during the write, leave it in `unstored` so that it is written again.
+    if (unstored.get(next) === latest) unstored.delete(next);
+  }
+  storing = null;
+}
+
+// Removes this tab's unencrypted copy.
+export const dropOwn = name => sessionStorage.removeItem(windowName(name));
+
+const ownNames = () =>
+  Object.keys(sessionStorage).filter(name => name.startsWith(windowName(""))).map(name => name.slice(windowName("").length));
+
+export async function storedNames() {
+  const places = secret ? await inStore("readonly", drafts => drafts.getAllKeys()).catch(() => []) : [];
+  return new Set([...places.filter(place => place.startsWith(`${reader} `)).map(place => place.slice(reader.length + 1)), ...ownNames()]);
+}
+
+async function seal(name, text) {
+  const place = `${reader} ${name}`;
+  if (text === null) return inStore("readwrite", drafts => drafts.delete(place));
+  const iv = crypto.getRandomValues(new Uint8Array(12));
+  const sealed = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, await secret, new TextEncoder().encode(text));
+  return inStore("readwrite", drafts => drafts.put({ iv, sealed, at: Date.now() }, place));
+}
+
+// Returns the text, or a falsy value if there is none.
+export async function stored(name) {
+  const own = sessionStorage.getItem(windowName(name));
+  if (own !== null || !secret) return own;
+  try {
+    const found = await inStore("readonly", drafts => drafts.get(`${reader} ${name}`));
+    if (!found) return null;
+    const text = await crypto.subtle.decrypt({ name: "AES-GCM", iv: found.iv }, await secret, found.sealed);
+    return new TextDecoder().decode(text);
+  } catch {
+    // The draft cannot be decrypted: it predates a cluster restore, which changes all users' keys.
+    return null;
+  }
+}
+
+function dropOld() {
+  const oldest = Date.now() - daysMax * 86_400_000;
+  return inStore("readwrite", drafts => {
+    const places = drafts.openCursor();
+    places.onsuccess = () => {
+      const place = places.result;
+      if (place?.value.at < oldest) place.delete();
+      place?.continue();
+    };
+    return places;
+  });
+}
+if (reader) {
+  dropOld().catch(() => {});
+  // Finish the writes that were interrupted when the user left the previous page.
+  for (const name of ownNames()) store(name, sessionStorage.getItem(windowName(name)) || null);
+}
