@@ -130,7 +130,8 @@ let clients = [
     library(
         "Sources/Clients/CaseDesk",
         uses: [
-            "CZlib", "CaseClient", "CaseLabels", "CaseModel", "HTTP1Transport", "HTTP2Transport",
+            "CZlib", "CaseClient", "CaseDirectory", "CaseLabels", "CaseModel", "HTTP1Transport",
+            "HTTP2Transport",
             "Primitives", "Translations",
             "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ],

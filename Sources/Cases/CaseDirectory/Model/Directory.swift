@@ -12,7 +12,7 @@ extension Role {
     /// True if a principal with this role may own cases.
     package var mayOwn: Bool { self == .agent || self == .supervisor || self == .aiAgent }
     /// True if a principal with this role is explicitly assigned to teams.
-    var hasTeams: Bool { self == .agent || self == .supervisor || self == .reviewer }
+    package var hasTeams: Bool { self == .agent || self == .supervisor || self == .reviewer }
 }
 
 extension TokenKind {

@@ -12,18 +12,24 @@ struct Field: Component {
         case checkbox
         /// A checkbox for each option, named `name.value`: `values.all("name.")` reads them.
         case checkboxes([Option])
+        /// Several fields under one label, with room for an error that concerns them all.
+        case group(HTML)
     }
 
     let form: Form
     let name: String
     let label: String
-    let kind: Kind
+    var kind: Kind
     let hint: String
-    let isRequired: Bool
+    var isRequired: Bool
     /// Further attributes of the control, such as `autocomplete`.
-    let attributes: HTML
+    var attributes: HTML
     /// The control's id. A page with two fields of one name must change it for one of them.
     var id: String?
+    /// True if only screen readers get the label.
+    var isLabelHidden = false
+    /// Stands beside the control, as a unit does.
+    var suffix: HTML?
 
     private var controlID: String { id ?? "field-\(name)" }
 
@@ -55,9 +61,15 @@ struct Field: Component {
             }
             return
                 #"<fieldset class="field"><legend>\#(label)</legend>\#(boxes)\#(notes)</fieldset>"#
+        case .group(let fields):
+            let focus: HTML? = form.errors[name] == nil ? nil : #" tabindex="-1" autofocus"#
+            return
+                #"<fieldset class="field"\#(focus) \#(attributes)><legend>\#(label)</legend>\#(fields)\#(notes)</fieldset>"#
         }
+        let row = suffix.map { #"<div class="row">\#(control)\#($0)</div>"# as HTML } ?? control
+        let look: HTML? = isLabelHidden ? #" class="unseen""# : nil
         return
-            #"<div class="field"><label for="\#(controlID)">\#(label)</label>\#(control)\#(notes)</div>"#
+            #"<div class="field"><label for="\#(controlID)"\#(look)>\#(label)</label>\#(row)\#(notes)</div>"#
     }
 
     /// The attributes that every control has. The first field with an error gets the focus.

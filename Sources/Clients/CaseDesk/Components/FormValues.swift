@@ -19,6 +19,16 @@ struct FormValues: Sendable {
         values.filter { $0.key.hasPrefix(prefix) }.sorted { $0.key < $1.key }.map(\.value)
     }
 
+    /// Returns the field `name` and its parts, whose names are `name.PART`.
+    func parts(of name: String) -> [String: String] {
+        values.filter { $0.key == name || $0.key.hasPrefix("\(name).") }
+    }
+
+    mutating func replaceParts(of name: String, with new: [String: String]) {
+        for old in parts(of: name).keys { values[old] = nil }
+        values.merge(new) { $1 }
+    }
+
     /// The tokens of the uploaded files.
     var files: [String] { self["files"].split(separator: " ").map(String.init) }
 

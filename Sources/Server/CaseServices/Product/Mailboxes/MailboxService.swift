@@ -64,6 +64,13 @@ struct MailboxService: Sendable {
         context.serveAdmin(&router, method, since: 3) { request, actor in
             do {
                 return try await handler(request, actor)
+            } catch let error as MailServerError where error.isDenied {
+                throw WireError(
+                    code: WireError.Code.invalidArgument,
+                    kind: .invalidRequest,
+                    field: "password",
+                    message: "mailbox: \(error)"
+                )
             } catch  where error is MailServerError || error is IMAPConnection.Refusal {
                 throw WireError.invalid("mailbox", "\(error)")
             }
