@@ -62,6 +62,11 @@ extension FormValues {
         }
     }
 
+    /// Decodes the query of a URL, as a form with the method GET sends it.
+    init(query request: Request) throws {
+        try self.init(decoding: Array((request.uri.query ?? "").utf8))
+    }
+
     /// Decodes `+` and percent escapes, and turns CRLF into LF.
     private static func text(_ encoded: ArraySlice<UInt8>) -> String {
         var bytes: [UInt8] = []

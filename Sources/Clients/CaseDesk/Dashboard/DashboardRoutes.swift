@@ -9,11 +9,11 @@ extension Area {
 
 extension DeskRoutes {
     fileprivate func addDashboard(to router: DeskRouter) {
-        page(router, "board") { session, _, _ in
+        staffPage(router, "board") { session, _, _ in
             guard session.me.role != .requester else {
                 return .redirect(to: Self.home(of: session.me))
             }
-            return html(try await BoardPage(client: client, session: session).html())
+            return html(try await dashboard(session).html)
         }
         form(router, "relieve/:agent") { session, _, context, form in
             let agent = try context.parameters.require("agent").removingPercentEncoding ?? ""
@@ -25,5 +25,29 @@ extension DeskRoutes {
             ) { _ in }
             return .redirect(to: "/board")
         }
+    }
+
+    private func dashboard(_ session: Session) async throws -> DashboardPage {
+        let options = CaseCallOptions(token: session.token)
+        let due = DeskView(.due).filter(for: session.me.name).query.with {
+            $0.pageSize = UInt32(DashboardPage.overdueMax)
+        }
+        let mayCount = [.supervisor, .reviewer, .admin].contains(session.me.role)
+        async let board = client.directory.board(options: options)
+        async let people = client.directory.principals(options: options)
+        async let queues = client.directory.queues(options: options)
+        async let teams = client.directory.teams(options: options)
+        async let cases = session.seesCases ? client.cases.list(due, options: options).cases : []
+        async let days =
+            mayCount ? client.cases.statistics(days: DashboardPage.days, options: options) : []
+        return try await DashboardPage(
+            session: session,
+            board: board,
+            people: people,
+            queues: queues,
+            teams: teams,
+            due: cases,
+            days: days
+        )
     }
 }

@@ -9,7 +9,7 @@ enum Icon: String, CaseIterable {
     // Writing
     case bold, list, link
     // Navigation
-    case inbox, people, clock, board, gear, changes, person
+    case filter, inbox, people, clock, board, gear, changes, person
     // Indicators
     case clip, eye, program, warning, bell, copy
 
@@ -80,6 +80,7 @@ enum Icon: String, CaseIterable {
                 "M7 9a2.5 2.5 0 0 0 3.6 0l2-2A2.5 2.5 0 0 0 9 3.4l-.6.6"
                     + "M9 7a2.5 2.5 0 0 0-3.6 0l-2 2A2.5 2.5 0 0 0 7 12.6l.6-.6"
             )
+        case .filter: line("M2.5 4.5h11M4.5 8h7M6.5 11.5h3")
         case .inbox: line("M2 9l2-5.5h8L14 9v4H2zM2 9h3.5L6.5 11h3L10.5 9H14")
         case .people:
             line(

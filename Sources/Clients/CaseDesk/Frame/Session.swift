@@ -12,6 +12,14 @@ struct Session: Sendable {
     /// The current cluster time on this node, which may differ from the machine's clock.
     let now: Date
 
+    /// Empty unless the route has loaded it: see `staffPage`.
+    var sidebar = Sidebar()
+
+    /// True for the roles that can be assigned cases.
+    var ownsCases: Bool { me.role == .agent || me.role == .supervisor }
+    /// True for the staff who have lists of cases.
+    var seesCases: Bool { ownsCases || me.role == .reviewer }
+
     /// Whether the team's queues appear among this user's views.
     func hasView(ofTeam team: String) -> Bool {
         me.role == .supervisor || me.teams.contains(team)

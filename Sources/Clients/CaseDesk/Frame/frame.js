@@ -1,14 +1,14 @@
 // Adds live updates to the pages. Every page also works without JavaScript.
 import { begin as watch } from "../Navigation/alerts.js";
-import { findPlace, searchOn } from "../Inbox/list.js";
+import { restoreScroll, searchOn } from "../Inbox/list.js";
 import { begin as tellPresence } from "../Navigation/presence.js";
 import { follow, pollProblems } from "../Live/stream.js";
 import { arrive } from "./visits.js";
 
 arrive(document);
-findPlace();
+restoreScroll();
 searchOn();
-const [takesCases, isLive] = ["#me .switch", "#cases, #log, #board"].map(part => document.querySelector(part));
+const [takesCases, isLive] = ["#availability", "#cases, #log, #views .count, #board"].map(part => document.querySelector(part));
 if (takesCases) tellPresence();
 if (isLive) {
   watch();

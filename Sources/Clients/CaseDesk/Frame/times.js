@@ -23,3 +23,5 @@ export function writeTimes(root) {
     time.title = formats.whole(at);
   }
 }
+// Minutes that remain go on counting down between updates.
+setInterval(() => document.querySelector("time[data-form=due]") && writeTimes(document), 30_000);

@@ -25,10 +25,7 @@ extension DeskRoutes {
             )
         }
         page(router, "find") { session, request, _ in
-            // Query strings encode a space as "+".
-            let words =
-                request.uri.query?.split(separator: "=", maxSplits: 1).last
-                .flatMap { $0.replacing("+", with: "%20").removingPercentEncoding } ?? ""
+            let words = try FormValues(query: request)["q"]
             return .redirect(
                 to: "/desk/\(try await Desk(client: client, session: session).find(words))"
             )
@@ -41,15 +38,23 @@ extension DeskRoutes {
         _ view: String,
         _ caseID: String?
     ) async throws -> Response {
-        guard session.me.role != .requester, session.me.role != .admin, let view = DeskView(view)
+        guard session.seesCases, let view = DeskView(view)
         else { return .redirect(to: Self.home(of: session.me)) }
-        let parameters = request.uri.queryParameters
+        // The filter form sends its choices as a query. They belong in the view's address.
+        let query = try FormValues(query: request)
+        if DeskView.Choice.allCases.contains(where: { query.given($0.rawValue) != nil }) {
+            let chosen = DeskView.Choice.allCases.reduce(view) { view, choice in
+                let value = query.given(choice.rawValue)?.trimmingCharacters(in: .whitespaces)
+                return value.map { view.choosing(choice, $0) } ?? view
+            }
+            return .redirect(to: chosen.path)
+        }
         let content = try await Desk(client: client, session: session).load(
             view,
             caseID,
-            from: parameters["from"].map(String.init) ?? "",
-            whole: parameters["all"] != nil,
-            onlyCase: caseID != nil && parameters["only"] == "case"
+            from: query["from"],
+            whole: request.uri.queryParameters["all"] != nil,
+            onlyCase: caseID != nil && query["only"] == "case"
         )
         return html(DeskPage(session: session, content: content, client: client).html)
     }

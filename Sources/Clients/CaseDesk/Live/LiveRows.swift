@@ -16,7 +16,6 @@ final class LiveRows: Sendable {
     private struct Readers: Hashable {
         let language: String
         let isOwner: Bool
-        let isCalled: Bool
     }
 
     private struct Known {
@@ -25,6 +24,7 @@ final class LiveRows: Sendable {
         /// `version` must have removed their access.
         let record: Case?
         var rows: [Readers: ByteBuffer] = [:]
+        var ranks: [ListOrder: String] = [:]
     }
 
     private let client: CaseClient
@@ -52,13 +52,14 @@ final class LiveRows: Sendable {
         }
     }
 
-    /// Returns the rendered list row for the case that `event` changed. Returns nil if the case has
-    /// changed again since, because a later event will update the row.
+    /// Returns the row of the case that `event` changed, with its rank in each of `views`. Returns
+    /// nil if the case has changed again since, because a later event will update the row.
     func row(
         of event: WatchEvent,
         _ reading: Task<Case?, any Error>?,
+        in views: [LiveView],
         _ session: Session
-    ) async throws -> ByteBuffer? {
+    ) async throws -> ServerEvent? {
         if let reading {
             let record: Case?
             do {
@@ -70,26 +71,26 @@ final class LiveRows: Sendable {
             }
             remember(record, event)
         }
-        let readers = Readers(
-            language: session.t.code,
-            isOwner: event.owner == session.me.name,
-            isCalled: event.needsYourHelp
-        )
+        let readers = Readers(language: session.t.code, isOwner: event.owner == session.me.name)
         return cases.withLock { cases in
-            guard let known = cases[event.caseIDText], known.version == event.version,
-                let record = known.record
+            guard let index = cases.index(forKey: event.caseIDText),
+                cases.values[index].version == event.version,
+                let record = cases.values[index].record
             else { return nil }
-            if let row = known.rows[readers] { return row }
-            let markup = CaseRow(
-                record: record,
-                t: session.t,
-                isOwners: readers.isOwner,
-                callsReader: readers.isCalled,
-                now: session.now
-            ).html()
-            let row = ServerEvent("case", markup).bytes
-            cases[event.caseIDText]?.rows[readers] = row
-            return row
+            let ranks = views.map { view -> (String, String?) in
+                guard view.filter.matches(record, alertsUser: event.needsYourHelp) else {
+                    return (view.address, nil)
+                }
+                let order = view.filter.order
+                let rank = cases.values[index].ranks[order] ?? record.rank(in: order)
+                cases.values[index].ranks[order] = rank
+                return (view.address, rank)
+            }
+            if let row = cases.values[index].rows[readers] { return ServerEvent(ranks: ranks, row: row) }
+            let markup = CaseRow(record: record, t: session.t, isOwners: readers.isOwner, now: session.now)
+            let row = ServerEvent.fields(markup.html())
+            cases.values[index].rows[readers] = row
+            return ServerEvent(ranks: ranks, row: row)
         }
     }
 
@@ -103,5 +104,18 @@ final class LiveRows: Sendable {
             if cases.count >= Self.casesMax { cases.removeAll(keepingCapacity: true) }
             cases[event.caseIDText] = Known(version: version, record: record)
         }
+    }
+}
+
+/// A list that one of a browser's tabs shows.
+struct LiveView: Sendable {
+    /// The most lists that one stream keeps up to date. Further tabs rely on the page's refresh.
+    static let countMax = 16
+
+    let address: String
+    let filter: CaseFilter
+
+    init(_ view: DeskView, for me: Principal) {
+        (address, filter) = (view.address, view.filter(for: me.name))
     }
 }

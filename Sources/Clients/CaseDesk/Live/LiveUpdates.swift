@@ -19,14 +19,13 @@ struct LiveUpdates: Sendable {
     private let connections: WatchConnections
     private let cursors = RecentCursors()
     private let rows: LiveRows
-    /// Lets users share one read of a queue's case count. The count is the same for all users who
-    /// can see the queue.
-    private let counts = SharedReads<DeskView, UInt64>(pause: .milliseconds(100))
+    private let counts: LiveCounts
 
     init(client: CaseClient) {
         self.client = client
         connections = WatchConnections(client)
         rows = LiveRows(client)
+        counts = LiveCounts(client)
     }
 
     func shutdown() async { await connections.shutdown() }
@@ -35,6 +34,7 @@ struct LiveUpdates: Sendable {
     /// empty for a new page.
     func follow(
         _ session: Session,
+        _ views: [LiveView],
         after cursor: String,
         _ writer: inout any ResponseBodyWriter
     ) async throws {
@@ -42,7 +42,7 @@ struct LiveUpdates: Sendable {
         defer { connections.giveBack(client) }
         var cursor = cursor.isEmpty ? cursors.start() : cursor
         do {
-            while try await !hasEnded(client, session, after: cursor, &writer) { cursor = "" }
+            while try await !hasEnded(client, session, views, after: cursor, &writer) { cursor = "" }
         } catch let error as CaseClientError where error.kind == .watchReplaced {
             try await writer.write(ServerEvent("over").bytes)
         }
@@ -54,6 +54,7 @@ struct LiveUpdates: Sendable {
     private func hasEnded(
         _ client: CaseClient,
         _ session: Session,
+        _ views: [LiveView],
         after cursor: String,
         _ writer: inout any ResponseBodyWriter
     ) async throws -> Bool {
@@ -79,7 +80,7 @@ struct LiveUpdates: Sendable {
                     continue
                 }
                 cursors.note(event.resumeToken)
-                var text = try await render(events, session)
+                var text = try await render(events, views, session)
                 // Only the heartbeats of agents and supervisors carry the problems.
                 if problems != event.problems, [.agent, .supervisor].contains(session.me.role) {
                     problems = event.problems
@@ -97,7 +98,7 @@ struct LiveUpdates: Sendable {
         return true
     }
 
-    private func render(_ events: [WatchEvent], _ session: Session) async throws -> ByteBuffer {
+    private func render(_ events: [WatchEvent], _ views: [LiveView], _ session: Session) async throws -> ByteBuffer {
         guard !events.isEmpty else { return ByteBuffer() }
         // For a customer, reload the whole page instead of updating single rows. This is cheap,
         // because a customer has few cases.
@@ -109,13 +110,13 @@ struct LiveUpdates: Sendable {
         for event in events { latest[event.caseIDText] = event }
         let changes = Array(latest.values)
         let reads = changes.map { $0.gone ? nil : rows.read($0, session) }
-        let counted = begin(counting: events, session)
+        let counted = counts.begin(after: events, session)
         for (event, reading) in zip(changes, reads) {
             let row =
                 event.gone
-                ? ServerEvent("case", CaseRow.gone(event.caseIDText)).bytes
-                : try await rows.row(of: event, reading, session)
-            if let row { text.writeImmutableBuffer(row) }
+                ? ServerEvent(ranks: [], row: ServerEvent.fields(CaseRow.gone(event.caseIDText)))
+                : try await rows.row(of: event, reading, in: views, session)
+            if let row { text.writeImmutableBuffer(row.bytes) }
         }
         for (caseID, why) in alerts(events, session) {
             guard let record = rows.record(caseID) else { continue }
@@ -124,16 +125,8 @@ struct LiveUpdates: Sendable {
                 """
             text.writeImmutableBuffer(ServerEvent("came", markup).bytes)
         }
-        for (view, count) in counted {
-            let number: UInt64
-            do {
-                number = try await count.value
-            } catch {
-                // Users share one request per count, so it may have failed because another user's
-                // token expired. Retry with this user's token.
-                number = try await self.count(view, session)
-            }
-            let markup = Navigation.count(view, number)
+        for recount in counted {
+            let markup = Navigation.count(recount.view, try await counts.finish(recount, session))
             text.writeImmutableBuffer(ServerEvent("count", markup).bytes)
         }
         return text
@@ -149,57 +142,21 @@ struct LiveUpdates: Sendable {
         var found: [String: String] = [:]
         for event in events where event.actor != me.name && !event.gone {
             if event.needsYourHelp, event.before?.needsYourHelp == false {
-                found[event.caseIDText] = t("Needs help")
+                found[event.caseIDText] = t("Supervisor alert")
             } else if event.owner == me.name {
                 let last = rows.record(event.caseIDText)?.lastMessage
                 if let before = event.before, before.owner != me.name {
-                    found[event.caseIDText] = t("A case for you")
+                    found[event.caseIDText] = t("A case was assigned to you")
                 } else if let last, last.customers, last.atMs == event.atMs {
-                    found[event.caseIDText] = t("A customer has answered you")
+                    found[event.caseIDText] = t("A customer has replied")
                 }
             } else if let before = event.before, before.status != event.status,
                 event.status == (me.role == .agent ? .new : .escalated),
                 !me.takesCases, session.hasView(ofTeam: event.team)
             {
-                found[event.caseIDText] = t("A new case waits")
+                found[event.caseIDText] = t("New unassigned case")
             }
         }
         return found
-    }
-
-    private func count(_ view: DeskView, _ session: Session) async throws -> UInt64 {
-        let options = CaseCallOptions(token: session.token)
-        return try await client.cases.count([view.query], options: options).first ?? 0
-    }
-
-    /// Starts recounting each of the user's views that a case has entered or left.
-    private func begin(
-        counting events: [WatchEvent],
-        _ session: Session
-    ) -> [(DeskView, Task<UInt64, any Error>)] {
-        var moved: Set<DeskView> = []
-        for event in events {
-            guard let before = event.before else { continue }
-            let after = WatchPlace.with {
-                $0.status = event.status
-                $0.owner = event.owner
-                $0.queue = event.queue
-                $0.team = event.team
-                $0.needsYourHelp = event.needsYourHelp
-            }
-            if event.needsYourHelp != before.needsYourHelp { moved.insert(.help) }
-            for side in event.gone ? [before] : [before, after] {
-                if side.owner == session.me.name { moved.insert(.mine) }
-                guard side.status == .new || side.status == .escalated,
-                    session.hasView(ofTeam: side.team)
-                else { continue }
-                moved.insert(.queue(side.queue))
-            }
-        }
-        return moved.map { view in
-            let read: @Sendable () async throws -> UInt64 = { try await count(view, session) }
-            let isOwn = view == .mine || view == .help
-            return (view, isOwn ? Task(operation: read) : counts.begin(view, read))
-        }
     }
 }

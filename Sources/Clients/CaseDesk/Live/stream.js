@@ -1,9 +1,10 @@
 // Receives server-sent events. All tabs share one stream, because a browser allows only six connections per host.
 //
 // The most recently loaded tab opens the stream and forwards events to the other tabs. Its new stream includes the
-// events that occurred while that tab was loading.
+// events that occurred while that tab was loading. Each tab holds a lock that names its list, so the tab with the stream
+// can ask the server to follow the lists of all tabs.
 import { tell as alertOf, writeTitle } from "../Navigation/alerts.js";
-import { showCount, take as takeRow } from "../Inbox/list.js";
+import { take as takeRow } from "../Inbox/list.js";
 import { isUnderWay, parse, refresh, whenOver } from "../Frame/regions.js";
 
 const { reader } = document.documentElement.dataset;
@@ -19,12 +20,15 @@ whenOver(() => {
   showNews();
 });
 
+// Other pages, such as the settings, follow only the sidebar's counts.
+const refreshIfLive = () => document.querySelector("#cases, #log, #board") && refresh();
+
 function take(kind, data) {
-  if (kind === "page") return refresh();
+  if (kind === "page") return refreshIfLive();
   if (kind === "problems") return showProblems(data);
-  // During a page load, remember the latest event per element, to apply it again afterwards. The map key is the HTML
-  // fragment's first attribute, which is its ID.
-  if (isUnderWay()) repeated.set(data.split(" ", 2)[1], [kind, data]);
+  // During a page load, remember the latest event per element, to apply it again afterwards. The map key is the
+  // element's ID.
+  if (isUnderWay()) repeated.set(/ id="([^"]*)"/.exec(data)[1], [kind, data]);
   news.push([kind, data]);
   showNews();
 }
@@ -33,13 +37,17 @@ function showNews() {
   // Defer updates while the user is clicking a row, so that the row does not move.
   if (document.querySelector("#cases li:active")) return setTimeout(showNews, 300);
   for (const [kind, data] of news.splice(0)) {
-    if (kind === "case") showCase(parseOne(data));
+    if (kind === "case") showCase(data);
     else showCount(parseOne(data));
   }
   writeTitle();
 }
 
-function showCase(row) {
+const showCount = count => document.getElementById(count.id)?.replaceWith(count);
+
+// The first line of `data` has the case's rank in each list, and the rest is its row.
+function showCase(data) {
+  const end = data.indexOf("\n"), row = parseOne(data.slice(end + 1));
   const check = () => {
     const opened = document.querySelector("#moves")?.dataset ?? {};
     const isGone = !row.firstElementChild, isNewer = Number(row.dataset.version) > Number(opened.version);
@@ -49,14 +57,35 @@ function showCase(row) {
   if (document.querySelector("[data-under-way]")) setTimeout(check, 2000);
   else check();
   if (document.querySelector("#board")) refresh();
-  takeRow(row);
+  takeRow(row, new Map(data.slice(0, end).split(" ").map(pair => pair.split(":"))));
 }
 
+// A request's address has a limit on the server. Tabs beyond it rely on the page's refresh.
+const viewsLengthMax = 1500, viewLock = `view ${reader} `;
+const ownView = () => document.querySelector("#cases")?.dataset.view;
+let releaseView = () => {};
+function holdView() {
+  releaseView();
+  const released = new Promise(done => { releaseView = done; });
+  if (ownView()) navigator.locks.request(viewLock + ownView(), { mode: "shared" }, () => released);
+}
+async function viewsOfTabs() {
+  const locks = (await navigator.locks.query()).held.filter(({ name }) => name.startsWith(viewLock));
+  const views = new Set([ownView() ?? "mine", ...locks.map(({ name }) => name.slice(viewLock.length))]);
+  let length = 0;
+  return [...views].filter(view => (length += encodeURIComponent(view).length + 3) < viewsLengthMax);
+}
+
+// Counts this tab's requests for the stream. Only the newest one waits for its turn again after it has lost the stream.
+let requests = 0;
 function listen(steal) {
-  let source, timer, isLost = false;
+  const own = ++requests;
+  let source, timer, isLost = false, isOver = false;
   const tell = (kind, data) => { take(kind, data); tabs.postMessage([kind, data]); };
-  const open = () => {
-    source = new EventSource("/events");
+  const open = async () => {
+    const views = await viewsOfTabs();
+    if (isOver) return;
+    source = new EventSource(`/events?views=${encodeURIComponent(views.join(" "))}`);
     for (const kind of ["case", "count", "page", "problems"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
     // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers.
@@ -70,21 +99,29 @@ function listen(steal) {
     // focus.
     source.addEventListener("over", () => { source.close(); addEventListener("focus", open, { once: true }); });
   };
-  const isHeld = navigator.locks.request(`cases ${reader}`, { steal }, () => { open(); return new Promise(() => {}); });
+  const isHeld = navigator.locks.request(`cases ${reader}`, { steal }, () => {
+    // A newer request of this tab is waiting behind this one.
+    if (own !== requests) return;
+    open();
+    return new Promise(() => {});
+  });
   isHeld.catch(() => {
-    source.close();
+    isOver = true;
+    source?.close();
     clearTimeout(timer);
     removeEventListener("focus", open);
-    listen(false);
+    if (own === requests) listen(false);
   });
 }
 
 export function follow() {
   tabs.onmessage = event => take(...event.data);
-  listen(true);
+  const begin = () => { holdView(); listen(true); };
+  begin();
+  document.addEventListener("list:shown", begin);
   // Refresh the whole page about once a minute, with jitter to spread the load. This also reports that the user is
   // viewing the case.
-  const check = () => setTimeout(() => { refresh(); check(); }, 45000 + Math.random() * 10000);
+  const check = () => setTimeout(() => { refreshIfLive(); check(); }, 45000 + Math.random() * 10000);
   check();
 }
 

@@ -1,6 +1,5 @@
 import CaseClient
 import CaseLabels
-import Foundation
 import Translations
 
 /// The sidebar on every staff page. It lists only the views that the user may open.
@@ -8,16 +7,14 @@ struct Navigation {
     /// A navigation target: a list of cases or another page.
     enum Destination: Hashable {
         case view(DeskView)
-        case new, board, people, mailboxes, backup, changes
+        case board, settings, none
+        case new, people, mailboxes, backup, changes
     }
 
     let session: Session
     /// The current page.
     let destination: Destination
-    /// The queues that have their own view.
     var queues: [Queue] = []
-    var counts: [DeskView: UInt64] = [:]
-    var hasSLA = false
     /// Newer problems than the session's, for a page that has just changed them.
     var problems: [Problem]?
 
@@ -29,82 +26,81 @@ struct Navigation {
     func body(_ bar: String, _ content: HTML, isReading: Bool = false) -> HTML {
         """
         <body class="app\(isReading ? " reading" : "")">\(ProblemBanner.html(problems ?? session.me.problems, session))\(html)
-        <header class="bar"><a class="button icon bare" href="#nav" aria-label="\(t("Views"))">\(Icon.menu.html())</a>
+        \(Palette(session: session))<header class="bar"><a class="button icon bare" href="#nav" aria-label="\(t("Menu"))">\(Icon.menu.html())</a>
         <b class="cut">\(bar)</b></header>\(content)</body>
         """
     }
 
-    private var html: HTML {
-        let hasCases = role != .admin
-        let mayCreate = role == .agent || role == .supervisor
-        let find: HTML =
-            hasCases
-            ? """
-            <form class="find" action="/find">\(Icon.search.html())<input name="q" type="search" aria-label="\(t("Case or customer"))"
-            placeholder="\(t("Search"))" value="\(words)" data-key="/" required></form>
-            """ : .nothing
-        let new: HTML =
-            mayCreate
-            ? """
-            <a class="button icon" href="/new" data-key="C" aria-label="\(t("New case"))" title="\(t("New case"))  C">\
-            \(Icon.plus.html())</a>
-            """ : .nothing
-        return """
-            <nav class="nav" id="nav" aria-label="\(t("Views"))"><header>\(find)\(new)
-            <a class="button icon bare close" href="#" aria-label="\(t("Close"))">\(Icon.close.html())</a></header>
-            <div id="views">\(hasCases ? lists : .nothing)\(links)</div>\(hasCases ? alerts : .nothing)\(me)</nav>
-            """
-    }
+    private var view: DeskView? { if case .view(let view) = destination { view } else { nil } }
 
-    /// The current search terms. They stay in the search field so that the user can edit them.
-    private var words: String {
-        if case .view(.find(let words)) = destination { words } else { "" }
+    private var html: HTML {
+        // The search terms stay in the field, so that the user can edit them.
+        let words = if case .find(let words) = view?.kind { words } else { "" }
+        let find: HTML = """
+            <form class="find" action="/find" role="search">\(Icon.search.html())<input name="q" type="search" \
+            aria-label="\(t("Search cases and customers"))" placeholder="\(t("Search"))" value="\(words)" data-key="/" required></form>
+            """
+        let new: HTML = """
+            <a class="button icon" href="/new/email" data-key="C" aria-label="\(t("New email"))" title="\(t("New email")) (C)">\
+            \(Icon.plus.html())</a>
+            """
+        return """
+            <nav class="nav" id="nav" aria-label="\(t("Menu"))" data-commands="\(t("General"))">\
+            <header>\(session.seesCases ? find : nil)\(session.ownsCases ? new : nil)
+            <a class="button icon bare close" href="#" aria-label="\(t("Close"))">\(Icon.close.html())</a></header>
+            <div id="views" data-commands="\(t("Go to"))">\(session.seesCases ? lists : nil)\(pages)\(setup)</div>\
+            <div class="extras">\(session.seesCases ? notifications : nil)\(Palette.button(t))</div>\
+            \(Account(session: session, view: view ?? .mine))</nav>
+            """
     }
 
     private var lists: HTML {
-        let waiting = queues.reduce(0) { $0 + (counts[.queue($1.name)] ?? 0) }
-        let ownsCases = role != .reviewer
+        let (sidebar, isSupervisor) = (session.sidebar, role == .supervisor)
+        let views: [(isShown: Bool, kind: DeskView.Kind, icon: Icon, key: String)] = [
+            (session.ownsCases, .mine, .inbox, "G M"),
+            (true, .unassigned, .people, "G U"),
+            (sidebar.hasSLA, .due, .clock, "G D"),
+            (isSupervisor, .alerts, .warning, ""),
+            (isSupervisor, .all, .texts, "G A"),
+            (true, session.ownsCases ? .resolved : .allResolved, .check, "G S"),
+            (isSupervisor, .trash, .bin, ""),
+        ]
+        let fixed = views.filter(\.isShown).map {
+            link(DeskView($0.kind), t.title(of: $0.kind), $0.icon, key: $0.key)
+        }
+        let queues = sidebar.queues.map { link(.queue($0.name), $0.title) }
+        return queues.isEmpty ? "\(fixed)" : "\(fixed)<h2>\(t("Queues"))</h2>\(queues)"
+    }
+
+    private var pages: HTML {
+        let isInSettings = [.settings, .people, .mailboxes, .backup, .changes].contains(destination)
+        let settings = link("/settings", t("Settings"), .gear, isCurrent: isInSettings)
         return """
-            \(ownsCases ? link(.view(.mine), t("My cases"), .inbox, counts[.mine]) : .nothing)
-            \(role == .supervisor ? link(.view(.help), t("Needs help"), .warning, counts[.help]) : .nothing)
-            \(link(.view(.waiting), t("Waiting"), .people, counts.isEmpty ? nil : waiting))
-            \(hasSLA ? link(.view(.due), t("Due first"), .clock) : .nothing)
-            \(ownsCases ? link(.view(.solved), t("Resolved"), .check) : .nothing)
-            \(role == .reviewer ? link(.view(.allSolved), t("Resolved"), .check) : .nothing)
-            \(role == .supervisor ? link(.view(.bin), t("Bin"), .bin) : .nothing)
-            \(queues.isEmpty ? .nothing : "<h2>\(t("Queues"))</h2>" as HTML)
-            \(queues.map { link(.view(.queue($0.name)), $0.title, nil, counts[.queue($0.name)]) })
+            <h2>\(t("Team"))</h2>\(link("/board", t("Dashboard"), .board, key: "G B", isCurrent: destination == .board))\
+            \(session.me.isAdmin || role == .supervisor ? settings : nil)
             """
     }
 
-    private var links: HTML {
-        let admins: HTML =
-            role == .admin
-            ? "\(link(.people, t("People and queues"), .gear))\(link(.mailboxes, t("Mailboxes"), .mail))\(link(.backup, t("Backup"), .undo))\(link(.changes, t("Changes"), .changes))"
-            : .nothing
-        return "<h2>\(t("Team"))</h2>\(link(.board, t("Board"), .board))\(admins)"
+    /// The link to the setup checklist.
+    private var setup: HTML { .nothing }
+
+    private func link(_ target: DeskView, _ title: String, _ icon: Icon? = nil, key: String = "") -> HTML {
+        let count = session.sidebar.counts[target].map { Self.count(target, $0) }
+        return link(target.path, title, icon, key: key, isCurrent: view?.kind == target.kind, count)
     }
 
     private func link(
-        _ destination: Destination,
+        _ path: String,
         _ title: String,
         _ icon: Icon?,
-        _ count: UInt64? = nil
+        key: String = "",
+        isCurrent: Bool,
+        _ count: HTML? = nil
     ) -> HTML {
-        let (address, number): (String, HTML) =
-            switch destination {
-            case .view(let view):
-                ("/desk/\(view.address)", count.map { Self.count(view, $0) } ?? .nothing)
-            case .new: ("/new", .nothing)
-            case .board: ("/board", .nothing)
-            case .people: ("/people", .nothing)
-            case .mailboxes: ("/mailboxes", .nothing)
-            case .backup: ("/backup", .nothing)
-            case .changes: ("/changes", .nothing)
-            }
-        let mark: HTML = destination == self.destination ? #" aria-current="page""# : .nothing
+        let command: HTML = key.isEmpty ? "data-command" : #"data-key="\#(key)""#
+        let mark: HTML? = isCurrent ? #" aria-current="page""# : nil
         return """
-            <a class="view" href="\(address)"\(mark)>\(icon?.html() ?? .nothing)<span class="cut">\(title)</span>\(number)</a>
+            <a class="view" href="\(path)" \(command)\(mark)>\(icon?.html())<span class="cut">\(title)</span>\(count)</a>
             """
     }
 
@@ -113,85 +109,34 @@ struct Navigation {
         #"<span class="count" id="count-\#(view.address)">\#(count)</span>"#
     }
 
-    // MARK: The reader
-
     /// The notification settings for cases that arrive while this browser tab is hidden. The
     /// browser stores the settings.
-    private var alerts: HTML {
+    private var notifications: HTML {
         func field(_ name: String, _ title: String) -> HTML {
             #"<label class="row"><input type="checkbox" data-alert="\#(name)">\#(title)</label>"#
         }
+        let refused = t("Your browser blocks notifications. Allow them in its settings for this site.")
         return """
-            <details id="alerts"><summary>\(Icon.bell.html())\(t("Tell me of new cases"))</summary>
-            \(field("title", t("Count in the tab's title")))\(field("notification", t("Notification")))
-            <p id="alerts-refused" class="late" role="alert" hidden>\(t("This browser allows no notifications here. Its settings for this page say so."))</p>\(field("sound", t("Sound")))</details>
+            <details id="alerts"><summary data-command>\(Icon.bell.html())\(t("Notifications"))</summary>
+            \(field("title", t("Count in the tab's title")))\(field("notification", t("Desktop notification")))
+            <p id="alerts-refused" class="late" role="alert" hidden>\(refused)</p>\(field("sound", t("Sound")))</details>
             """
     }
+}
 
-    private var me: HTML {
-        let name = session.me.title
-        return """
-            <div id="me">\(notice)\(Frame.face(name, isOurs: true))<span class="cut"><b>\(name)</b><br><small>\(state)</small></span>
-            \(presence)<form method="post" action="/signout"><button class="icon bare" aria-label="\(t("Sign out"))"
-            title="\(t("Sign out"))">\(Icon.out.html())</button></form></div>
-            """
-    }
-
-    /// True for the roles that can be assigned cases.
-    private var takesCases: Bool { role == .agent || role == .supervisor }
-
-    private var state: String {
-        takesCases ? t.word(for: session.me.presence) : t.word(for: role)
-    }
-
-    /// A notice that explains why no cases are being assigned to the user, with a button to resume.
-    /// It is not shown if the user turned assignment off themselves.
-    private var notice: HTML {
-        if session.me.restoreStage != nil {
-            let text =
-                session.me.restoreStage == .readOnly
-                ? t("This is a backup, opened for reading.")
-                : t(
-                    "The system was restored. Answers are saved, but no mail comes or leaves until an admin has opened it."
-                )
-            return #"<p id="gone" role="status">\#(text)</p>"#
+extension Language {
+    /// The title of a view. A view of a queue, a person or a search gives the bare name or words.
+    func title(of kind: DeskView.Kind) -> String {
+        switch kind {
+        case .mine: self("My cases")
+        case .unassigned: self("Unassigned")
+        case .resolved, .allResolved: self("Resolved", context: "cases")
+        case .all: self("All cases")
+        case .due: self("SLA due")
+        case .alerts: self("Supervisor alerts")
+        case .trash: self("Trash")
+        case .queue(let name), .owner(let name), .find(let name), .customer(let name): name
         }
-        guard takesCases else { return .nothing }
-        let me = session.me
-        let (why, answer): (String, String)
-        if me.presence == .offline {
-            (why, answer) = (
-                t("Nothing was heard of you for a while. Colleagues may take your cases over."),
-                "here"
-            )
-        } else if !me.takesCases, !me.switchedBy.isEmpty, me.switchedBy != me.name {
-            why =
-                me.switchedBy == "system"
-                ? t("A chat rang, and you did not accept it. You get no new cases.")
-                : "\(me.switchedBy) \(t("has turned your new cases off."))"
-            answer = "available"
-        } else {
-            return .nothing
-        }
-        return """
-            <form id="gone" method="post" action="/presence" role="status"><div>\(why)<br><button name="presence"
-            value="\(answer)">\(t("I'm here"))</button>\(Frame.hidden("view", viewAddress))</div></form>
-            """
-    }
-
-    private var viewAddress: String {
-        if case .view(let view) = destination { view.address } else { DeskView.mine.address }
-    }
-
-    /// The switch that turns automatic case assignment on or off.
-    private var presence: HTML {
-        guard takesCases else { return .nothing }
-        let isOn = session.me.takesCases
-        return """
-            <form method="post" action="/presence">\(Frame.hidden("view", viewAddress))<button class="switch" name="presence"
-            value="\(isOn ? "away" : "available")" aria-pressed="\(isOn ? "true" : "false")"
-            aria-label="\(t("Give me cases"))" title="\(t("Give me cases"))"></button></form>
-            """
     }
 }
 

@@ -14,9 +14,10 @@ extension DeskRoutes {
             switch form["presence"] {
             case "here": try await client.directory.stay(options: options)
             case "available": try await client.directory.setPresence(.available, options: options)
+            case "offline": try await client.directory.setPresence(.offline, options: options)
             default: try await client.directory.setPresence(.away, options: options)
             }
-            return .redirect(to: "/desk/\((DeskView(form["view"]) ?? .mine).address)")
+            return .redirect(to: (DeskView(form["view"]) ?? .mine).path)
         }
         form(router, "here") { session, _, _, form in
             let options = CaseCallOptions(token: session.token)

@@ -1,42 +1,115 @@
-// Keyboard shortcuts. Single-letter shortcuts work only outside input fields.
-import { composer } from "../Frame/drafts.js";
-import { showWaiting } from "../Inbox/list.js";
+// Binds the keys that elements name in `data-key`. Keys without Ctrl or Alt work only outside fields, and each user can
+// switch them off (WCAG 2.1.4).
+import { commands, fields, run } from "./commands.js";
+import { openPalette } from "./palette.js";
 
-function step(by) {
-  // Reveal any new cases that the list still hides, so that keyboard navigation can reach them.
-  if (!document.activeElement.closest("#cases")) showWaiting();
-  const links = [...document.querySelectorAll("#cases li:not(.gone) a")];
-  const focused = links.indexOf(document.activeElement);
-  const now = focused >= 0 ? focused : links.findIndex(link => link.ariaCurrent);
-  links[Math.min(Math.max(now + by, 0), links.length - 1)]?.focus();
+const chordMilliseconds = 1500, heldMilliseconds = 10_000, heldMax = 500;
+const offName = `single keys off ${document.documentElement.dataset.reader}`;
+const isOff = () => localStorage.getItem(offName) !== null;
+
+function nameOf({ key, ctrlKey, metaKey, altKey, shiftKey }) {
+  const isModified = ctrlKey || metaKey || altKey;
+  return [(ctrlKey || metaKey) && "Ctrl", altKey && "Alt", isModified && shiftKey && "Shift", key.length === 1 ? key.toUpperCase() : key]
+    .filter(Boolean).join(" ");
 }
 
-function write(kind) {
-  const choice = document.getElementById(`as-${kind}`);
-  if (!choice) return;
-  choice.click();
-  composer().elements.text.focus();
+// The first key of a chord such as "G M", and when it was pressed.
+let chord = { at: -Infinity };
+// True from a key that follows a link until the next page is there.
+let isLeaving = false;
+function start(element) {
+  isLeaving = run(element);
+  if (isLeaving) setTimeout(() => { isLeaving = false; }, heldMilliseconds);
+}
+
+function escape({ target }) {
+  const open = target.closest("details[open]") ?? document.querySelector("details.move[open]");
+  if (open) open.open = false;
+  else if (target.matches(fields)) target.blur();
+  open?.querySelector("summary").focus();
 }
 
 document.addEventListener("keydown", event => {
-  if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
-    const form = event.target.closest("form");
-    const buttons = [...form?.querySelectorAll("button.primary") ?? []];
-    return buttons.find(button => button.offsetParent)?.click();
-  }
-  if (event.key === "Escape") {
-    document.querySelector("details[open]")?.removeAttribute("open");
-    return document.activeElement.blur();
-  }
-  if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches("input, textarea, select")) return;
-  const key = event.key.toUpperCase();
-  const act = { J: () => step(1), K: () => step(-1), R: () => write("reply"), N: () => write("note") }[key];
-  const target = key.length === 1 && document.querySelector(`[data-key="${CSS.escape(key)}"]`);
-  if (!act && !target) return;
+  if (!event.key || event.defaultPrevented || event.isComposing) return;
+  const name = nameOf(event), { target } = event, isModified = /^(Ctrl|Alt) /.test(name);
+  if (name === "Ctrl K") return event.preventDefault(), openPalette(start);
+  if (document.querySelector("dialog:modal")) return;
+  if (name === "Escape") return escape(event);
+  if (!isModified && (name.length > 1 || target.matches(fields) || isOff())) return;
+  const wanted = performance.now() - chord.at < chordMilliseconds && !isModified ? `${chord.name} ${name}` : name;
+  chord = { at: -Infinity };
+  const all = commands(), form = target.closest("form");
+  const isInReach = ({ element }) => !isModified || !element.form || element.form === form;
+  const element = all.find(command => command.key === wanted && isInReach(command))?.element
+    ?? (name === "Ctrl Enter" && [...form?.querySelectorAll("button.primary") ?? []].find(button => button.checkVisibility()));
+  if (!element && !isModified && all.some(({ key }) => key.startsWith(`${wanted} `))) chord = { name, at: performance.now() };
+  if (!element) return;
   event.preventDefault();
-  if (act) return act();
-  if (target.matches("input")) return target.focus();
-  target.closest(".more")?.setAttribute("open", "");
-  target.click();
-  if (target.parentElement.open) target.parentElement.querySelector("input:not([type=hidden]), textarea, select")?.focus();
+  // A key that is held down must not act on one case after the other.
+  if (!event.repeat || "step" in element.dataset) start(element);
+});
+
+// Keys that are pressed while a case or page loads, or while a form is sent, are held and played afterwards. Each
+// remembers the address at which it was pressed, and is dropped if something else has opened another case meanwhile.
+let held = [], isPlaying = false;
+const isBusy = () => isLeaving || document.querySelector("main[aria-busy], :is(main, #about) [data-under-way]") !== null;
+
+addEventListener("keydown", event => {
+  const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
+  if (!event.isTrusted || !key || !(isBusy() || held.length)) return;
+  const isOurs = ctrlKey || metaKey || altKey ? ["Enter", "k"].includes(key) : key.length === 1 || ["Enter", "Backspace", "Escape"].includes(key);
+  const isTyping = event.target.matches(fields) && !held.length && !(ctrlKey || metaKey);
+  if (!isOurs || isTyping || document.querySelector("dialog:modal") && !held.length) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  if (event.repeat || held.length >= heldMax) return;
+  held.push({ key, ctrlKey, metaKey, altKey, shiftKey, at: Date.now(), path: location.pathname });
+  play();
+}, true);
+
+async function play() {
+  if (isPlaying) return;
+  isPlaying = true;
+  while (held.length) {
+    // Yielding also lets the previous key take effect.
+    await new Promise(done => setTimeout(done, isBusy() ? 15 : 0));
+    if (Date.now() - held[0].at > heldMilliseconds) held = [];
+    if (isBusy() || !held.length) continue;
+    if (held[0].path !== location.pathname) held = [];
+    else press(held.shift());
+    for (const later of held) later.path = location.pathname;
+  }
+  isPlaying = false;
+}
+
+// Plays a key. The browser does nothing by itself for a made event, so this also types and submits.
+function press(key) {
+  const target = document.activeElement, isField = target.matches(fields);
+  const isLeft = target.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true }));
+  if (!isLeft || key.ctrlKey || key.metaKey || key.altKey) return;
+  if (key.key === "Escape") target.closest("dialog")?.close();
+  else if (key.key === "Enter" && target.matches("a, button, summary")) start(target);
+  else if (key.key === "Enter" && target.matches("input")) target.form?.requestSubmit();
+  else if (isField && key.key === "Backspace") document.execCommand("delete");
+  else if (isField) document.execCommand("insertText", false, key.key === "Enter" ? "\n" : key.key);
+}
+
+addEventListener("pagehide", () => {
+  if (isLeaving && held.length) sessionStorage.setItem("held keys", JSON.stringify(held));
+  [held, isLeaving] = [[], false];
+});
+addEventListener("load", () => {
+  held.unshift(...JSON.parse(sessionStorage.getItem("held keys") ?? "[]").map(key => ({ ...key, path: location.pathname })));
+  sessionStorage.removeItem("held keys");
+  play();
+});
+
+document.querySelector("[data-show-palette]")?.removeAttribute("hidden");
+document.addEventListener("click", ({ target }) => target.closest("[data-show-palette]") && openPalette(start));
+
+for (const box of document.querySelectorAll("[data-single-keys]")) box.checked = !isOff();
+document.addEventListener("change", ({ target }) => {
+  if (!target.matches("[data-single-keys]")) return;
+  if (target.checked) localStorage.removeItem(offName);
+  else localStorage.setItem(offName, "");
 });

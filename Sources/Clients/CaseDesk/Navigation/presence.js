@@ -1,5 +1,5 @@
 // Reports user activity: immediately on a key press or click, then every 30 seconds while the activity continues.
-import { refresh } from "../Frame/regions.js";
+import { parse, refresh } from "../Frame/regions.js";
 
 const restTime = 30000;
 let rests = false, hasActed = false, typedOn = "";
@@ -23,6 +23,24 @@ function act(event) {
   if (!rests) tell();
 }
 
+// Changes the availability without leaving the page.
+async function choose(event) {
+  const { target: form, submitter } = event;
+  if (!form.matches("#me form[action='/presence']")) return;
+  event.preventDefault();
+  const answer = await fetch("/presence", { method: "POST", body: new URLSearchParams(new FormData(form, submitter)) }).catch(() => null);
+  const fresh = answer?.ok && parse(await answer.text()).querySelector("#me");
+  // An ordinary submission shows why it failed.
+  if (!fresh) {
+    form.append(Object.assign(document.createElement("input"), { type: "hidden", name: "presence", value: submitter.value }));
+    return form.submit();
+  }
+  const hadFocus = document.activeElement.closest("#me");
+  document.querySelector("#me").replaceWith(fresh);
+  if (hadFocus) fresh.querySelector("summary").focus();
+}
+
 export function begin() {
+  document.addEventListener("submit", choose);
   for (const kind of ["pointerdown", "keydown", "input"]) addEventListener(kind, act, { capture: true, passive: true });
 }
