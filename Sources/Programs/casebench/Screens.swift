@@ -157,7 +157,10 @@ private final class Browser: ChannelInboundHandler {
             guard let value = cookie?.dropFirst("set-cookie: ".count).split(separator: ";").first
             else { return fail(context, "the desk refused the sign-in: \(answer.prefix(60))") }
             (phase, answer) = (.opening, "")
-            send("GET /events?views=mine HTTP/1.1\r\nHost: desk\r\nCookie: \(value)\r\n\r\n", context)
+            send(
+                "GET /events?views=mine HTTP/1.1\r\nHost: desk\r\nCookie: \(value)\r\n\r\n",
+                context
+            )
         case .opening:
             // Wait for the first event ID. The stream delivers every change from that point on.
             guard answer.contains("\nid: ") else { return }

@@ -56,6 +56,11 @@ class Screen:
     def see(self, words, where="#log", seconds=5):
         expect(self.page.locator(where)).to_contain_text(words, timeout=seconds * 1_000)
 
+    def set_availability(self, word):
+        self.page.locator("#availability summary").click()
+        self.page.locator(f"#availability [data-command='{word}']").click()
+        self.see(word, "#availability summary")
+
     def write(self, text, kind="reply"):
         self.page.locator(f"#as-{kind}").check()
         self.page.locator("#composer textarea").fill(text)

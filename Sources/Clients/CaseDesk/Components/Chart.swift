@@ -24,7 +24,9 @@ struct Chart: Component {
     let series: [Series]
 
     var html: HTML {
-        let legend = series.enumerated().map { #"<li class="series-\#($0)">\#($1.name)</li>"# as HTML }
+        let legend = series.enumerated().map {
+            #"<li class="series-\#($0)">\#($1.name)</li>"# as HTML
+        }
         return """
             <section class="chart"><header><h2>\(title)</h2><ul class="legend">\(legend)</ul></header>
             <svg viewBox="0 0 \(Self.width) \(Self.height)" role="img" aria-label="\(title)">\(grid)\(bars)</svg>
@@ -35,7 +37,8 @@ struct Chart: Component {
     private var table: Table {
         Table(
             label: title,
-            columns: [.init(title: labelsTitle)] + series.map { .init(title: $0.name, isNumber: true) },
+            columns: [.init(title: labelsTitle)]
+                + series.map { .init(title: $0.name, isNumber: true) },
             rows: labels.enumerated().map { index, label in
                 ["\(label.whole)"] + series.map { "\($0.values[index])" }
             }
@@ -54,7 +57,8 @@ struct Chart: Component {
 
     private func y(_ value: UInt64, step: UInt64) -> Int {
         let room = Double(Self.height - Self.top - Self.bottom)
-        return Self.height - Self.bottom - Int((Double(value) / Double(step * 4) * room).rounded(.up))
+        return Self.height - Self.bottom
+            - Int((Double(value) / Double(step * 4) * room).rounded(.up))
     }
 
     private var grid: [HTML] {
@@ -73,8 +77,12 @@ struct Chart: Component {
         let width = min(20, slot * 3 / 4 / max(1, series.count))
         return labels.enumerated().map { index, label in
             let middle = index * slot + slot / 2
-            let bars = series.enumerated().filter { $1.values[index] > 0 }.map { number, series -> HTML in
-                let (value, x) = (series.values[index], middle + (2 * number - self.series.count) * width / 2)
+            let bars = series.enumerated().filter { $1.values[index] > 0 }.map {
+                number,
+                series -> HTML in
+                let (value, x) = (
+                    series.values[index], middle + (2 * number - self.series.count) * width / 2
+                )
                 let y = y(value, step: step)
                 return """
                     <rect class="series-\(number)" x="\(x)" y="\(y)" width="\(width - 1)" height="\(Self.height - Self.bottom - y)" \

@@ -62,11 +62,19 @@ struct DashboardPage {
         if session.seesCases {
             let count = overdue.count
             let value = count < Self.overdueMax ? "\(count)" : "\(count)+"
-            all.insert(metric(t("Overdue"), value, "\(t("Past an SLA target"))", isBad: count > 0), at: 1)
+            all.insert(
+                metric(t("Overdue"), value, "\(t("Past an SLA target"))", isBad: count > 0),
+                at: 1
+            )
         }
         if let today = days.last {
-            let met = share(days.reduce(0) { $0 + $1.inTime }, of: days.reduce(0) { $0 + $1.promised })
-            all.append(metric(t("First response"), median(today.firstAnswer), "\(t("Today's median"))"))
+            let met = share(
+                days.reduce(0) { $0 + $1.inTime },
+                of: days.reduce(0) { $0 + $1.promised }
+            )
+            all.append(
+                metric(t("First response"), median(today.firstAnswer), "\(t("Today's median"))")
+            )
             all.append(metric(t("SLA met"), met, "\(t("Last \(Self.days) days"))"))
         }
         return #"<dl class="figures">\#(all)</dl>"#
@@ -96,7 +104,9 @@ struct DashboardPage {
             """
         }
         let list: HTML =
-            rows.isEmpty ? #"<p class="soft">\#(t("No case is overdue."))</p>"# : #"<ul class="overdue">\#(rows)</ul>"#
+            rows.isEmpty
+            ? #"<p class="soft">\#(t("No case is overdue."))</p>"#
+            : #"<ul class="overdue">\#(rows)</ul>"#
         return "<section><h2>\(t("Overdue"))</h2>\(list)</section>"
     }
 
@@ -114,7 +124,9 @@ struct DashboardPage {
     private var agents: Table {
         let names = Dictionary(people.map { ($0.name, $0.title) }) { first, _ in first }
         let rows = board.agents.map { agent -> [HTML] in
-            let (name, load) = (names[agent.name] ?? agent.name, t("\(agent.inHand) of \(agent.maximum)"))
+            let (name, load) = (
+                names[agent.name] ?? agent.name, t("\(agent.inHand) of \(agent.maximum)")
+            )
             return [
                 #"<span class="row">\#(Frame.face(name, isOurs: true))\#(link(to: .owner(agent.name), name))</span>"#,
                 #"<span class="row">\#(Account.light(agent.presence))\#(t.word(for: agent.presence))</span>"#,
@@ -178,7 +190,8 @@ struct DashboardPage {
             ].map { "\($0)" }
         }
         let numbers = [
-            t("Reopened", context: "cases"), t("Backlog"), t("First response"), t("Resolution time"),
+            t("Reopened", context: "cases"), t("Backlog"), t("First response"),
+            t("Resolution time"),
             t("CSAT"), t("SLA met"),
         ]
         return Table(

@@ -31,7 +31,9 @@ struct CaseList: Component {
                 isOwners: record.owner == session.me.name,
                 now: session.now
             )
-            return (rank, row.html(in: view, rank: rank, isOpen: record.id == content.opened?.record.id))
+            return (
+                rank, row.html(in: view, rank: rank, isOpen: record.id == content.opened?.record.id)
+            )
         }
         let groups = headings.map { rank, title -> (rank: String, html: HTML) in
             (rank, #"<li class="group" data-rank="\#(rank)">\#(title)</li>"#)
@@ -66,7 +68,8 @@ struct CaseList: Component {
                 case .toFollowUp: t("To follow up")
                 case .pending: t("Waiting on customer")
                 case .parked: t("Parked", context: "cases")
-                case .done: filter.includesUnread ? t("Closed with a comment") : t("Resolved and closed")
+                case .done:
+                    filter.includesUnread ? t("Closed with a comment") : t("Resolved and closed")
                 }
             return (Case.rank(Int64(stage.rawValue) * 2), title)
         }

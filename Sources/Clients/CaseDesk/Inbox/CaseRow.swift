@@ -57,7 +57,8 @@ struct CaseRow {
     /// The facts that the list's script needs. Only a page knows the sort key; the event that
     /// brings a live row has it beside the row.
     private func attributes(_ rank: String) -> HTML {
-        let queued: HTML? = record.stage == .unassigned ? #" data-queued="\#(record.queuedAtMs)""# : nil
+        let queued: HTML? =
+            record.stage == .unassigned ? #" data-queued="\#(record.queuedAtMs)""# : nil
         return """
             id="case-\(record.id)" data-version="\(record.version)" data-rank="\(rank)" \
             data-stage="\(record.stage.label)"\(isOwners ? " data-own" : "")\(queued)
@@ -126,7 +127,8 @@ struct CaseRow {
             }
             let cssClass = Self.isLate(at, now) ? "late" : "soon"
             let title = isOffer ? t("Time to accept") : t("SLA target")
-            return #"<span class="due \#(cssClass)"><span class="unseen">\#(title) </span>\#(Frame.time(at, .due))</span>"#
+            return
+                #"<span class="due \#(cssClass)"><span class="unseen">\#(title) </span>\#(Frame.time(at, .due))</span>"#
         }
     }
 }

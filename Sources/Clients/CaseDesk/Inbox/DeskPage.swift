@@ -38,7 +38,8 @@ struct DeskPage {
                     reply: reply
                 ).html
             } ?? empty
-        let desk: HTML = #"<div class="desk">\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
+        let desk: HTML =
+            #"<div class="desk">\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
         var session = session
         session.sidebar = content.sidebar
         return Frame.page(

@@ -31,10 +31,21 @@ struct EmptyPane: Component {
         }
         switch view.kind {
         case .mine:
-            let text = t("No customer is waiting for you. While you are Available, new cases are assigned to you.")
-            return state(.solved, t("All answered"), text, link(.unassigned, t("See unassigned cases")))
+            let text = t(
+                "No customer is waiting for you. While you are Available, new cases are assigned to you."
+            )
+            return state(
+                .solved,
+                t("All answered"),
+                text,
+                link(.unassigned, t("See unassigned cases"))
+            )
         case .unassigned:
-            return state(.solved, t("No unassigned cases"), t("New cases appear here as they arrive."))
+            return state(
+                .solved,
+                t("No unassigned cases"),
+                t("New cases appear here as they arrive.")
+            )
         case .alerts:
             let text = t("Urgent and overdue cases appear here if their queue alerts you.")
             return state(.solved, t("No supervisor alerts"), text)
@@ -43,8 +54,13 @@ struct EmptyPane: Component {
             let text = t("Deleted cases can be restored from here until they are erased.")
             return state(.bin, t("Trash is empty"), text)
         case .find, .customer:
-            return state(.search, t("No cases found"), t("Try a name, an email address, a phone number or a case number."))
-        case .resolved, .allResolved, .all, .queue, .owner: return state(.inbox, t("No cases here"), "")
+            return state(
+                .search,
+                t("No cases found"),
+                t("Try a name, an email address, a phone number or a case number.")
+            )
+        case .resolved, .allResolved, .all, .queue, .owner:
+            return state(.inbox, t("No cases here"), "")
         }
     }
 

@@ -26,14 +26,18 @@ struct LiveCounts: Sendable {
         guard !moves.isEmpty else { return [] }
         var views = Set(Sidebar.counted(for: me))
         for event in moves {
-            let places = [(event.queue, event.team), (event.before?.queue ?? "", event.before?.team ?? "")]
+            let places = [
+                (event.queue, event.team), (event.before?.queue ?? "", event.before?.team ?? ""),
+            ]
             for (queue, team) in places where !queue.isEmpty && session.hasView(ofTeam: team) {
                 views.insert(.queue(queue))
             }
         }
         return views.compactMap { view in
             let parts = Sidebar.parts(of: view, for: me)
-            guard parts.contains(where: { moves.contains(where: $0.mayBeMoved) }) else { return nil }
+            guard parts.contains(where: { moves.contains(where: $0.mayBeMoved) }) else {
+                return nil
+            }
             let reads = parts.map(\.countQuery).map { query in
                 let seesAll = me.role == .supervisor || !query.queue.isEmpty || !query.team.isEmpty
                 let key = Key(query: query, user: seesAll ? nil : me.name)

@@ -86,8 +86,15 @@ final class LiveRows: Sendable {
                 cases.values[index].ranks[order] = rank
                 return (view.address, rank)
             }
-            if let row = cases.values[index].rows[readers] { return ServerEvent(ranks: ranks, row: row) }
-            let markup = CaseRow(record: record, t: session.t, isOwners: readers.isOwner, now: session.now)
+            if let row = cases.values[index].rows[readers] {
+                return ServerEvent(ranks: ranks, row: row)
+            }
+            let markup = CaseRow(
+                record: record,
+                t: session.t,
+                isOwners: readers.isOwner,
+                now: session.now
+            )
             let row = ServerEvent.fields(markup.html())
             cases.values[index].rows[readers] = row
             return ServerEvent(ranks: ranks, row: row)

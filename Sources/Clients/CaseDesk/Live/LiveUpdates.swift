@@ -42,7 +42,9 @@ struct LiveUpdates: Sendable {
         defer { connections.giveBack(client) }
         var cursor = cursor.isEmpty ? cursors.start() : cursor
         do {
-            while try await !hasEnded(client, session, views, after: cursor, &writer) { cursor = "" }
+            while try await !hasEnded(client, session, views, after: cursor, &writer) {
+                cursor = ""
+            }
         } catch let error as CaseClientError where error.kind == .watchReplaced {
             try await writer.write(ServerEvent("over").bytes)
         }
@@ -98,7 +100,11 @@ struct LiveUpdates: Sendable {
         return true
     }
 
-    private func render(_ events: [WatchEvent], _ views: [LiveView], _ session: Session) async throws -> ByteBuffer {
+    private func render(
+        _ events: [WatchEvent],
+        _ views: [LiveView],
+        _ session: Session
+    ) async throws -> ByteBuffer {
         guard !events.isEmpty else { return ByteBuffer() }
         // For a customer, reload the whole page instead of updating single rows. This is cheap,
         // because a customer has few cases.

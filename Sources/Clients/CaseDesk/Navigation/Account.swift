@@ -12,7 +12,8 @@ struct Account: Component {
     private var me: Principal { session.me }
 
     var html: HTML {
-        let state: HTML = session.ownsCases ? availability : "<small>\(t.word(for: me.role))</small>"
+        let state: HTML =
+            session.ownsCases ? availability : "<small>\(t.word(for: me.role))</small>"
         return """
             <div id="me">\(notice)\(Frame.face(me.title, isOurs: true))<div><b class="cut">\(me.title)</b>\(state)</div>
             <form method="post" action="/signout"><button class="icon bare" aria-label="\(t("Sign out"))"

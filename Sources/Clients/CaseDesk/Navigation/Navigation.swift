@@ -84,7 +84,12 @@ struct Navigation {
     /// The link to the setup checklist.
     private var setup: HTML { .nothing }
 
-    private func link(_ target: DeskView, _ title: String, _ icon: Icon? = nil, key: String = "") -> HTML {
+    private func link(
+        _ target: DeskView,
+        _ title: String,
+        _ icon: Icon? = nil,
+        key: String = ""
+    ) -> HTML {
         let count = session.sidebar.counts[target].map { Self.count(target, $0) }
         return link(target.path, title, icon, key: key, isCurrent: view?.kind == target.kind, count)
     }
@@ -115,7 +120,9 @@ struct Navigation {
         func field(_ name: String, _ title: String) -> HTML {
             #"<label class="row"><input type="checkbox" data-alert="\#(name)">\#(title)</label>"#
         }
-        let refused = t("Your browser blocks notifications. Allow them in its settings for this site.")
+        let refused = t(
+            "Your browser blocks notifications. Allow them in its settings for this site."
+        )
         return """
             <details id="alerts"><summary data-command>\(Icon.bell.html())\(t("Notifications"))</summary>
             \(field("title", t("Count in the tab's title")))\(field("notification", t("Desktop notification")))
