@@ -15,7 +15,7 @@ from stage import Node, Screen
 
 def visit(browser, address, **options):
     """Opens an address in a new browser."""
-    page = browser.new_context(**options).new_page()
+    page = browser.new_context(reduced_motion="reduce", **options).new_page()
     page.on("pageerror", lambda error: Screen.faults.append(str(error)))
     page.goto(address)
     return page
@@ -31,6 +31,14 @@ def ask(page, address):
 
 def link_in(mail):
     return re.search(r"http\S+/signin#\S+", text(mail))[0]
+
+
+def bounce_of(mail):
+    return (b"From: MAILER-DAEMON@example.com\nTo: help@example.com\nSubject: Undelivered\nMessage-ID: <bounce@example.com>\n"
+            b"Content-Type: multipart/report; report-type=delivery-status; boundary=b\n\n--b\n\nIt failed.\n"
+            b"--b\nContent-Type: message/delivery-status\n\nReporting-MTA: dns; example.com\n\n"
+            b"Final-Recipient: rfc822; nils@example.com\nAction: failed\nStatus: 5.1.1\n\n"
+            b"--b\nContent-Type: message/rfc822\n\n" + bytes(mail) + b"\n--b--\n")
 
 
 def is_refused(page):
@@ -65,7 +73,7 @@ def invitation_works_once_anywhere(node, browser, post, token):
     assert (unsent["emailed"], unsent["obstacle"]) == (False, "no-mailbox") and unsent["secret"]
     node.ctl("mailbox", "add", "help@example.com", "--queue", "default", *SERVERS, "--password-file", "-", token=token, given=PASSWORD)
     node.ctl("settings", "set", "desk-address", node.address, token=token)
-    node.cluster.refuses("is used by", "admin", "agent", "set", "nils", "--email", "help+nils@example.com", nodes=[1])
+    node.cluster.refuses("used by queue default", "admin", "agent", "set", "nils", "--email", "help+nils@example.com", nodes=[1])
     sent = node.ctl("agent", "invite", "nils", "--email-language", "sv", token=token)[0]
     assert sent["emailed"] and not sent.get("secret")
     mail = post.take("nils")
@@ -112,11 +120,21 @@ def customer_has_own_cases_only(node, page, token):
     expect(page.locator("main")).to_contain_text("Lamp")
     expect(page.locator("main")).not_to_contain_text("Router")
     session = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "session")
-    made = node.ctl("case", "create", "Invoice", "--message", "Why?", "--requester-address", "bo@kund.example", token=session)[0]
+    made = node.ctl("case", "create", "--title", "Invoice", "--message", "Why?", "--requester-address", "bo@kund.example", token=session)[0]
     assert node.ctl("case", "show", made["id"], token=token)[0]["requester"]["address"] == "ann@kund.example"
     page.reload()
     expect(page.locator("main")).to_contain_text("Invoice")
     assert not node.ctl("requester", "list")
+
+
+def former_customer_is_told_the_truth(node, browser, post, token):
+    case = next(case["id"] for case in node.ctl("case", "list", "--all", token=token) if case["title"] == "Invoice")
+    node.ctl("case", "comment", case, "--text", "It is paid.", token=token)
+    page = visit(browser, re.search(r"http\S+/case#\S+", text(post.take("ann")))[0])
+    expect(page.locator("body")).to_contain_text("Tallvik Fibre")
+    node.ctl("case", "update", case, "--requester-address", "bo@kund.example", token=token)
+    page.locator("button.primary").click()
+    expect(page.locator("h1")).to_have_text("This link no longer opens the case")
 
 
 @pytest.mark.long
@@ -139,12 +157,15 @@ def test_links_let_in_only_their_owner_and_are_kept_nowhere(cluster, post, brows
     assert "/my/signin#" in link_in(post.take("somebody")), "somebody who has never written gets no link"
     requests_are_limited_and_reveal_nothing(node, browser, post)
 
-    # The links come back, quoted in a reply and attached as by a bounce.
+    former_customer_is_told_the_truth(node, browser, post, token)
+
+    # The links come back: in a bounce, and quoted and attached in a reply.
+    post.put("help", 2, bounce_of(mails[0]))
     reply = letter("Fwd: links", "\n".join(map(text, mails)), sender="bo")
     for mail in mails:
         reply.add_attachment(mail)
     post.send(reply)
-    until("the reply is a case", lambda: any("links" in title for title in titles()))
+    until("all four emails are imported", lambda: len(post.files("help", "Cases")) == 4)
     until("the server's own copy is deleted", lambda: not post.files("help", "Sent"))
     cluster.stop(1)
     kept = b"".join(path.read_bytes() for path in cluster.work.rglob("*") if path.is_file())

@@ -63,7 +63,9 @@ struct SignInEmails: Sendable {
         }
         switch outcome {
         case .taken:
-            if let ownServer { Task { await deleteSentCopy(marked: mark, in: ownServer) } }
+            if let ownServer {
+                Task { await deleteSentCopy(of: kind, marked: mark, in: ownServer) }
+            }
             return nil
         case .unavailable, .denied: log.notice("failed to reach the mail server for a sign-in link")
         // The server's words stay out of the log, because they may repeat the link or the address.
@@ -74,8 +76,12 @@ struct SignInEmails: Sendable {
 
     /// Some servers, such as Google's and Microsoft's, file all that they send. Everybody who reads
     /// the shared mailbox could then accept an invitation.
-    private func deleteSentCopy(marked mark: String, in mailbox: MailboxRecord) async {
-        for time in Self.searchPauses {
+    private func deleteSentCopy(of kind: Kind, marked mark: String, in mailbox: MailboxRecord) async
+    {
+        // Each search signs in to the mailbox, so strangers must not be able to cause many.
+        let isRequested = kind == .staffLink || kind == .customerLink
+        let isPatient = !isRequested || SentCopies.isFiledByServer(of: mailbox)
+        for time in Self.searchPauses.prefix(isPatient ? .max : 1) {
             guard await pause(time) else { return }
             do {
                 let connection = try await accounts.connect(to: mailbox)

@@ -40,11 +40,14 @@ final class SentCopies: Sendable {
         (self.accounts, self.log) = (accounts, log)
     }
 
-    func add(_ mail: OutgoingMail, sentFrom mailbox: MailboxRecord) {
+    /// True if the mailbox's server is known to file what it sends.
+    static func isFiledByServer(of mailbox: MailboxRecord) -> Bool {
         let host = mailbox.smtp.split { $0 == "/" || $0 == ":" }.dropFirst().first ?? ""
-        guard !mailbox.smtpUser.isEmpty || !Self.filingServers.contains(host.lowercased()) else {
-            return
-        }
+        return mailbox.smtpUser.isEmpty && filingServers.contains(host.lowercased())
+    }
+
+    func add(_ mail: OutgoingMail, sentFrom mailbox: MailboxRecord) {
+        guard !Self.isFiledByServer(of: mailbox) else { return }
         let dropped = waiting.withLock { copies in
             copies.append(Copy(address: mailbox.address, mail: mail))
             var (bytes, dropped) = (copies.reduce(0) { $0 + $1.byteCount }, 0)
