@@ -161,7 +161,7 @@ def third_party_and_customer(post, node, browser, pictures, eva, case):
     ann.page.get_by_role("button", name="Send").click()
     shown(eva, ".files li:has-text('photo.png') img")
     look(pictures, eva, "conversation")
-    ann.page.goto(f"{node.address}/my")
+    ann.page.goto(f"{node.address}/my/new")
     ann.page.locator("[name=title]").fill("Another stain")
     ann.page.locator("textarea").evaluate("""field => {
         const data = new DataTransfer();
