@@ -151,7 +151,7 @@ def test_a_customer_starts_follows_and_rates_a_case(node, browser, samples, pict
     page.get_by_role("button", name="Yes, this solved it").click()
     page.get_by_label("Anything to add?").fill("Quick work")
     page.get_by_role("button", name="Send rating").click()
-    has_error(".rate", "Choose a rating from 1 to 5.")
+    has_error("[name=rating][value='1']", "Choose a rating from 1 to 5.")
     look(pictures, kim, "customer-rating")
     page.get_by_role("radio", name="5").check()
     page.get_by_role("button", name="Send rating").click()

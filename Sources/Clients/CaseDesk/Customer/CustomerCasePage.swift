@@ -98,12 +98,13 @@ struct CustomerCasePage: Component {
     private var nextStep: HTML {
         let typed = values(of: "comment", "accept-solution", "reject-solution")
         guard record.actions.contains("comment") else { return closed(unsent: typed["text"]) }
-        let field = typed.field(
+        var field = typed.field(
             "text",
             t("Write to us"),
             .paragraphs,
             attributes: #"placeholder="\#(t("Write to us"))""#
         )
+        field.isLabelHidden = true
         // The question's buttons belong to the same form, so either sends the typed text too.
         return form(
             "comment",
@@ -156,7 +157,7 @@ struct CustomerCasePage: Component {
         let choices = (1...5).map { number -> HTML in
             let isChosen = typed["rating"] == "\(number)"
             return
-                #"<label><input type="radio" name="rating" value="\#(number)"\#(isChosen ? " checked" : "")>\#(number)</label>"#
+                #"<label><input type="radio" name="rating" value="\#(number)"\#(isChosen ? " checked" : "")\#(invalid)>\#(number)</label>"#
         }
         let problem = error.map { text -> HTML in
             #"<p class="late" id="rating-error" role="alert">\#(text)</p>"#
@@ -165,7 +166,7 @@ struct CustomerCasePage: Component {
             "submit-survey",
             #"class="composer ask-you" data-live data-case="\#(record.id)""#,
             """
-            \(Frame.alert(typed.errors[""] ?? ""))<fieldset class="rate" role="radiogroup"\(invalid)>\
+            \(Frame.alert(typed.errors[""] ?? ""))<fieldset class="field rate">\
             <legend>\(t("How did we do?"))</legend>\(choices)<small>\(t("1 is bad"))</small><small>\(t("5 is good"))</small>\
             \(problem)</fieldset>\(typed.field("text", t("Anything to add? (optional)"), .paragraphs))\
             <footer><button class="primary">\(t("Send rating"))</button></footer>
