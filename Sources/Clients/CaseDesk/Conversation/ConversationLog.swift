@@ -118,7 +118,7 @@ struct ConversationLog {
         return """
             <li class="entry\(side.cssClass)"\(mark)>\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
-            \(Addressees(entry).markup(t))\(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
+            \(Addressees(entry).markup(t))\(body.html)\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 
@@ -207,7 +207,10 @@ struct ConversationLog {
 
     private func delivery(of entry: CaseEntry, _ hasArrived: Bool) -> HTML {
         if hasArrived {
-            return #"<span class="fine push">\#(Icon.check.html()) \#(t("Delivered"))</span>"#
+            return """
+                <a class="fine push" href="/email/preview?case=\(record.id)&amp;entry=\(entry.number)" \
+                title="\(t("See the email"))">\(Icon.check.html()) \(t("Delivered"))</a>
+                """
         }
         guard let mail = record.deliveries.first(where: { $0.number == entry.number }) else {
             return .nothing
@@ -215,6 +218,12 @@ struct ConversationLog {
         return mail.problem.isEmpty
             ? #"<span class="push">\#(Icon.clock.html()) \#(t("Sending"))</span>"#
             : #"<span class="soon push">\#(Icon.clock.html()) \#(t("Delayed, still trying"))</span>"#
+    }
+
+    /// The reason why an entry's email has not left yet.
+    private func delay(of entry: CaseEntry) -> HTML? {
+        let problem = record.deliveries.first { $0.number == entry.number }?.problem
+        return Frame.technicalDetails(problem ?? "", t, id: "delay-\(entry.number)")
     }
 
     // MARK: Steps

@@ -124,7 +124,7 @@ struct MessageBody {
             ? #"<label class="button bare">\#(t("Take a photo"))<input class="unseen" type="file" accept="image/*" capture="environment"></label>"#
             : .nothing
         return """
-            <div class="attach" data-remove="\(t("Remove \("{}")"))" data-limit="\(t("At most 20 files, of 25 MB in all."))"><label class="button bare">\(Icon.clip.html())\(t("Files"))<input
+            <div class="attach" data-remove="\(t("Remove \("{}")"))" data-limit="\(t("At most 20 files, of 25 MB in all."))"><label class="button bare">\(Icon.clip.html())\(t("Attach files"))<input
             class="unseen" type="file" multiple></label>\(photo)<span></span></div>
             """
     }
