@@ -194,7 +194,8 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.files }
         _modify { Box.makeUnique(&box); yield &box.value.files }
     }
-    /// If true, an agent's or supervisor's message is sent to the customer, as a reply is.
+    /// If true, an agent's or supervisor's message is sent to the customer, as a reply is. With
+    /// `as_owner`, the case is then pending, unless its queue keeps cases open after a reply.
     public var send: Bool {
         get { box.value.send }
         _modify { Box.makeUnique(&box); yield &box.value.send }

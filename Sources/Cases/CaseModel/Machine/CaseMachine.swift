@@ -44,7 +44,7 @@ package enum CaseMachine {
             if case .create(let new) = command.action {
                 guard record == nil else { throw .alreadyDone(action: command.action.name) }
                 guard let newID else { throw .missing(field: "id") }
-                let events = try create(new, command, id: newID, at: at)
+                let events = try create(new, command, id: newID, at: at, facts: facts)
                 try check(events, facts)
                 try command.checkBlindCopies(of: events)
                 return .success(try command.attachingFiles(to: events))
@@ -91,7 +91,8 @@ package enum CaseMachine {
         _ new: NewCase,
         _ command: CaseCommand,
         id: CaseID,
-        at: Timestamp
+        at: Timestamp,
+        facts: ShardFacts
     ) throws(CaseRefusal) -> [CaseEvent] {
         let action = command.action.name
         let (actor, role) = (command.actor, command.actor.role)
@@ -115,8 +116,14 @@ package enum CaseMachine {
         }
         guard row.effects.contains(.takes), case .status(let status) = row.to else { return events }
         events.append(.ownerChanged(from: nil, to: command.actor.id, role: role))
-        events.append(.statusChanged(from: .new, to: status, action: action, reason: ""))
-        return events
+        // An email that starts a case waits for the customer, as any reply does.
+        let pends =
+            new.sendsMessage && command.setsPending
+            && facts.service[new.queue.id]?.keepsOpen != true
+        events.append(
+            .statusChanged(from: .new, to: pends ? .pending : status, action: action, reason: "")
+        )
+        return events + (pends ? [.waiting(.requester, solvedFor: nil)] : [])
     }
 
     /// Returns the events of a case that staff begin with a message to the customer. The message is

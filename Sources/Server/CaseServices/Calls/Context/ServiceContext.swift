@@ -141,6 +141,7 @@ package final class ServiceContext: Sendable {
         switch action {
         case .escalate(_, .queue(let queue), _):
             command.escalationQueue = version.state.queueFacts(queue)
+        case .create(let new): command.setsPending = new.sendsMessage
         case .comment where actor.role.isPerson:
             if version.state.clusterVersion >= 5 {
                 command.setsPending = !keepsOpen

@@ -132,6 +132,7 @@ extension MailTests {
             let refused = await refusal { _ = try await start(bcc: "help@example.com") }
             #expect(refused?.detail.field == "bcc")
             let made = try await start(bcc: "boss@firm.example")
+            #expect(made.status == .pending)
             _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
             let mails = try taken(scene)
             #expect(
@@ -150,7 +151,7 @@ extension MailTests {
                 from: "MAILER-DAEMON <mailer-daemon@firm.example>",
                 text: "Mailbox full"
             )
-            #expect(bounce.caseIDText == made.caseIDText)
+            #expect(bounce.caseIDText == made.caseIDText && bounce.status == .pending)
             #expect(try await deliveries(scene, made.caseIDText).last?.to == "boss@firm.example")
         }
     }
