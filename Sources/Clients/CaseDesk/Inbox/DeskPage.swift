@@ -40,8 +40,8 @@ struct DeskPage {
             } ?? empty
         let desk: HTML =
             #"<div class="desk">\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
-        var session = session
-        session.sidebar = content.sidebar
+        var withSidebar = session
+        withSidebar.sidebar = content.sidebar
         return Frame.page(
             t,
             in: .inbox,
@@ -49,7 +49,7 @@ struct DeskPage {
             reader: session.me,
             body: content.isOnlyCase
                 ? "<body>\(desk)</body>"
-                : Navigation(session: session, destination: .view(content.view))
+                : Navigation(session: withSidebar, destination: .view(content.view))
                     .body(list.title, desk, isReading: content.opened != nil)
         )
     }

@@ -8,10 +8,10 @@ struct Palette: Component {
 
     private var t: Language { session.t }
 
-    /// The sidebar's button. The script shows it, because the dialog needs the script.
+    /// The sidebar's button. The style sheet hides it from a browser without scripts.
     static func button(_ t: Language) -> HTML {
         """
-        <button type="button" class="bare" data-show-palette hidden>\(Icon.search.html())\(t("Commands"))<kbd>Ctrl K</kbd></button>
+        <button type="button" class="bare" data-show-palette>\(Icon.search.html())\(t("Commands"))<kbd>Ctrl K</kbd></button>
         """
     }
 

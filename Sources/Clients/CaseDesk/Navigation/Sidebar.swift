@@ -71,15 +71,15 @@ extension DeskRoutes {
 
     func withSidebar(_ session: Session) async throws -> Session {
         guard session.seesCases else { return session }
-        var (session, request) = (session, DeskRequest())
+        var (filled, request) = (session, DeskRequest())
         Sidebar.ask(in: &request, for: session.me)
         do throws(CaseClientError) {
             let page = try await client.cases.desk(request, options: .init(token: session.token))
-            session.sidebar = Sidebar(page, for: session.me)
+            filled.sidebar = Sidebar(page, for: session.me)
         } catch {
             // Counts need every shard. An admin must reach the settings while one is down.
             guard error.code == .unavailable || error.code == .deadlineExceeded else { throw error }
         }
-        return session
+        return filled
     }
 }

@@ -23,7 +23,7 @@ export function commands() {
     group: element.closest("[data-commands]")?.dataset.commands
       ?? (document.querySelector("#moves") ? ofCase : document.querySelector("h1")?.textContent ?? ""),
   })).filter(({ label, key }) => label || key);
-  const isNear = ({ element }) => Number(Boolean(element.closest("main, #about, #strip")));
+  const isNear = ({ element }) => Number(Boolean(element.closest("main, #about, #strips")));
   return found.sort((one, other) => isNear(other) - isNear(one));
 }
 

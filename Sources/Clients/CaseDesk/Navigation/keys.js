@@ -104,10 +104,11 @@ addEventListener("load", () => {
   play();
 });
 
-document.querySelector("[data-show-palette]")?.removeAttribute("hidden");
 document.addEventListener("click", ({ target }) => target.closest("[data-show-palette]") && openPalette(start));
 
-for (const box of document.querySelectorAll("[data-single-keys]")) box.checked = !isOff();
+document.addEventListener("click", ({ target }) => {
+  if (target.closest("[data-show-keys]")) document.querySelector("[data-single-keys]").checked = !isOff();
+});
 document.addEventListener("change", ({ target }) => {
   if (!target.matches("[data-single-keys]")) return;
   if (target.checked) localStorage.removeItem(offName);

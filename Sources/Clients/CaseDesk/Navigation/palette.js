@@ -1,13 +1,9 @@
 // The dialog that finds any command (Ctrl K), and the one that lists the keys (?).
+import { make } from "../Components/strip.js";
 import { commands } from "./commands.js";
 
 const part = selector => document.querySelector(`#palette ${selector}`);
 const plain = text => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
-function make(name, properties, ...children) {
-  const element = Object.assign(document.createElement(name), properties);
-  element.append(...children);
-  return element;
-}
 const keyOf = ({ key }) => key ? [make("kbd", {}, key)] : [];
 
 // The commands on offer, in the order of their options, and the function that runs the chosen one.
