@@ -84,7 +84,7 @@ def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outb
 
     def received(count):
         until("the emails leave", lambda: len(outbox) == count, 20)
-        mails = {str(recipients): mail for recipients, mail in outbox}
+        mails = dict(outbox)
         outbox.clear()
         return mails
 
@@ -107,7 +107,7 @@ def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outb
     sam.see("To: ann@kund.example · Cc: ben@kund.example · Bcc: boss@firm.example")
     sam.see("Pending", "#moves")
     mails = received(3)
-    assert any("boss@" in recipients for recipients in mails) and not any("boss@" in str(mail) for mail in mails.values())
+    assert sorted(mails) == ["ann", "ben", "boss"] and not any("boss@" in str(mail) for mail in mails.values())
 
     # The reply keeps the Cc, but not the Bcc. Saved replies come at the cursor.
     field = page.locator("#composer textarea")
@@ -128,7 +128,7 @@ def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outb
     pictures(sam, "composer")
     address = page.url
     sam.send("Send and resolve")
-    assert sorted(re.search(r"\w+@", recipients).group() for recipients in received(3)) == ["ann@", "ben@", "lawyer@"]
+    assert sorted(received(3)) == ["ann", "ben", "lawyer"]
     page.goto(address)
     sam.see("Resolved", "#moves")
     expect(page.locator("#log .us b", has_text="Today")).to_be_visible()

@@ -17,7 +17,7 @@ struct Strip: Component {
         let form = button.map { button -> HTML in
             """
             <form method="post" action="\(button.action)" data-live>\(button.fields)\
-            <button data-key="Z" title="\(button.label)  Z">\(button.label)</button></form>
+            <button data-key="Z" title="\(button.label) (Z)">\(button.label)</button></form>
             """
         }
         return #"<div class="strip" id="strip" role="status"><span>\#(text)</span>\#(form)</div>"#

@@ -47,7 +47,7 @@ struct Composer: Component {
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
             \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(tools.panels)
             <footer><span id="ways">\(mayReply ? sendButtons : nil)\
-            <button class="primary as-note" name="step" value="note" title="\(t("Add note"))  Ctrl Enter">\(t("Add note"))</button></span>\
+            <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\
             \(tools.buttons)</footer></form>
             """
     }
@@ -60,7 +60,7 @@ struct Composer: Component {
         isChosen: Bool
     ) -> HTML {
         """
-        <label class="kind" data-key="\(key)" data-focus="#composer textarea" title="\(label)  \(key)"><input type="radio" name="kind" \
+        <label class="kind" data-key="\(key)" data-focus="#composer textarea" title="\(label) (\(key))"><input type="radio" name="kind" \
         value="\(kind)" id="as-\(kind)" data-prompt="\(prompt)"\(isChosen ? " checked" : "")>\(label)</label>
         """
     }
@@ -102,13 +102,13 @@ struct Composer: Component {
             button(
                 .send,
                 t("Send"),
-                #"class="primary as-reply" data-key="Ctrl Enter" title="\#(hint)  Ctrl Enter""#
+                #"class="primary as-reply" data-key="Ctrl Enter" title="\#(hint) (Ctrl Enter)""#
             )
         ]
         if record.actions.contains("propose-solution") {
             let label = t("Send and resolve")
             let attributes: HTML = """
-                class="as-reply" data-key="Ctrl Shift Enter" title="\(label)  Ctrl Shift Enter" \
+                class="as-reply" data-key="Ctrl Shift Enter" title="\(label) (Ctrl Shift Enter)" \
                 data-advice="\(t("To resolve this case, send your reply with “\(label)”."))"\
                 \(record.messageIsOptional ? "" : " data-required")
                 """

@@ -26,7 +26,7 @@ extension DeskRoutes {
             page(router, RouterPath(path)) { session, _, _ in
                 let queues = try await client.directory.queues(options: .init(token: session.token))
                 return html(
-                    try await page(NewCaseForm(session.t, isEmail: isEmail), queues, session)
+                    try await newCasePage(NewCaseForm(session.t, isEmail: isEmail), queues, session)
                 )
             }
             form(router, RouterPath(path)) { session, _, _, values in
@@ -81,7 +81,7 @@ extension DeskRoutes {
         let queues = try await client.directory.queues(options: .init(token: session.token))
         var new = NewCaseForm(session.t, values, isEmail: isEmail, queues: queues)
         guard new.form.isValid else {
-            return html(try await page(new, queues, session), status: .badRequest)
+            return html(try await newCasePage(new, queues, session), status: .badRequest)
         }
         guard values.given("check") == nil else { return Response(status: .noContent) }
         let team = queues.first { $0.name == values["queue"] }?.team
@@ -95,17 +95,17 @@ extension DeskRoutes {
             return .redirect(to: "/desk/mine\(isSeen ? "/\(caseID)" : "")")
         } catch let error as CaseClientError where Self.isForms(error) {
             new.reject(error)
-            return html(try await page(new, queues, session), status: Self.status(of: error))
+            return html(try await newCasePage(new, queues, session), status: Self.status(of: error))
         }
     }
 
-    private func page(
+    private func newCasePage(
         _ new: NewCaseForm,
         _ queues: [Queue],
         _ session: Session
     ) async throws -> HTML {
         NewCasePage(
-            session: session,
+            session: try await withSidebar(session),
             new: new,
             queues: queues,
             replies: try await client.directory.replies(options: .init(token: session.token)),

@@ -34,7 +34,7 @@ struct EditingTools {
 
     var buttons: HTML {
         func button(_ icon: Icon, _ label: String, _ key: String, _ attributes: HTML) -> HTML {
-            let title = key.isEmpty ? label : "\(label)  \(key)"
+            let title = key.isEmpty ? label : "\(label) (\(key))"
             return """
                 <button type="button" aria-label="\(label)" title="\(title)" \(attributes)>\(icon.html())</button>
                 """

@@ -15,14 +15,13 @@ struct NewCasePage: Component {
     private var form: Form { new.form }
 
     var html: HTML {
-        let own = queues.filter { session.hasView(ofTeam: $0.team) }
         let title = new.isEmail ? t("New email") : t("New case")
         return Frame.page(
             t,
             in: .composer,
             title: title,
             reader: session.me,
-            body: Navigation(session: session, destination: .new, queues: own).body(
+            body: Navigation(session: session, destination: .new).body(
                 title,
                 #"<main class="page narrow"><header><h1>\#(title)</h1></header>\#(Frame.alert(form.errors[""] ?? ""))\#(editor)</main>"#
             )
@@ -49,7 +48,7 @@ struct NewCasePage: Component {
             <header>\(tab("/new/email", t("Email"), isChosen: new.isEmail))\(tab("/new", t("Internal note"), isChosen: !new.isEmail))\
             <small class="as-note">\(t("The customer sees only the subject"))</small></header>
             <div class="heads">\(fields)</div>\(text)\(tools.panels)
-            <footer><span id="ways"><button class="primary" title="\(submit)  Ctrl Enter">\(submit)</button>\
+            <footer><span id="ways"><button class="primary" title="\(submit) (Ctrl Enter)">\(submit)</button>\
             <button type="reset" class="bare">\(t("Discard"))</button>\(new.isEmail ? delay.html : nil)</span>\(tools.buttons)</footer></form>
             """
     }

@@ -61,6 +61,7 @@ function hold(form, button, { delay, ...words }) {
     row?.setAttribute("data-sending", "");
     if (result) say();
     if (result && movesOn && opened(document).case === id) visit(nextCase());
+    document.dispatchEvent(new Event("reply:sent"));
     const isUndone = await choice.promise === "undo";
     for (const button of strip.querySelectorAll("button")) button.remove();
     if (isUndone) strip.remove();
@@ -106,7 +107,7 @@ async function prepare(message) {
 
 function countDown({ words, choose }, seconds) {
   const end = Date.now() + seconds * 1000, left = make("span", { className: "number", ariaHidden: "true" }, seconds);
-  const undo = make("button", { title: `${words.undo}  Z`, onclick: () => choose("undo") }, words.undo, left);
+  const undo = make("button", { title: `${words.undo} (Z)`, onclick: () => choose("undo") }, words.undo, left);
   const now = make("button", { className: "icon bare", title: words.now, ariaLabel: words.now, onclick: () => choose("send") },
     make("i", { className: "i i-move" }));
   undo.dataset.key = "Z";

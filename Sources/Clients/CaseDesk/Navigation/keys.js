@@ -75,12 +75,16 @@ async function play() {
     await new Promise(done => setTimeout(done, isBusy() ? 15 : 0));
     if (Date.now() - held[0].at > heldMilliseconds) held = [];
     if (isBusy() || !held.length) continue;
-    if (held[0].path !== location.pathname) held = [];
+    // Undo is meant for the step that has opened the other case.
+    if (held[0].path !== location.pathname && held[0].key !== "z") held = [];
     else press(held.shift());
     for (const later of held) later.path = location.pathname;
   }
   isPlaying = false;
 }
+
+// The keys that follow "Send" are meant for the next case.
+document.addEventListener("reply:sent", () => { for (const key of held) key.path = location.pathname; });
 
 // Plays a key. The browser does nothing by itself for a made event, so this also types and submits.
 function press(key) {
