@@ -39,7 +39,7 @@ def office(node, browser):
 
 
 def test_marking_a_sender_decides_what_their_next_email_does(office, pictures):
-    """Each of the four buttons beside a sender changes what their next mail does."""
+    """Each of the four choices below a sender changes what their next mail does."""
     office.node.ctl("queue", "set", "default", "--address", "support@example.com")
     office.node.ctl("settings", "set", "mail-relay", "smtp://127.0.0.1:9")
     eva = office.screen("eva")
@@ -52,11 +52,12 @@ def test_marking_a_sender_decides_what_their_next_email_does(office, pictures):
         assert office.case("show", case)["status"] == "pending", "a stranger moves nothing"
         eva.page.goto(f"{office.node.address}/desk/mine/{case}")
         pictures(eva, "sender")
+        eva.page.get_by_text("This sender is not the customer").click()
         eva.page.get_by_role("button", name=button).click()
         return case
 
     home, ben, shop = "Ann at home <ann@home.example>", "Ben <ben@kund.example>", "Shop <robot@shop.example>"
-    case = press(home, "This is Ann too")
+    case = press(home, "Treat as Ann")
     eva.see("Undo")
     assert office.case("show", office.mail(home, case))["status"] == "open"
     office.case("close", case, "--notes", "done")
@@ -65,27 +66,27 @@ def test_marking_a_sender_decides_what_their_next_email_does(office, pictures):
     assert follow_up["id"] != case and follow_up["requester"]["address"] == "ann@kund.example"
     assert office.mail(home, case) == follow_up["id"]
 
-    case = press("Cia <cia@kund.example>", "This is Ann too")
+    case = press("Cia <cia@kund.example>", "Treat as Ann")
     eva.see("belongs to another customer", "#notice")
     pictures(eva, "sender-refused")
     assert office.case("show", case)["senders"] == [], "the address is another customer's"
 
-    case = press(ben, "A matter of Ben’s own")
+    case = press(ben, "Split into a new case")
     eva.page.locator("#log small a.link").click()
     eva.see("ben@kund.example", "#customer")
     eva.see("The one in the hall.")
     expect(eva.page.locator("#log")).not_to_contain_text("The lamp is dark.")
     assert office.mail(ben, case) == office.case("show", case)["links"][0]["id"], "Ben goes on in his own case"
 
-    case = press(shop, "A machine")
+    case = press(shop, "Mark as automated sender")
     eva.see("Undo")
     office.mail(shop, case, "Your parcel is on its way.")
     eva.see("Your parcel is on its way.", "#log .machine")
     pictures(eva, "sender-marked")
     eva.page.get_by_role("button", name="Undo").click()
-    eva.see("No longer marked")
+    eva.see("robot@shop.example unmarked by eva")
 
-    case = press(ben, "ben@kund.example belongs to this")
+    case = press(ben, "Add ben@kund.example as Cc")
     eva.see("ben@kund.example", "#people label.in")
     assert office.case("show", office.mail(case=case))["copies"] == ["ben@kund.example"], "also if Ann leaves him out"
     office.case("comment", case, "--text", "For you alone.", "--without", "ben@kund.example")

@@ -142,7 +142,7 @@ class Trial:
                 values[name] = self.chance.choice(field["options"])
             elif kind == "email":
                 values[name] = address(SUPPLIER if name == "to" else self.chance.choice(CUSTOMERS))
-            elif kind not in ("checkbox", "radio"):
+            elif kind not in ("checkbox", "radio", "datetime-local"):
                 values[name] = markers[name] = self.marker()
         if action in ("comment", "request-info", "note"):
             upload = self.request(who, f"/files?case={case}&name={markers['text']}.txt", markers["text"].encode())

@@ -18,6 +18,10 @@ export function showStrip(strip) {
 export function takeStrip(page) {
   const strip = page.querySelector("#strip:not(#strips *)");
   if (!strip) return;
+  // A reload must not tell of the step again.
+  const address = new URL(location);
+  address.searchParams.delete("done");
+  history.replaceState(null, "", address);
   document.querySelector("#strips #strip")?.remove();
   showStrip(strip);
   const timer = setInterval(() => {

@@ -42,7 +42,7 @@ struct ConversationLog {
         let text: HTML
     }
 
-    /// - Parameter reader: the user whose first unread message gets the attribute `data-unread`.
+    /// Renders the list items. The first message that `reader` has not read gets `data-unread`.
     func entries(_ entries: [CaseEntry], for reader: String? = nil) -> [HTML] {
         let arrived = Set(
             entries.filter { $0.kind == .delivery && $0.text.isEmpty }.map(\.from)

@@ -39,12 +39,14 @@ extension DeskRoutes {
             }
             let id = try CaseID(checking: caseID)
             try await desk.execute(action, named: name, on: id, form)
+            // These steps can take the case out of the user's sight.
             let mayHide = [
                 "transfer-to-queue", "transfer-to-agent", "escalate", "decline", "delete",
             ]
             var isGone = name == "erase"
             if mayHide.contains(name) { isGone = try await desk.actions(on: id) == nil }
-            return .redirect(to: "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")")
+            let path = "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")"
+            return .redirect(to: path + StepResult.query(after: name))
         } catch let error as CaseClientError {
             // Treat an update that changes nothing as successful.
             if name == "update", error.field == "update" {

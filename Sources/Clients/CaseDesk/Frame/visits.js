@@ -75,6 +75,7 @@ async function put(page, address) {
   } else if (page.querySelector("#cases")) {
     document.dispatchEvent(new CustomEvent("page:received", { detail: page }));
   }
+  takeStrip(page);
   main.ariaBusy = "true";
   document.querySelector("main").replaceWith(...page.querySelectorAll("main, #about"));
   document.body.classList.toggle("reading", "case" in opened(document));

@@ -20,6 +20,8 @@ struct DeskPage {
     var reply: ReplyForm?
     /// If set, it stands beside the list while no case is open, in place of the usual hint.
     var welcome: HTML?
+    /// The action that led to this page. See `StepResult`.
+    var done = ""
 
     private var t: Language { session.t }
 
@@ -38,8 +40,9 @@ struct DeskPage {
                     reply: reply
                 ).html
             } ?? empty
+        let result = StepResult(t: t, content: content, client: client, done: done)
         let desk: HTML =
-            #"<div class="desk">\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
+            #"<div class="desk">\#(result)\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
         var withSidebar = session
         withSidebar.sidebar = content.sidebar
         return Frame.page(

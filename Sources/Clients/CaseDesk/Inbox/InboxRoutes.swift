@@ -56,6 +56,8 @@ extension DeskRoutes {
             whole: request.uri.queryParameters["all"] != nil,
             onlyCase: caseID != nil && query["only"] == "case"
         )
-        return html(DeskPage(session: session, content: content, client: client).html)
+        var page = DeskPage(session: session, content: content, client: client)
+        page.done = query["done"]
+        return html(page.html)
     }
 }

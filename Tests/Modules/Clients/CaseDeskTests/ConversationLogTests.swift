@@ -80,6 +80,39 @@ import Testing
         #expect(markup.contains("<b>Eva Lind</b>") && markup.contains("Internal note"))
     }
 
+    @Test func clustersOwnEnglishIsNotShown() {
+        let events: [(EntryKind, String, String)] = [
+            (.note, "", ""), (.status, "status", "release"), (.status, "status", "no-answer"),
+            (.status, "escalation", ""), (.erased, "", ""),
+        ]
+        let entries = events.map { kind, field, action in
+            CaseEntry.with {
+                ($0.kind, $0.field, $0.action) = (kind, field, action)
+                ($0.role, $0.text) = (.system, "Stored in English")
+            }
+        }
+        let markup = log.entries(entries).map(\.text).joined()
+        #expect(markup.contains("Returned to the queue") && !markup.contains("Stored in English"))
+    }
+
+    @Test func firstMessageAfterOurReplyIsUnreadEvenIfItIsAColleaguesNote() {
+        let messages: [(EntryKind, Role, String)] = [
+            (.created, .requester, "ann"), (.comment, .agent, "sam"), (.note, .agent, "sam"),
+            (.comment, .requester, "ann"),
+        ]
+        let entries = zip(1..., messages).map { number, message in
+            CaseEntry.with {
+                ($0.kind, $0.role, $0.actor) = message
+                ($0.number, $0.text) = (UInt64(number), "Words")
+            }
+        }
+        func unread(_ reader: String) -> [Bool] {
+            log.entries(entries, for: reader).map { $0.text.contains("data-unread") }
+        }
+        #expect(unread("eva") == [false, false, true, false])
+        #expect(unread("sam") == [false, false, false, true])
+    }
+
     @Test func consecutiveFieldChangesAreCollapsed() {
         let steps = (1...3).map { number in
             CaseEntry.with {

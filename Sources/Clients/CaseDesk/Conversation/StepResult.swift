@@ -1,0 +1,73 @@
+import CaseClient
+import CaseModel
+import Translations
+
+/// Says in a strip what a step did, and offers the opposite step if the user may take it.
+///
+/// A step redirects to a page with `?done=ACTION`, so the strip needs no script.
+struct StepResult: Component {
+    let t: Language
+    let content: Desk.Content
+    let client: CaseClient
+    /// The name of the step's action. Any other text shows nothing.
+    let done: String
+
+    /// Nil if the step took the case out of the user's sight.
+    private var record: Case? { content.opened?.record }
+
+    /// The query that makes a page show the result of this action, or "" if it has none.
+    static func query(after action: String) -> String {
+        let isStep = ActionButton.named(action) != nil || action == "transfer-to-agent"
+        return isStep ? "?done=\(action)" : ""
+    }
+
+    var html: HTML {
+        guard let (text, opposite) = outcome else { return .nothing }
+        return Strip(text: text, button: opposite.flatMap(button)).html
+    }
+
+    private var outcome: (text: String, opposite: String?)? {
+        let owner = record.flatMap { $0.owner.isEmpty ? nil : content.name(of: $0.owner) }
+        let queue = record.map { content.allQueues.title(of: $0.queue) }
+        return switch ActionName(label: done) {
+        case .proposeSolution, .thanks: (t("Case resolved"), "reopen")
+        case .park: (t("Case parked"), "resume")
+        case .waitForExternal: (t("Waiting on a third party"), "resume")
+        case .transferToQueue:
+            (queue.map { t("Transferred to \($0)") } ?? t("Case transferred"), "take-back")
+        case .transferToAgent:
+            (owner.map { t("Transferred to \($0)") } ?? t("Case transferred"), nil)
+        case .delete where record == nil:
+            (t("Moved to Trash. A supervisor can restore it."), nil)
+        case .delete: (t("Moved to Trash"), "restore")
+        case .assignToMe, .accept, .reassign: owner.map { (t("Assigned to \($0)"), nil) }
+        case .decline: (t("Returned to the queue"), nil)
+        case .escalate: (t("Case escalated"), nil)
+        case .takeBack: (t("Case taken back"), nil)
+        case .resume: (t("Case resumed"), nil)
+        case .reopen: (t("Case reopened"), nil)
+        case .restore: (t("Case restored"), nil)
+        case .close: (t("Case closed"), nil)
+        case .erase: (t("Case erased"), nil)
+        case .helped: (t("Alert dismissed"), nil)
+        case .markRead: (t("Marked as read"), nil)
+        case .forward: (t("Message forwarded"), nil)
+        case .review: (t("Review saved"), nil)
+        default: nil
+        }
+    }
+
+    private func button(_ action: String) -> Strip.Button? {
+        guard let record, record.actions.contains(action), let button = ActionButton.named(action)
+        else { return nil }
+        // The form has no version, because it stays on screen while other cases open.
+        return Strip.Button(
+            label: t(button.label),
+            action: "/cases/\(record.id)/\(action)",
+            fields: """
+                \(ActionForms.frame(record, content.view, client, hasVersion: false))\
+                \(Frame.hidden("part", "do-\(action)"))
+                """
+        )
+    }
+}

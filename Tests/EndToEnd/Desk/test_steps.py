@@ -1,0 +1,91 @@
+"""The buttons above a case: they act at once, say what happened, offer the opposite step, and keep their places."""
+
+import datetime
+
+import pytest
+from playwright.sync_api import expect
+
+from stage import Screen
+
+pytestmark = pytest.mark.long
+TOKYO = datetime.timezone(datetime.timedelta(hours=9))
+
+
+def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
+    node, token = floor.node, floor.tokens["eva"]
+    eva = Screen(browser, node.link("eva"), timezone_id="Asia/Tokyo", locale="en")
+    page, strip = eva.page, eva.page.locator("#strip")
+    other, _ = floor.open("The next one")
+    case, number = floor.mail("Dark hall")
+
+    def shown():
+        return node.ctl("case", "show", case, token=token)[0]
+
+    def places():
+        return [page.locator(".moves").get_by_text(name, exact=True).first.bounding_box() for name in ("Resolve", "Park", "Transfer")]
+
+    def undo(label):
+        expect(page).not_to_have_url(f"{node.address}/desk/mine/{case}")
+        strip.get_by_role("button", name=label).click()
+        eva.see("Dark hall", "#title")
+        eva.see("Open", "#moves .facts")
+
+    page.goto(f"{node.address}/desk/mine/{case}")
+    before = places()
+    page.get_by_role("button", name="Assign to me").click()
+    eva.see("Assigned to Eva Lind", "#strip")
+    assert places() == before and None not in before
+
+    page.locator("summary[data-key=P]").click()
+    until = page.get_by_label("Until another time")
+    until.fill("2001-01-01T09:00")
+    until.press("Enter")
+    eva.see("Choose a date and time in the future.", "#do-park")
+    expect(until).to_have_value("2001-01-01T09:00")
+    pictures(eva, "park")
+    until.fill("2099-01-01T09:00")
+    until.press("Enter")
+    eva.see("Case parked", "#strip")
+    assert shown()["due_at"].startswith("2099-01-01T00:00:00"), "the time is in the agent's zone"
+    undo("Resume")
+    page.locator("summary[data-key=P]").click()
+    page.get_by_role("button", name="Next Monday").click()
+    eva.see("Case parked", "#strip")
+    back = datetime.datetime.fromisoformat(shown()["due_at"]).astimezone(TOKYO)
+    assert (back.weekday(), back.hour) == (0, 8), back
+    undo("Resume")
+
+    # The conversation opens where the messages since our reply begin, however long they are.
+    node.ctl("case", "comment", case, "--text", "Change the fuse.", token=token)
+    assert shown()["status"] == "pending"
+    for text in ("First of two.\n" + "And more.\n" * 60, "Second of two."):
+        floor.mail("Re: Dark hall", answers=number, text=text)
+    page.reload()
+    expect(page.locator("#log .entry", has_text="First of two.").locator("header")).to_be_in_viewport()
+    page.get_by_role("button", name="Resolve", exact=True).click()
+    eva.see("Case resolved", "#strip")
+    eva.see("The next one", "#title")
+    pictures(eva, "resolved")
+    undo("Reopen")
+    assert node.ctl("case", "show", other, token=token)[0]["status"] == "open"
+
+
+def test_steps_work_without_scripts(floor, browser):
+    node = floor.node
+    case, _ = floor.mail("Buy now")
+    signed_in = Screen(browser, node.link("sam")).context.storage_state()
+    page = browser.new_context(java_script_enabled=False, storage_state=signed_in, locale="en", reduced_motion="reduce").new_page()
+    page.goto(f"{node.address}/desk/waiting/{case}")
+    more = page.get_by_label("More actions")
+    more.click()
+    page.get_by_role("button", name="Move to Trash").click()
+    page.locator("#strip").get_by_role("button", name="Restore").click()
+    expect(page.locator("#strip")).to_have_text("Case restored")
+    for action, refusal in (("close", "This field is required."), ("erase", "Tick the box to confirm.")):
+        page.goto(f"{node.address}/desk/waiting/{case}")
+        more.click()
+        page.locator(f"summary:has(+ #do-{action})").click()
+        page.locator(f"#do-{action} .primary").click()
+        expect(page.locator(f"#do-{action} .field [role=alert]")).to_have_text(refusal)
+        expect(page.locator(f"#do-{action} [aria-invalid]")).to_be_visible()
+    assert node.ctl("case", "show", case, token=floor.tokens["sam"])[0]["status"] == "new"
