@@ -42,6 +42,7 @@ def bounce_of(mail):
 
 
 def is_refused(page):
+    page.get_by_role("alert").wait_for()
     expect(page.get_by_role("alert")).to_contain_text("was already used")
     return not any(cookie["name"] == "session" for cookie in page.context.cookies())
 
@@ -105,15 +106,13 @@ def requested_link_works_once_where_it_was_asked_for(node, browser, post, path, 
     return page, mail
 
 
-def requests_are_limited_and_reveal_nothing(node, browser, post):
+def requests_reveal_nothing(node, browser, post):
     page, words = visit(browser, node.address), set()
-    for address in ["ghost@example.com", "help@example.com"] + ["EVA@example.com"] * 4 + ["nils@example.com"]:
+    for address in ("ghost@example.com", "EVA@example.com"):
         page.goto(f"{node.address}/signin")
         words.add(ask(page, address))
     assert len(words) == 1, words
-    post.take("nils")
-    until("three links", lambda: len(post.files("eva")) >= 3)
-    assert len(post.files("eva")) == 3 and not post.files("ghost")
+    assert link_in(post.take("eva")) and not post.files("ghost")
 
 
 def customer_has_own_cases_only(node, page, token):
@@ -134,6 +133,7 @@ def former_customer_is_told_the_truth(node, browser, post, token):
     expect(page.locator("body")).to_contain_text("Tallvik Fibre")
     node.ctl("case", "update", case, "--requester-address", "bo@kund.example", token=token)
     page.locator("button.primary").click()
+    page.wait_for_url("**/my/*")
     expect(page.locator("h1")).to_have_text("This link no longer opens the case")
 
 
@@ -155,7 +155,7 @@ def test_links_let_in_only_their_owner_and_are_kept_nowhere(cluster, post, brows
     mails.append(mail)
     customer_has_own_cases_only(node, page, token)
     assert "/my/signin#" in link_in(post.take("somebody")), "somebody who has never written gets no link"
-    requests_are_limited_and_reveal_nothing(node, browser, post)
+    requests_reveal_nothing(node, browser, post)
 
     former_customer_is_told_the_truth(node, browser, post, token)
 
@@ -165,7 +165,7 @@ def test_links_let_in_only_their_owner_and_are_kept_nowhere(cluster, post, brows
     for mail in mails:
         reply.add_attachment(mail)
     post.send(reply)
-    until("all four emails are imported", lambda: len(post.files("help", "Cases")) == 4)
+    until("all four emails are imported", lambda: len(post.files("help", "Cases") + post.files("help", "Refused")) == 4)
     until("the server's own copy is deleted", lambda: not post.files("help", "Sent"))
     cluster.stop(1)
     kept = b"".join(path.read_bytes() for path in cluster.work.rglob("*") if path.is_file())
@@ -221,12 +221,14 @@ def test_links_and_their_limits_hold_on_every_node(cluster, relay):
             visitor.request(path, node, email=f"{name}@example.com")
         until("three links", lambda: len(secrets(relay, name)) >= 3)
         assert visitor.opens(secrets(relay, name)[0], node=2) and not visitor.opens(secrets(relay, name)[0], node=3)
+    visitor.request("/my/signin", email="help+x@example.com")
     for number in range(40):
         visitor.request("/my/signin", NODES[number % 3], email=f"stranger@{number}.example")
     until("the limit for strangers", lambda: any("hourly limit" in cluster.log(node) for node in NODES))
     visitor.request("/signin/email", email="eva@example.com")
     for node in NODES:
         cluster.stop(node)
+    assert {name for name, _ in relay.mails} == {"eva", "ann", "stranger"}
     assert len(secrets(relay, "eva")) == len(secrets(relay, "ann")) == 3 and 0 < len(secrets(relay, "stranger")) <= 27
 
 
