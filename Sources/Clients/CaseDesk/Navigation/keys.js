@@ -17,6 +17,8 @@ function nameOf({ key, ctrlKey, metaKey, altKey, shiftKey }) {
 let chord = { at: -Infinity };
 // True from a key that follows a link until the next page is there.
 let isLeaving = false;
+// True while a key is played that was pressed before the next case opened by itself.
+let isStale = false;
 function start(element) {
   isLeaving = run(element);
   if (isLeaving) setTimeout(() => { isLeaving = false; }, heldMilliseconds);
@@ -45,12 +47,13 @@ document.addEventListener("keydown", event => {
   if (!element && !isModified && all.some(({ key }) => key.startsWith(`${wanted} `))) chord = { name, at: performance.now() };
   if (!element) return;
   event.preventDefault();
-  // A key that is held down must not act on one case after the other.
-  if (!event.repeat || "step" in element.dataset) start(element);
+  // A key must not act on a case that the user has not chosen, nor on one case after the other while it is held down.
+  const actsOnCase = element.closest("main, #about") && !element.dataset.focus;
+  if (!(isStale && actsOnCase) && (!event.repeat || "step" in element.dataset)) start(element);
 });
 
 // Keys that are pressed while a case or page loads, or while a form is sent, are held and played afterwards. Each
-// remembers the address at which it was pressed, and is dropped if something else has opened another case meanwhile.
+// remembers the address at which it was pressed.
 let held = [], isPlaying = false;
 const isBusy = () => isLeaving || document.querySelector("main[aria-busy], :is(main, #about) [data-under-way]") !== null;
 
@@ -73,12 +76,14 @@ async function play() {
   while (held.length) {
     // Yielding also lets the previous key take effect.
     await new Promise(done => setTimeout(done, isBusy() ? 15 : 0));
-    if (Date.now() - held[0].at > heldMilliseconds) held = [];
+    if (Date.now() - held[0]?.at > heldMilliseconds) held = [];
     if (isBusy() || !held.length) continue;
-    // Undo is meant for the step that has opened the other case.
-    if (held[0].path !== location.pathname && held[0].key !== "z") held = [];
-    else press(held.shift());
-    for (const later of held) later.path = location.pathname;
+    const path = location.pathname;
+    isStale = held[0].path !== path;
+    press(held.shift());
+    isStale = false;
+    // The user has chosen a case that their own key opens.
+    if (location.pathname !== path) for (const later of held) later.path = location.pathname;
   }
   isPlaying = false;
 }
