@@ -1,0 +1,154 @@
+"""Every page that a link leads to, and every email, in a made-up language.
+
+The language is the English text in Greek letters, and all content is in Cyrillic ones. So a Latin word is a text that no catalogue
+can translate.
+"""
+
+import collections
+import re
+import subprocess
+import sys
+import urllib.parse
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+
+from cluster import ROOT, until
+from stage import Node, Screen
+
+GREEK = str.maketrans("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", "αβψδεφγηιξκλμνοπϙρστθωςχυζΑΒΨΔΕΦΓΗΙΞΚΛΜΝΟΠϘΡΣΤΘΩΣΧΥΖ")
+# Addresses, case numbers, placeholders and the product's name are the same in every language.
+UNIVERSAL = re.compile(r"\S*(@|://)\S*|\b(?=[0-9A-Z]*\d)[0-9A-Z]{4,13}\b|\{\w+\}|CaseCluster")
+TEXTS = """() => {
+  const texts = [document.title], isOurs = element => !element.closest("[translate=no], kbd, code, style");
+  for (const element of [...document.querySelectorAll("html, body, body *")].filter(isOurs)) {
+    texts.push(...[...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.data));
+    for (const { name, value } of element.attributes) {
+      // Scripts show the sentences of data attributes.
+      if (/^(aria-label|title|placeholder|alt|label)$/.test(name) || /^data-/.test(name) && /^[A-Z][a-z]+\\b( [a-z]+|$)/.test(value) && name !== "data-key") {
+        texts.push(value);
+      }
+    }
+  }
+  return texts;
+}"""
+# Addresses that are no pages, or that leave the site.
+NO_PAGE = re.compile(r"/entries/|/events|/files")
+PAGES_MAX = 120
+
+
+def latin(text):
+    return re.findall(r"[A-Za-z]{2,}", UNIVERSAL.sub("", text))
+
+
+@pytest.fixture
+def node(cluster, tmp_path, monkeypatch):
+    """A node that has the made-up language, as one file."""
+    file = tmp_path / "el.po"
+    subprocess.run([sys.executable, ROOT / "Deploy/Scripts/translations", file], check=True)
+
+    def translated(entry):
+        english = re.findall(r'^msgid(?:_plural)? "(.+)"', entry, re.M)
+        forms = (re.sub(r"(\{\w+\}|\\.)|[A-Za-z]", lambda found: found[1] or found[0].translate(GREEK), text) for text in english)
+        return re.sub(r'^(msgstr\S*) ""', lambda found: f'{found[1]} "{next(forms, "")}"', entry, flags=re.M)
+
+    file.write_text("\n\n".join(map(translated, file.read_text().split("\n\n"))))
+    monkeypatch.setenv("CASECLUSTER_LANGUAGES", str(tmp_path))
+    yield Node(cluster)
+    cluster.stop(1)
+
+
+@pytest.fixture
+def company(node, relay):
+    """A supervisor who is an admin, an agent, a customer, and a case in each status. Returns the emails that were sent."""
+    for name, value in (("centre-name", "Тальвик"), ("language", "el"), ("mail-relay", relay.url), ("desk-address", node.address)):
+        node.ctl("settings", "set", name, value)
+    node.ctl("team", "set", "default", "--display-name", "Поддержка")
+    node.ctl("queue", "set", "default", "--display-name", "Поддержка", "--address", "help@example.com", "--acknowledge",
+             "--service-level", "first-answer 30m", "--service-level", "solution 8h")
+    node.ctl("queue", "add", "billing", "--team", "default", "--display-name", "Счета")
+    node.ctl("reply", "set", "Спасибо", "--text", "Спасибо, {customer}!")
+    node.ctl("agent", "add", "mia", "--team", "default", "--display-name", "Мия Эк", "--role", "supervisor", "--admin", "--email", "mia@example.com")
+    node.ctl("agent", "add", "eva", "--team", "default", "--display-name", "Ева Линд", "--email", "eva@example.com")
+    node.ctl("requester", "add", "ann", "--address", "ann@kund.example", "--display-name", "Анна Берг")
+    mia = node.ctl("token", "issue", "mia")[0]["secret"]
+    histories = [
+        [["update", "--priority", "urgent"]],
+        [["escalate", "--to-supervisor"]],
+        [["comment", "Какая лампа горит?"], ["note", "Снова."], ["park"]],
+        [["resolve", "Готово."]],
+        [["take"], ["close", "Готово."]],
+        [["take"], ["delete"]],
+    ]
+    for number, steps in enumerate(histories):
+        case = node.ctl("intake", "mail", "-", token=mia, given=(
+            f"From: Анна Берг <ann@kund.example>\nTo: help@example.com\nCc: bo@kund.example\nSubject: Нет связи {number}\n"
+            f"Message-ID: <{number}@kund.example>\nContent-Type: text/plain; charset=utf-8\n\nНичего не работает.\n"
+        ))[0]["id"]
+        for verb, *words in steps:
+            node.ctl("case", verb, case, *words, token=mia)
+    node.ctl("agent", "invite", "eva")
+    return relay.mails
+
+
+def pages(page, node, *starts):
+    """Opens each page that links lead to, and yields its path. A case is opened once, in the first list that has it."""
+    waiting, seen = collections.deque(starts), set()
+    while waiting:
+        address = urllib.parse.urlsplit(waiting.popleft())
+        kind = re.sub(r"/desk/[^/]+/|;.*", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
+        if kind in seen or NO_PAGE.search(address.path):
+            continue
+        seen.add(kind)
+        assert len(seen) < PAGES_MAX, sorted(seen)
+        path = address._replace(fragment="").geturl()
+        assert page.goto(node.address + path).ok, path
+        waiting += page.eval_on_selector_all("a[href^='/']", "links => links.map(link => link.getAttribute('href'))")
+        yield path
+
+
+@pytest.mark.parametrize("looks", [
+    pytest.param([(390, "dark")], id="narrow", marks=pytest.mark.long),
+    pytest.param([(width, scheme) for width in (390, 1024, 1440) for scheme in ("light", "dark")], id="all", marks=pytest.mark.release),
+])
+def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, company, looks, request):
+    folder, axe, faults, count = request.config.getoption("pictures"), Axe(), collections.defaultdict(list), 0
+    visitor = browser.new_context(locale="el").new_page()
+    mia, ann = (Screen(browser, node.link(name), locale="el").page for name in ("mia", "ann"))
+    for page, *starts in ((visitor, "/signin", "/my/signin", "/case", "/case/works", "/case/fails"), (mia, "/", "/find?q=7"), (ann, "/my")):
+        for path in pages(page, node, *starts):
+            count += 1
+            for text in filter(latin, page.evaluate(TEXTS)):
+                faults[f"not translated: {text.strip()}"].append(path)
+            for width, scheme in looks:
+                page.set_viewport_size({"width": width, "height": 800})
+                page.emulate_media(color_scheme=scheme)
+                if page.evaluate("[document.documentElement, ...document.querySelectorAll('main')].some(box => box.scrollWidth > box.clientWidth)"):
+                    faults[f"wider than {width} pixels"].append(path)
+                for fault in axe.run(page).response["violations"]:
+                    if fault["impact"] in ("serious", "critical"):
+                        faults[f"{fault['id']} at {width}, {scheme}: {fault['nodes'][0]['html'][:120]}"].append(path)
+                if folder:
+                    page.screenshot(path=folder / f"{re.sub('[^A-Za-z0-9]+', '-', path).strip('-')}-{width}-{scheme}.png")
+    assert not faults, "\n".join(f"{fault} ({paths[0]}, {len(paths)} times)" for fault, paths in faults.items())
+    assert count > 35, "links are missing"
+
+
+@pytest.mark.long
+def test_every_email_is_translated(node, browser, company):
+    visitor = browser.new_context(locale="el").new_page()
+    for path, address in (("/signin", "mia@example.com"), ("/my/signin", "new@kund.example")):
+        visitor.goto(node.address + path)
+        visitor.locator("[name=email]").fill(address)
+        visitor.keyboard.press("Enter")
+        visitor.wait_for_load_state()
+
+    def has(*words):
+        return any(all(word in f"{to}@" + mail.get_body("plain").get_content() for word in words) for to, mail in company)
+
+    until("the emails are sent", lambda: has("mia@") and has("new@") and has("eva@") and has("bo@", "Какая") and has("ann@", "Готово"))
+    for _, mail in company:
+        visitor.set_content(mail.get_body("html").get_content())
+        texts = [mail["Subject"], mail["From"], mail.get_body("plain").get_content(), *visitor.evaluate(TEXTS)]
+        # Mail programs know a reply by "Re:" in every language (RFC 5322, 3.6.5).
+        assert not [text for text in texts if latin(text.removeprefix("Re:"))]
