@@ -8,7 +8,7 @@ from stage import Screen
 
 @pytest.mark.long
 def test_an_overdue_case_alerts_a_supervisor(floor):
-    """The supervisor hears of it wherever they look, and says when help is there."""
+    """The supervisor hears of it wherever they look, and dismisses the alert."""
     eva, node = floor.eva, floor.node
     node.ctl("agent", "add", "bea", "--role", "supervisor")
     bea = Screen(eva.context.browser, node.link("bea"))
@@ -16,13 +16,13 @@ def test_an_overdue_case_alerts_a_supervisor(floor):
     queue = node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["queue"]
     node.ctl("queue", "set", queue, "--service-level", "first-answer 1s", "--call-for-help", "--helper", "bea")
     late, _ = floor.open("Late already")
-    eva.see("Needs help: the answer is late", "#moves .facts", seconds=10)
+    eva.see("Supervisor alert: reply overdue", "#moves", seconds=10)
     # The exact count is unknown, because urgent cases from other tests may also be in the "Needs help" list.
     expect(bea.page.locator("#count-help")).not_to_have_text("0", timeout=10_000)
     bea.page.locator("#views a", has_text="Needs help").click()
     bea.page.locator("#cases a", has_text="Late already").click()
-    bea.see("Needs help: the answer is late", "#moves .facts")
-    bea.page.get_by_role("button", name="Help is there").click()
+    bea.see("Supervisor alert: reply overdue", "#moves")
+    bea.page.get_by_role("button", name="Dismiss alert").click()
     expect(bea.page.locator("#cases a", has_text="Late already")).to_have_count(0)
     shown = node.ctl("case", "show", late, token=floor.tokens["eva"])[0]
     assert (shown["status"], shown["owner"], shown["help_calls"]) == ("open", "eva", []), shown
@@ -43,7 +43,8 @@ def test_a_transfer_can_be_taken_back(floor):
     form.locator("[name=reason]").fill("An invoice")
     form.locator("button.primary").click()
     eva.see("New", "#moves .facts")
-    eva.page.get_by_role("button", name="Take back").click()
+    eva.see("Transferred to elsewhere by Eva Lind An invoice")
+    eva.page.locator("#strip").get_by_role("button", name="Take back").click()
     eva.see("Open", "#moves .facts")
     assert node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["owner"] == "eva"
     # An agent takes a phone call that is meant for another team, and creates the case in that team's queue.

@@ -90,12 +90,11 @@ def test_every_form_opens_inside_the_window(node, browser, cases):
         mia, siv = (Screen(browser, node.link(name), **size) for name in ("mia", "siv"))
         pressed = []
         mia.page.goto(f"{node.address}/desk/mine/{cases.mail}")
-        mia.write("With a text, Resolve opens its form.")
         open_each(mia.page, ".talk .move:not(.more .move)", pressed)
         if width < 1200:
             mia.page.locator("a[href='#about']").click()
         open_each(mia.page, "#customer .move", pressed)
-        for name in ("Resolve", "Park", "Transfer", "Escalate", "Replies", "To a colleague", "Close", "Normal", "Office"):
+        for name in ("Park", "Transfer", "Escalate", "Forward", "Close case", "Normal", "Office"):
             assert any(name in text for text in pressed), f"{name} was not there at {width}: {pressed}"
         pressed = []
         siv.page.goto(f"{node.address}/desk/owner.mia")
@@ -120,11 +119,15 @@ def test_facts_change_in_place(node, browser, cases):
     change("Broadband", title="No light in the hall").locator(".primary").click()
     mia.see("No light in the hall", "#title")
     mia.see("No light in the hall", "#cases")
-    change("New tag", text="hall").locator(".primary").click()
+    change("Add a tag", text="hall").locator(".primary").click()
     mia.see("hall", "#customer .tag")
-    page.get_by_role("button", name="Remove hall").click()
+    page.get_by_role("button", name="Remove the tag hall").click()
     expect(page.locator("#customer .tag")).to_have_count(0)
-    change("Change the customer", name="Anna Berg", address="anna@kund.example").locator(".primary").click()
+    form = change("Change the customer", name="Anna Berg", address="anna.kund.example")
+    form.locator(".primary").click()
+    expect(form.locator(".field:has([name=address]) [role=alert]")).to_contain_text("Enter a valid email address")
+    form.locator("[name=address]").fill("anna@kund.example")
+    form.locator(".primary").click()
     mia.see("Anna Berg", "#customer")
     mia.see("anna@kund.example", "#customer")
     record = node.ctl("case", "show", cases.mail, token=cases.tokens["mia"])[0]
@@ -172,7 +175,7 @@ def test_pages_show_no_internal_notation(node, browser, cases):
     form = admin.page.locator("form[action='/people/agent']")
     form.locator("[name=name]").fill("mia")
     form.locator("button").click()
-    expect(admin.page.get_by_role("alert")).to_contain_text("Namn: Det är upptaget")
+    expect(admin.page.get_by_role("alert")).to_contain_text("Namn: Det här används redan")
     # A draft typed into one queue's form must not appear in another queue's form.
     queues = admin.page.locator("details:has(form[action^='/people/silence'])")
     queues.last.locator("summary").click()

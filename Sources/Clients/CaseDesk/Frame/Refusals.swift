@@ -11,7 +11,8 @@ extension Language {
         let isMissing = kind == .invalidRequest && error.message.hasSuffix("is required")
         let text =
             isMissing
-            ? words(for: .missing) : (isInvalid ? advice(for: name) : nil) ?? words(for: kind)
+            ? words(for: .missing)
+            : (isInvalid ? advice(for: error.field) : nil) ?? words(for: kind)
         guard namesField, isInvalid || [.exists, .missing, .tooLong, .tooMany].contains(kind),
             let label = label(ofField: name)
         else { return text }
@@ -78,8 +79,8 @@ extension Language {
     /// Says what a valid value looks like, for the fields that have only one kind of mistake.
     private func advice(for field: String) -> String? {
         switch field {
-        case "until": self("Choose a date and time in the future.")
-        case "to", "copy_to", "bcc":
+        case "until", "park.until": self("Choose a date and time in the future.")
+        case "to", "forward.to", "copy_to", "bcc", "requester.address":
             self("Enter a valid email address that is not one of your support addresses.")
         case "sure": self("Tick the box to confirm.")
         default: nil
