@@ -137,10 +137,10 @@ package struct ClusterSettings: Hashable, Sendable {
     static let relayURLForm =
         "smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing"
     private static let yearBounds: ClosedRange<UInt32> = 1...100
-    private static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
-    private static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
+    package static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
+    package static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
     private static let rateBounds: ClosedRange<Int64> = 1...1_000_000
-    private static let feedBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
+    package static let feedBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
 
     private static let rows: [Row] = [
         row(

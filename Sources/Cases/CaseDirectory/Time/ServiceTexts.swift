@@ -150,7 +150,7 @@ extension OpeningHours {
 extension CivilDay {
     /// Parses a date such as `2026-12-25`. Returns nil for other formats and for dates that don't
     /// exist.
-    init?(_ text: String) {
+    package init?(_ text: String) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.map(\.count) == [4, 2, 2], let year = Int64(parts[0]),
             let month = Int64(parts[1]), (1...12).contains(month), let day = Int64(parts[2])

@@ -34,7 +34,7 @@ struct DeskRoutes: Sendable {
 
     static func home(of me: Principal) -> String {
         switch me.role {
-        case .admin: "/people"
+        case .admin: SettingsSection.people.path
         case .reviewer: "/board"
         case .requester: me.onlyCase.isEmpty ? "/my" : "/my/\(me.onlyCase)"
         default: "/desk/mine"

@@ -83,5 +83,3 @@ addEventListener("toggle", async ({ target }) => {
   const blocks = (await answer.text()).match(/.{1,4000}$|.{0,4000}\n|.{1,4000}/gsu) ?? [];
   target.lastChild.replaceChildren(...blocks.map(textContent => make("span", { className: "block", textContent })));
 }, true);
-
-setTimeout(() => document.querySelector("[data-poll]")?.submit(), 1000);

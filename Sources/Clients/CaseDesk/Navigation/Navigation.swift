@@ -7,8 +7,7 @@ struct Navigation {
     /// A navigation target: a list of cases or another page.
     enum Destination: Hashable {
         case view(DeskView)
-        case board, settings, none
-        case new, people, mailboxes, backup, changes
+        case new, board, settings, none
     }
 
     let session: Session
@@ -73,8 +72,7 @@ struct Navigation {
     }
 
     private var pages: HTML {
-        let isInSettings = [.settings, .people, .mailboxes, .backup, .changes].contains(destination)
-        let settings = link("/settings", t("Settings"), .gear, isCurrent: isInSettings)
+        let settings = link("/settings", t("Settings"), .gear, isCurrent: destination == .settings)
         return """
             <h2>\(t("Team"))</h2>\(link("/board", t("Dashboard"), .board, key: "G B", isCurrent: destination == .board))\
             \(session.me.isAdmin || role == .supervisor ? settings : nil)

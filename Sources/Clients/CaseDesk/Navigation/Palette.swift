@@ -34,7 +34,7 @@ struct Palette: Component {
     }
 
     private var settings: HTML {
-        let pages: [(path: String, title: String)] = []
+        let pages = SettingsSection.all(for: session.me).map { (path: $0.path, title: $0.title(t)) }
         let links = pages.map { #"<a href="\#($0.path)" data-command>\#($0.title)</a>"# as HTML }
         return #"<div data-commands="\#(t("Settings"))">\#(links)</div>"#
     }

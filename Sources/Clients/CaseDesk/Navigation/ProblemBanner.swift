@@ -40,10 +40,10 @@ enum ProblemBanner {
     /// Returns the admin's page on which the problem can be repaired, if there is one.
     private static func page(for problem: Problem) -> String? {
         switch problem.kind {
-        case .mailbox: "/mailboxes"
-        case .relay: problem.subject.isEmpty ? nil : "/mailboxes"
-        case .backup: "/backup"
-        case .queueWithoutAgents: "/people"
+        case .mailbox: SettingsSection.mailboxes.path
+        case .relay: problem.subject.isEmpty ? nil : SettingsSection.mailboxes.path
+        case .backup: SettingsSection.backup.path
+        case .queueWithoutAgents: SettingsSection.people.path
         case .disk, .certificate, .nodeDown, nil: nil
         }
     }

@@ -1,0 +1,129 @@
+import CaseClient
+import Translations
+
+/// Says who changed what, such as "Mia Ek changed the signature of the queue Support."
+struct AuditSentence {
+    let t: Language
+    let change: DirectoryChange
+    let data: SettingsData
+
+    private var who: HTML { bold(person(change.by)) }
+    private var what: HTML { bold(change.displayName.isEmpty ? change.name : change.displayName) }
+    /// The name of the changed field, if there is only one.
+    private var field: String? { change.fields.count == 1 ? change.fields[0].name : nil }
+
+    var html: HTML {
+        switch change.subject {
+        case "settings": settings
+        case "queue": queue
+        case "principal": principal
+        case "token": token
+        case "team":
+            choose(
+                added: t.markup("\(who) added the team \(what)."),
+                removed: t.markup("\(who) removed the team \(what)."),
+                changed: t.markup("\(who) renamed the team \(what).")
+            )
+        case "reply":
+            choose(
+                added: t.markup("\(who) added the saved reply \(what)."),
+                removed: t.markup("\(who) removed the saved reply \(what)."),
+                changed: t.markup("\(who) changed the saved reply \(what).")
+            )
+        case "mailbox":
+            choose(
+                added: t.markup("\(who) connected the mailbox \(what)."),
+                removed: t.markup("\(who) disconnected the mailbox \(what)."),
+                changed: t.markup("\(who) changed the mailbox \(what).")
+            )
+        case "backup":
+            choose(
+                added: t.markup("\(who) started the backup."),
+                removed: t.markup("\(who) stopped the backup."),
+                changed: t.markup("\(who) changed the backup.")
+            )
+        case "node":
+            choose(
+                added: t.markup("\(who) added node \(what)."),
+                removed: t.markup("\(who) removed node \(what)."),
+                changed: t.markup("\(who) changed node \(what).")
+            )
+        case "provider": t.markup("\(who) set up the email provider \(what).")
+        case "restoration": t.markup("\(who) opened the restored cluster.")
+        default: t.markup("\(who) changed the settings.")
+        }
+    }
+
+    private var settings: HTML {
+        switch field {
+        case "centre-name": t.markup("\(who) changed the company name.")
+        case "desk-address": t.markup("\(who) changed the public address.")
+        case "zone": t.markup("\(who) changed the time zone.")
+        case "default-queue": t.markup("\(who) changed the default queue.")
+        case "signature": t.markup("\(who) changed the company's signature.")
+        case "sender-name": t.markup("\(who) changed the sender name.")
+        case "mail-relay": t.markup("\(who) changed the mail relay.")
+        default: t.markup("\(who) changed the settings.")
+        }
+    }
+
+    private var queue: HTML {
+        if change.added { return t.markup("\(who) added the queue \(what).") }
+        if change.removed { return t.markup("\(who) removed the queue \(what).") }
+        // The first hours or holidays also fix the queue's time zone.
+        let fields = change.fields.map(\.name).filter { $0 != "zone" }
+        return switch fields.count == 1 ? fields[0] : "" {
+        case "display_name": t.markup("\(who) renamed the queue \(what).")
+        case "signature": t.markup("\(who) changed the signature of the queue \(what).")
+        case "hours": t.markup("\(who) changed the business hours of the queue \(what).")
+        case "holidays": t.markup("\(who) changed the holidays of the queue \(what).")
+        case "service_levels": t.markup("\(who) changed the SLA targets of the queue \(what).")
+        case "addresses": t.markup("\(who) changed the addresses of the queue \(what).")
+        case "team": t.markup("\(who) changed the team of the queue \(what).")
+        default: t.markup("\(who) changed the queue \(what).")
+        }
+    }
+
+    private var principal: HTML {
+        guard !change.name.isEmpty else {
+            return change.removed
+                ? t.markup("\(who) removed a customer's account.")
+                : t.markup("\(who) added or changed a customer's account.")
+        }
+        if change.added { return t.markup("\(who) added \(what).") }
+        if change.removed { return t.markup("\(who) removed \(what).") }
+        return switch field {
+        case "admin" where change.fields[0].after.isEmpty:
+            t.markup("\(who) took the admin permission from \(what).")
+        case "admin": t.markup("\(who) gave \(what) the admin permission.")
+        case "role": t.markup("\(who) changed the role of \(what).")
+        case "teams": t.markup("\(who) changed the teams of \(what).")
+        case "email": t.markup("\(who) changed the email address of \(what).")
+        default: t.markup("\(who) changed the profile of \(what).")
+        }
+    }
+
+    private var token: HTML {
+        guard let token = change.token else {
+            return t.markup("\(who) created or revoked a customer's token.")
+        }
+        let owner = bold(person(token.principal))
+        return switch (token.kind, change.added) {
+        case (.signIn, true): t.markup("\(who) created a sign-in link for \(owner).")
+        case (.signIn, false): t.markup("\(who) revoked a sign-in link of \(owner).")
+        case (.session, _): t.markup("\(who) ended a session of \(owner).")
+        case (_, true): t.markup("\(who) created a token for \(owner).")
+        case (_, false): t.markup("\(who) revoked a token of \(owner).")
+        }
+    }
+
+    private func choose(added: HTML, removed: HTML, changed: HTML) -> HTML {
+        change.added ? added : change.removed ? removed : changed
+    }
+
+    private func person(_ name: String) -> String {
+        data.staff.first { $0.name == name }?.title ?? name
+    }
+
+    private func bold(_ name: String) -> HTML { #"<b translate="no">\#(name)</b>"# }
+}

@@ -1,0 +1,76 @@
+import CaseClient
+import Translations
+
+/// A page of the settings, in the order of their menu.
+enum SettingsSection: String, CaseIterable, Sendable {
+    case general, people, teams, integrations
+    case queues, hours, slas, replies
+    case mailboxes, email
+    case automaticEmails = "automatic-emails"
+    case backup, audit
+
+    /// The sections that a user may open. Supervisors manage saved replies, and admins everything.
+    static func all(for me: Principal) -> [SettingsSection] {
+        me.isAdmin ? allCases : me.role == .supervisor ? [.replies] : []
+    }
+
+    var path: String { "/settings/\(rawValue)" }
+
+    func title(_ t: Language) -> String {
+        switch self {
+        case .general: t("General")
+        case .people: t("People")
+        case .teams: t("Teams")
+        case .integrations: t("AI agents and channels")
+        case .queues: t("Queues")
+        case .hours: t("Business hours")
+        case .slas: t("SLAs")
+        case .replies: t("Saved replies")
+        case .mailboxes: t("Mailboxes")
+        case .email: t("Sender and signature")
+        case .automaticEmails: t("Automatic emails")
+        case .backup: t("Backup")
+        case .audit: t("Audit log")
+        }
+    }
+
+    /// The sentence below the page's title. Empty if the title says it all.
+    func summary(_ t: Language) -> String {
+        switch self {
+        case .general, .people, .email, .automaticEmails, .backup: ""
+        case .teams: t("A team's members work on the cases in its queues.")
+        case .integrations: t("These programs use the API with a token.")
+        case .queues: t("Each case waits in a queue until it is assigned.")
+        case .hours: t("SLA targets and reminders count only the time in which a queue is open.")
+        case .slas: t("Set how soon customers get a response. Only business hours count.")
+        case .replies: t("Agents insert these texts into their replies.")
+        case .mailboxes:
+            t(
+                "Each new email becomes a case, and then moves to the folder “\("Cases")”. Nothing is deleted."
+            )
+        case .audit: t("Every change to settings, people and tokens is recorded here.")
+        }
+    }
+
+    /// The heading that stands above this section in the menu, if a group begins with it.
+    func groupTitle(_ t: Language) -> String? {
+        switch self {
+        case .general: t("Company")
+        case .queues: t("Cases")
+        case .mailboxes: t("Email")
+        case .backup: t("System")
+        default: nil
+        }
+    }
+
+    /// The protocol's name for the entries that this section lists, adds and removes.
+    var subject: String? {
+        switch self {
+        case .people, .integrations: "principal"
+        case .teams: "team"
+        case .queues: "queue"
+        case .replies: "reply"
+        default: nil
+        }
+    }
+}
