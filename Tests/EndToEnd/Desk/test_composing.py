@@ -20,7 +20,7 @@ def intake_token(node, outbox):
 
 
 def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
-    """The line above "Send" names everybody, and a click takes one out. A caller without an address can't be written to."""
+    """The chips above the text name everybody, and a click takes one out. A caller without an address can't be written to."""
     mail = (
         "From: Ann <ann@kund.example>\nTo: support@example.com\nCc: ben@kund.example, cia@kund.example\n"
         "Message-ID: <copies@kund.example>\n\nThe line is dead.\n"
@@ -37,7 +37,7 @@ def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
     node.ctl("intake", "mail", "-", token=intake_token, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
     expect(sam.page.locator("#composer").get_by_label("Leave out dan@kund.example")).to_be_checked()
     sam.page.locator("#composer").get_by_label("Leave out dan@kund.example").uncheck(force=True)
-    sam.press("Send")
+    sam.send("Send and keep open")
     sam.see("Press the button.")
     expect(sam.page.locator("#people")).not_to_contain_text("cia@kund.example")
     assert node.ctl("case", "show", case, token=node.ctl("token", "issue", "sam")[0]["secret"])[0]["copies"] == [
@@ -52,10 +52,22 @@ def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
     sam.see("Call back +46701239876", "#people")
     expect(sam.page.locator("#as-reply")).to_have_count(0)
     sam.page.locator("#people input[name=address]").fill("lou@kund.example")
-    sam.page.get_by_role("button", name="Add an address").click()
+    sam.page.get_by_role("button", name="Add email address").click()
     sam.write("We will call you.")
-    sam.press("Send")
+    sam.send("Send and keep open")
     sam.see("We will call you.")
+    # A visitor who waits in a chat gets each line at once.
+    chat = {
+        "chatID": "c1", "widget": "web", "startedAt": "2026-12-17T09:00:12Z",
+        "visitor": {"name": "Vi", "email": "vi@kund.example", "verified": True},
+        "messages": [{"at": "2026-12-17T09:00:12Z", "from": "visitor", "name": "Vi", "text": "Anybody?"}],
+    }
+    case = node.ctl("intake", "chat", "-", token=intake_token, given=json.dumps(chat))[0]["id"]
+    sam.page.goto(f"{node.address}/desk/waiting/{case}")
+    sam.write("I am here.")
+    sam.press("Send")
+    sam.see("I am here.")
+    expect(sam.page.locator("#undo")).to_have_count(0)
 
 
 def test_drafts_recipients_and_senders_are_what_the_agent_sees(node, browser, intake_token):
@@ -80,13 +92,10 @@ def test_drafts_recipients_and_senders_are_what_the_agent_sees(node, browser, in
     case = opened("Cc: ben@kund.example, cia@kund.example\n")
     page.locator("#composer").get_by_label("Leave out cia@kund.example").check(force=True)
     sam.write("Press the button.")
-    page.route("**/*only=case*", lambda route: route.abort())
+    page.route(f"**/{case}?only=case*", lambda route: route.abort())
     node.ctl("case", "mark-sender", case, "--address", "dan@kund.example", "--as", "participant", token=token)
-    page.locator("summary[title=Resolve]").click()
-    page.locator("#do-propose-solution .primary").click()
-    sam.see("Resolved", "#moves .facts")
-    page.unroute("**/*only=case*")
-    assert shown(case)["copies"] == ["ben@kund.example"], shown(case)
+    sam.send("Send and resolve")
+    assert (shown(case)["status"], shown(case)["copies"]) == ("resolved", ["ben@kund.example"]), shown(case)
 
     # A note's draft stays a note's, also over a reload.
     case = opened("")
@@ -95,20 +104,22 @@ def test_drafts_recipients_and_senders_are_what_the_agent_sees(node, browser, in
     page.keyboard.press("r")
     expect(field).to_have_value("")
     page.keyboard.type("Dear Ann")
-    sam.press("Send")
+    sam.send("Send and keep open")
     sam.see("Dear Ann")
     expect(field).to_have_value("")
     page.reload()
-    expect(page.locator("#draft")).to_be_visible()
+    expect(page.locator(".has-draft")).to_have_text("Internal note")
     page.keyboard.press("n")
     expect(field).to_have_value("She is rude.")
-    sam.press("Keep note")
+    sam.press("Add note")
     sam.see("She is rude.", "#log .note")
     # "Resolve" finds a reply that waits behind the note's tab.
     sam.write("One more thing.")
     page.locator("#as-note").check()
-    page.locator("summary[title=Resolve]").click()
-    expect(page.locator("#do-propose-solution [name=message]")).to_have_value("One more thing.")
+    page.locator("[data-resolve]").click()
+    expect(field).to_have_value("One more thing.")
+    expect(page.get_by_role("button", name="Send and resolve")).to_be_focused()
+    assert shown(case)["status"] == "open"
 
     assert shown(arrives("Cc: ben@kund.example\n", to="landlord@house.example"))["copies"] == [], "we were in blind copy"
 

@@ -28,7 +28,7 @@ def test_one_key_resolves_a_thank_you(floor):
     expect(eva.page.locator("#moves .facts")).to_contain_text("Open")
     eva.page.unroute("**/*only=case*")
     eva.page.keyboard.press("y")
-    eva.see("Resolved", "#moves .facts")
+    eva.see("resolved", "#strip")
     assert len(floor.said(case)) == 3, "nothing was sent"
 
 
@@ -39,10 +39,10 @@ def test_an_unanswered_question_reopens_its_case(floor):
     queue = node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["queue"]
     node.ctl("queue", "set", queue, "--silence-after", "2s")
     eva.write("Which lamp is it?")
-    eva.press("Send and wait")
-    eva.see("Pending", "#moves .facts")
-    eva.see("Open", "#moves .facts", seconds=10)
-    eva.see("No answer came")
+    eva.send()
+    eva.page.goto(f"{node.address}/desk/mine/{case}")
+    eva.see("Resumed because no reply came", seconds=10)
+    eva.see("Open", "#moves .facts")
     node.ctl("queue", "set", queue, "--silence-after", "7d")
 
 

@@ -4,6 +4,7 @@ What arrives comes by the API, as a mailbox, a chat widget and a telephone excha
 
 import json
 import time
+from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import expect
@@ -49,7 +50,7 @@ class Worker(Screen):
 
     def next_case(self):
         """Opens the first case that asks for an answer; false where there is none."""
-        rows = self.page.locator("#cases li:not(.gone)[data-stage^='0'] a, #cases li:not(.gone)[data-stage^='1'] a")
+        rows = self.page.locator("#cases li:not(.gone):is([data-stage=to-answer], [data-stage=offered]) a")
         self.page.mouse.move(700, 5)
         if self.page.locator("#arrived").is_visible():
             self.page.locator("#arrived").click()
@@ -63,48 +64,46 @@ class Worker(Screen):
         return True
 
     def solve(self, text):
-        # A call counts as answered, so the key alone resolves it.
-        is_answered = self.page.locator("[data-at-once]").count()
+        case = self.page.locator("#moves").get_attribute("data-case")
+        # A call counts as answered, so the key alone resolves it. A visitor's chat has no time for undo.
+        is_answered = self.page.locator("[value=resolve][data-required]").count() == 0
+        waits = not is_answered and self.page.locator("[data-delay]").count()
         self.page.keyboard.press("s")
         if not is_answered:
-            self.page.locator("#do-propose-solution [name=message]").fill(text)
-            self.page.keyboard.press("Control+Enter")
-        self.see("Resolved", "#moves .facts")
-        # The resolved case is no longer in the work list.
-        expect(self.page.locator("#cases li:not(.gone) a[aria-current]")).to_have_count(0)
+            self.page.keyboard.type(text)
+            self.page.keyboard.press("Control+Shift+Enter")
+        if waits:
+            self.send_now()
+        # The next case opens, and the resolved one is no longer in the work list.
+        expect(self.page.locator(f"#moves[data-case='{case}'], main[aria-busy], #case-{case}:not(.gone)")).to_have_count(0)
 
 
 def staff(admin, name, role="agent"):
     """The admin adds somebody, who signs in by the link that is shown."""
-    form = admin.page.locator("form[action='/people/agent']")
+    admin.page.goto(urljoin(admin.page.url, "/settings/people/new"))
+    form = admin.page.locator("main form.form")
     form.locator("[name=name]").fill(name)
+    form.locator("[name=email]").fill(f"{name.lower()}@firm.example")
     form.locator("[name=role]").select_option(role)
-    form.locator("button").click()
-    expect(admin.page.locator("#links")).to_contain_text(name.lower())
-    return admin.page.locator("#links a").get_attribute("href")
+    form.locator("button.primary").click()
+    return admin.page.locator("#invitation-link").input_value()
 
 
 @pytest.mark.long
 def test_a_working_day_ends_with_every_case_answered(node, browser):
     begun = time.monotonic()
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
-    admin.page.goto(f"{node.address}/people")
-    form = admin.page.locator("form[action='/people/queue']")
-    form.locator("[name=name]").fill("Support")
-    form.locator("[name=address]").fill("support@example.com")
-    form.locator("button").click()
-    expect(admin.page.locator("main")).to_contain_text("support@example.com")
+    node.ctl("queue", "set", "default", "--address", "support@example.com")
     agents = [Worker(browser, staff(admin, name)) for name in ("Eva", "Nils")]
     sam = Worker(browser, staff(admin, "Sam", "supervisor"))
     node.ctl("agent", "add", "door", "--role", "intake")
     door = node.ctl("token", "issue", "door")[0]["secret"]
     contacts(node.work / "contacts")
     for kind in ("mail", "chat", "call"):
-        node.ctl("intake", kind, str(node.work / "contacts" / kind), "--queue", "support", token=door)
+        node.ctl("intake", kind, str(node.work / "contacts" / kind), "--queue", "default", token=door)
     for agent in agents:
-        agent.page.get_by_role("button", name="Give me cases").click()
-        agent.see("Available", "#me")
         agent.page.goto(f"{node.address}/desk/mine")
+        agent.set_availability("Available")
     solved, returned = 0, 0
     while solved < CASES + returned:
         assert time.monotonic() - begun < SECONDS_MAX, f"only {solved} cases were solved in time"
@@ -117,6 +116,7 @@ def test_a_working_day_ends_with_every_case_answered(node, browser):
                 agent.page.keyboard.press("e")
                 agent.page.locator("#do-escalate [name=reason]").fill("She asks for whoever leads us")
                 agent.page.keyboard.press("Control+Enter")
+                agent.see("escalated", "#strip")
                 sam.page.goto(f"{node.address}/desk/waiting")
                 sam.page.locator("#cases li a").first.click()
                 sam.page.locator("#log").wait_for()

@@ -99,7 +99,7 @@ def first_answer(post, node, browser, pictures):
     eva.write("We come **today**:\n- see https://example.com/plan")
     attach(eva, "#composer", "plån.png", plan)
     look(pictures, eva, "composer")
-    eva.press("Send")
+    eva.send("Send and keep open")
     answer = post.take("ann")
     assert files(answer) == {"plån.png": plan} and answer["In-Reply-To"] == mail["Message-ID"]
     assert "<b>today</b>" in answer.get_body("html").get_content() and "**today**" in answer.get_body("plain").get_content()
@@ -130,7 +130,7 @@ def large_mail(post, eva, answer, megabytes):
     eva.page.locator(".quoted summary").last.click()
     eva.see("We come soon", ".quoted[open]")
     attach(eva, "#composer", "back.png", large)
-    eva.press("Send")
+    eva.send("Send and keep open")
     assert files(post.take("ann")) == {"back.png": large}
 
 
@@ -205,8 +205,6 @@ def hostile_html(post, node, browser):
 def few_calls(node, browser, case):
     eva = sign_in(browser, node.link("eva"))
     eva.page.goto(f"{node.address}/desk/mine/{case}")
-    eva.page.locator("#composer textarea").fill("It is dry.")
-    eva.page.locator("summary[title=Resolve]").click()
     # Remove the mailboxes so that no mail is sent. A mail delivery would change the case again and add to the calls
     # counted below.
     for address in ("help@example.com", "plain@example.com"):
@@ -220,7 +218,7 @@ def few_calls(node, browser, case):
         before = until("quiet", is_quiet)
         action()
         return until("quiet", is_quiet) - before
-    page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("#do-propose-solution .primary").click)
+    page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("[data-resolve]").click)
     print(f"calls: {page} for a page, {solve} for Resolve")
     assert page <= 3 and solve <= 6
 

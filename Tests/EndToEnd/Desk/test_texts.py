@@ -25,14 +25,15 @@ def test_a_writer_is_warned_of_others_news(floor):
     case, number = floor.open("Two answers")
     field.fill("It comes on Monday.")
     node.ctl("agent", "set", "sam", "--role", "supervisor")
-    node.ctl("case", "comment", case, "--text", "It comes on Friday.", token=floor.tokens["sam"])
+    node.ctl("case", "comment", case, "--text", "It comes on Friday.", "--keep-open", token=floor.tokens["sam"])
     eva.see("It comes on Friday.")
-    eva.press("Send")
-    expect(notice).to_contain_text("Sam Holm answered while you wrote.")
+    eva.press("Send and keep open")
+    expect(notice).to_contain_text("Sam Holm replied in the meantime.")
     expect(notice).to_contain_text("It comes on Friday.")
     expect(field).to_have_value("It comes on Monday.")
     assert "It comes on Monday." not in floor.said(case)
     notice.get_by_role("button", name="Send anyway").click()
+    eva.send_now()
     expect(field).to_have_value("")
     expect(notice).to_be_hidden()
     assert floor.said(case).count("It comes on Monday.") == 1
@@ -42,7 +43,7 @@ def test_a_writer_is_warned_of_others_news(floor):
     node.ctl("case", "note", case, "--text", "Her own note", token=floor.tokens["eva"])
     floor.mail("Re: Two answers", number, "In sight.")
     eva.see("In sight.")
-    eva.press("Send")
+    eva.send("Send and keep open")
     expect(field).to_have_value("")
     # Sending a reply shows a warning if the agent may have missed a new message: the tab was hidden, the message was
     # scrolled out of view, or another case was open.
@@ -52,9 +53,9 @@ def test_a_writer_is_warned_of_others_news(floor):
     eva.page.wait_for_timeout(600)  # Let the update reach the hidden tab, which does not show it.
     eva.page.evaluate(HIDE, False)
     eva.see("Never mind, it works.")
-    eva.press("Send")
-    expect(notice).to_contain_text("Kim Ek has written while you wrote.")
-    eva.press("Send")
+    eva.press("Send and keep open")
+    expect(notice).to_contain_text("Kim Ek sent a new message in the meantime.")
+    eva.send("Send and keep open")
     expect(field).to_have_value("")
     other, _ = floor.mail("Another matter")
     node.ctl("case", "take", other, token=floor.tokens["eva"])
@@ -66,8 +67,8 @@ def test_a_writer_is_warned_of_others_news(floor):
     floor.mail("Re: Two answers", number, "Beside another case.")
     eva.page.locator(f"#case-{case} a").click()
     expect(field).to_have_value("Half an answer")
-    eva.press("Send")
-    expect(notice).to_contain_text("Kim Ek has written while you wrote.")
+    eva.press("Send and keep open")
+    expect(notice).to_contain_text("Kim Ek sent a new message in the meantime.")
 
 
 def test_one_of_two_simultaneous_replies_is_held_back(floor, browser):
@@ -77,12 +78,12 @@ def test_one_of_two_simultaneous_replies_is_held_back(floor, browser):
     for number, screen in enumerate(screens):
         screen.page.goto(f"{floor.node.address}/desk/waiting/{case}")
         screen.write(f"I am {number}.")
-        screen.page.evaluate("void (window.sending = () => document.querySelector('#composer').requestSubmit())")
+        screen.press("Send and keep open")
+        screen.page.locator("#undo").wait_for()
     for screen in screens:
-        screen.page.evaluate("void setTimeout(sending)")
+        screen.page.evaluate("void setTimeout(() => document.querySelector('#undo .icon')?.click())")
     for screen in screens:
-        expect(screen.page.locator("#composer[data-under-way]")).to_have_count(0)
-    floor.eva.page.wait_for_timeout(500)  # Wait long enough to catch a second notice, which would be a bug.
+        expect(screen.page.locator("#undo")).to_have_count(0)
     told = [screen.page.locator("#notice").is_visible() for screen in screens]
     assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
 
@@ -91,30 +92,26 @@ def test_typed_text_is_kept(floor):
     """Escape, another case, a reload, a page that is left: every text is there again."""
     eva, node = floor.eva, floor.node
     field = eva.page.locator("#composer textarea")
-    message = eva.page.locator("#moves [name=message]")
     case, _ = floor.open("A long matter")
-
-    def texts():
-        return field.input_value() + message.input_value()
-
     field.fill("Half an hour")
-    eva.page.locator("#moves summary", has_text="Resolve").click()
-    expect(message).to_have_value("Half an hour")
-    message.press_sequentially(" of careful words.")
-    note = eva.page.locator("#do-propose-solution [name=note]")
-    note.fill("Fuse")
+    eva.page.locator("[data-resolve]").click()
+    eva.see("Send and resolve", "#notice")
+    eva.page.get_by_text("Cc/Bcc").click()
+    eva.page.keyboard.type("ben@kund.example")
     eva.page.reload()
-    expect(field).to_have_value("Half an hour of careful words.")
-    eva.page.locator("#moves summary", has_text="Resolve").click()
-    expect(message).to_have_value("Half an hour of careful words.")
-    expect(note).to_have_value("Fuse")
+    expect(field).to_have_value("Half an hour")
+    eva.see("Cc: ben@kund.example", "#typed")
+    eva.page.get_by_role("button", name="Remove ben@kund.example").click()
+    expect(eva.page.locator("#field-cc")).to_have_value("")
     eva.page.keyboard.press("Escape")
-    expect(field).to_have_value("Half an hour of careful words.")
-    # Letters typed after "Send" go into the text field and do not trigger shortcuts.
-    eva.press("Send")
+    expect(field).to_have_value("Half an hour")
+    # Letters typed after "Send and keep open" go into the text field and do not trigger shortcuts. Undo keeps them.
+    eva.press("Send and keep open")
     eva.page.keyboard.type("a parks")
     expect(field).to_have_value("a parks")
-    eva.see("Open", "#moves")
+    eva.page.get_by_role("button", name="Undo").click()
+    expect(field).to_have_value("Half an hour\n\na parks")
+    eva.see("Open", "#moves .facts")
     for path, name in (("new", "text"), ("new", "title")):
         eva.page.goto(f"{node.address}/{path}")
         eva.page.locator(f"main [name={name}]").fill("The cellar is under water.")

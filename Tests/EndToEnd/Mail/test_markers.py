@@ -19,7 +19,8 @@ from cluster import DESK, SEED, Refused, until
 CUSTOMERS, COPIES, SUPPLIER = ["ann", "ben", "cy"], ["dan", "eli"], "lab"
 # Staff are told that these fields are the customer's own details.
 DETAILS = {"title", "name", "phone"}
-REPLIES = {("comment", "text"), ("request-info", "text"), ("propose-solution", "message")}
+# The domain of Bcc recipients, whose names are markers.
+BLIND = "blind.example"
 # casectl's verbs. `internal` and `reply` stand for markers, `file` for an attachment with the marker of the last text.
 VERBS = [
     "note --text internal file", "park --reason internal", "resume", "take", "tag --tag internal", "update --field order=internal",
@@ -48,6 +49,8 @@ class Forms(html.parser.HTMLParser):
             self.forms.append({"targets": [given["action"]], "fields": []})
         elif tag == "button" and "formaction" in given and "form" not in given:
             self.forms[-1]["targets"].append(given["formaction"])
+        elif tag == "button" and given.get("name") == "step":
+            self.forms[-1].setdefault("steps", []).append(given["value"])
         elif tag in ("input", "textarea", "select") and "name" in given:
             self.forms[-1]["fields"].append({"type": tag if tag != "input" else "text", "options": [], **given})
         elif tag == "option":
@@ -116,10 +119,10 @@ class Trial:
     def control(self):
         """Sends one marker to each kind of reader, so that every seed shows that the search finds them."""
         self.mail()
-        case, marker = next(iter(self.customer)), self.marker()
-        self.ctl("eva", "case", "comment", case, "--text", marker, *(f"--cc={address(copy)}" for copy in COPIES))
+        case, marker, blind = next(iter(self.customer)), self.marker(), self.marker()
+        self.ctl("eva", "case", "comment", case, "--text", marker, *(f"--cc={address(copy)}" for copy in COPIES), f"--bcc={blind}@{BLIND}")
         self.ctl("eva", "case", "forward", case, "--to", address(SUPPLIER), "--text", "Look", "--entry", "1")
-        self.tell(case, [marker], COPIES)
+        self.tell(case, [marker], [*COPIES, blind])
 
     def file(self, marker):
         (self.cluster.work / f"{marker}.txt").write_text(marker)
@@ -131,7 +134,7 @@ class Trial:
                  if not re.search("/(erase|delete|close)", form["targets"][0]) or self.chance.random() < 0.1]
         if not forms:
             return
-        form = self.chance.choice(forms + [form for form in forms if "comment" in form["targets"][0]] * 4)
+        form = self.chance.choice(forms + [form for form in forms if "steps" in form] * 4)
         target, values, markers = self.chance.choice(form["targets"]), {}, {}
         action = target.rsplit("/", 1)[1].split("?")[0]
         for field in form["fields"]:
@@ -140,11 +143,15 @@ class Trial:
                 values[name] = field.get("value", "")
             elif kind == "select":
                 values[name] = self.chance.choice(field["options"])
+            elif name in ("cc", "bcc"):
+                typed = address(self.chance.choice(COPIES)) if name == "cc" else f"{self.marker()}@{BLIND}"
+                values[name] = typed if self.chance.random() < 0.3 else ""
             elif kind == "email":
                 values[name] = address(SUPPLIER if name == "to" else self.chance.choice(CUSTOMERS))
             elif kind not in ("checkbox", "radio", "datetime-local"):
                 values[name] = markers[name] = self.marker()
-        if action in ("comment", "request-info", "note"):
+        if action == "reply":
+            values["step"] = self.chance.choice(form["steps"])
             upload = self.request(who, f"/files?case={case}&name={markers['text']}.txt", markers["text"].encode())
             values["files"] = upload.read().decode()
         if self.request(who, target, values).status >= 400:
@@ -158,9 +165,10 @@ class Trial:
                 self.readers[marker] = {*CUSTOMERS, *COPIES, SUPPLIER}
             elif action == "forward":
                 self.readers[marker] = {SUPPLIER}
-            elif (action, name) in REPLIES and values.get("kind") != "note":
+            elif action == "reply" and "note" not in (values.get("kind"), values["step"]):
                 chosen = [copy for copy in COPIES if f"shown-{address(copy)}" in values and f"without-{address(copy)}" not in values]
-                self.tell(case, [marker], chosen)
+                typed = [values[field].split("@")[0] for field in ("cc", "bcc") if values[field]]
+                self.tell(case, [marker], chosen + typed)
 
     def at_the_terminal(self, case):
         verb, *options = self.chance.choice([*VERBS, f"forward --to {address(SUPPLIER)} --text Look --entry {self.chance.randint(1, 6)}"]).split()
@@ -248,6 +256,8 @@ def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
     # The search proves nothing unless it finds the markers that were sent.
     for group in (CUSTOMERS, COPIES, [SUPPLIER]):
         assert any(name in group for _, name in found), f"none of {group} got a marker: {trial.done}"
+    assert any(name.startswith("MARK") for _, name in found), "no Bcc recipient got a marker"
+    assert trial.done["reply"], trial.done
     assert trial.done["change of customer"], trial.done
     print(f"{trial.done.total()} actions of {len(trial.done)} kinds, {next(trial.numbers)} markers; "
           f"{len(found)} were read, each by somebody it was meant for")

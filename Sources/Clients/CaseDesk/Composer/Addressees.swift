@@ -20,6 +20,9 @@ struct Addressees {
             bcc.isEmpty ? "" : t("Bcc: \(bcc)"),
         ].filter { !$0.isEmpty }
         guard !parts.isEmpty else { return nil }
-        return #"<small class="addressees">\#(parts.joined(separator: " · "))</small>"#
+        let spans = parts.enumerated().map { index, part -> HTML in
+            "\(index == 0 ? "" : " · ")<span>\(part)</span>"
+        }
+        return #"<small class="addressees">\#(spans)</small>"#
     }
 }

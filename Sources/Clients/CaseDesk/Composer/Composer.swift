@@ -108,7 +108,7 @@ struct Composer: Component {
         if record.actions.contains("propose-solution") {
             let label = t("Send and resolve")
             let attributes: HTML = """
-                class="as-reply" data-key="Ctrl Shift Enter" title="\(label) (Ctrl Shift Enter)" \
+                class="as-reply" data-key="Ctrl Shift Enter" title="\(label) (Ctrl Shift Enter)" data-next \
                 data-advice="\(t("To resolve this case, send your reply with “\(label)”."))"\
                 \(record.messageIsOptional ? "" : " data-required")
                 """

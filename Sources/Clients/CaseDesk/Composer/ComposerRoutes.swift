@@ -25,9 +25,9 @@ extension DeskRoutes {
         for (path, isEmail) in [("new", false), ("new/email", true)] {
             page(router, RouterPath(path)) { session, _, _ in
                 let queues = try await client.directory.queues(options: .init(token: session.token))
-                return html(
-                    try await newCasePage(NewCaseForm(session.t, isEmail: isEmail), queues, session)
-                )
+                var new = NewCaseForm(session.t, isEmail: isEmail)
+                new.requireSender(among: queues)
+                return html(try await newCasePage(new, queues, session))
             }
             form(router, RouterPath(path)) { session, _, _, values in
                 try await create(session, values, isEmail: isEmail || !values["send"].isEmpty)
@@ -80,10 +80,12 @@ extension DeskRoutes {
     ) async throws -> Response {
         let queues = try await client.directory.queues(options: .init(token: session.token))
         var new = NewCaseForm(session.t, values, isEmail: isEmail, queues: queues)
+        let isCheck = values.given("check") != nil
+        if isCheck { new.requireSender(among: queues) }
         guard new.form.isValid else {
             return html(try await newCasePage(new, queues, session), status: .badRequest)
         }
-        guard values.given("check") == nil else { return Response(status: .noContent) }
+        guard !isCheck else { return Response(status: .noContent) }
         let team = queues.first { $0.name == values["queue"] }?.team
         do {
             let caseID = try await client.cases.create(

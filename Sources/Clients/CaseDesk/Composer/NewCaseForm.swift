@@ -32,6 +32,12 @@ struct NewCaseForm: Sendable {
         copies?.rejectOwn(of: queues, in: &form)
     }
 
+    /// Rejects an email that could not leave, because no queue has an address to send from.
+    mutating func requireSender(among queues: [Queue]) {
+        guard isEmail, !queues.contains(where: \.hasEmail) else { return }
+        form.reject("", form.t("Email is not set up yet. An admin connects a mailbox in Settings."))
+    }
+
     func request(asOwner: Bool) -> CreateRequest {
         .with {
             $0.title = form["title"]
@@ -50,4 +56,8 @@ struct NewCaseForm: Sendable {
         guard !CopyFields.reject(error, in: &form) else { return }
         form.reject(error, fields: ["message": "text", "files": "text", "requester": "name"])
     }
+}
+
+extension Queue {
+    var hasEmail: Bool { addresses.contains { $0.contains("@") } }
 }

@@ -15,6 +15,7 @@ struct NewCasePage: Component {
     private var form: Form { new.form }
 
     var html: HTML {
+        let notice = form.errors[""].map { #"<div id="notice" role="alert">\#($0)</div>"# as HTML }
         let title = new.isEmail ? t("New email") : t("New case")
         return Frame.page(
             t,
@@ -23,7 +24,7 @@ struct NewCasePage: Component {
             reader: session.me,
             body: Navigation(session: session, destination: .new).body(
                 title,
-                #"<main class="page narrow"><header><h1>\#(title)</h1></header>\#(Frame.alert(form.errors[""] ?? ""))\#(editor)</main>"#
+                #"<main class="page narrow"><header><h1>\#(title)</h1></header>\#(notice)\#(editor)</main>"#
             )
         )
     }
@@ -56,9 +57,11 @@ struct NewCasePage: Component {
     private var fields: HTML {
         let first: HTML = form.isValid ? #"autocomplete="off" autofocus"# : #"autocomplete="off""#
         let other: HTML = #"autocomplete="off""#
-        let sorted = [true, false].flatMap { isOwn in
-            queues.filter { session.hasView(ofTeam: $0.team) == isOwn }
+        // The first queue is the usual choice: one of the user's own, which customers write to.
+        func rank(_ queue: Queue) -> Int {
+            (session.hasView(ofTeam: queue.team) ? 0 : 2) + (queue.hasEmail ? 0 : 1)
         }
+        let sorted = queues.sorted { rank($0) < rank($1) }
         let queue = form.field("queue", t("Queue"), .select(sorted.map { ($0.name, $0.title) }))
         let subject = form.field("title", t("Subject"), isRequired: new.isEmail, attributes: other)
         guard new.isEmail else {

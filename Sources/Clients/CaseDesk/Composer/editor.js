@@ -146,6 +146,9 @@ document.addEventListener("reset", ({ target }) => target === editor() && setTim
 // This listens on the window, so that it runs after drafts.js has exchanged the tabs' texts.
 addEventListener("input", ({ target, data }) => {
   if (!target.form || target.form !== editor()) return;
+  // An error is about the old value.
+  target.closest(".field")?.querySelector(":scope > .late")?.remove();
+  target.ariaInvalid = null;
   update(target.form);
   if (target.id === "shows-copies" && target.checked) target.form.elements.cc.focus();
   if (!isText(target)) return;
@@ -159,6 +162,7 @@ document.addEventListener("focusout", ({ target }) => isText(target) && closeRep
 document.addEventListener("focusin", ({ target }) => {
   const toggle = isText(target) && target.form.querySelector("#shows-copies");
   if (toggle) toggle.checked = false;
+  else if (target.closest("#composer .copies")) target.form.querySelector("#shows-copies").checked = true;
 });
 
 // This comes before the page's own keys.

@@ -24,6 +24,7 @@ export function collect(form, button) {
   // Cc and Bcc belong to the reply's draft, and stay when a note is sent.
   const isSent = field => body.get("kind") !== "note" || !field.closest(".as-reply");
   sent.texts = [...form.querySelectorAll(texts)].filter(isSent).map(field => [field, field.value]);
+  sent.opensNext = "next" in form.dataset || button?.matches("[data-next]");
   sent.chosen = filesOf(form);
   sent.files = [...sent.chosen];
   if (body.get("text")?.trim() === "" && sent.files.length) body.set("text", sent.files.map(file => file.name).join(", "));
@@ -94,7 +95,7 @@ const isHere = page => {
   return now !== undefined && now === next;
 };
 
-function accepted({ form, body, text, texts, chosen, files }, { answer, page }) {
+function accepted({ form, body, text, texts, chosen, files, opensNext }, { answer, page }) {
   drop(chosen, files);
   markErrors(form);
   const field = form.contains(document.activeElement) && document.activeElement.name;
@@ -108,7 +109,7 @@ function accepted({ form, body, text, texts, chosen, files }, { answer, page }) 
   received(form, text);
   keep(form);
   // A live update may have replaced a form without text before its response came.
-  const movesOn = "next" in form.dataset && (form.isConnected || isHere(page)), strip = form.closest(".strip");
+  const movesOn = opensNext && (form.isConnected || isHere(page)), strip = form.closest(".strip");
   if (!form.isConnected && !isHere(page) && !strip) return takeStrip(page);
   strip?.remove();
   if (movesOn) {
