@@ -66,7 +66,8 @@ struct CasePane {
         return """
             <main class="talk">\(header)
             <div class="log" tabindex="0" role="region" aria-label="\(t("Conversation"))">
-            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries, for: session.me.name))</ol></div>\(notice)\(composer)</main>
+            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries, for: session.me.name))\
+            \(SampleNotice(session: session, record: record))</ol></div>\(notice)\(composer)</main>
             <aside class="about" id="about" aria-label="\(t("Customer and case details"))"><a class="button icon bare close" href="#"
             aria-label="\(t("Hide the details"))">\(Icon.close.html())</a>\(facts)</aside>
             """

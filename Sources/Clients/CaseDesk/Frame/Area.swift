@@ -11,6 +11,7 @@ struct Area: Sendable {
         .live,
         .navigation,
         .settings,
+        .setup,
         .signIn,
     ]
 

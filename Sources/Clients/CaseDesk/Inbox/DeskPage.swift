@@ -18,8 +18,6 @@ struct DeskPage {
     var rejection: RejectedForm?
     /// A submission of the composer that was refused.
     var reply: ReplyForm?
-    /// If set, it stands beside the list while no case is open, in place of the usual hint.
-    var welcome: HTML?
     /// The action that led to this page. See `StepResult`.
     var done = ""
 
@@ -58,7 +56,9 @@ struct DeskPage {
     }
 
     private var empty: HTML {
-        welcome.map { #"<main class="talk welcome">\#($0)</main>"# }
+        WelcomePane(session: session, content: content).map {
+            #"<main class="talk welcome">\#($0)</main>"#
+        }
             ?? EmptyPane(session: session, view: content.view).html
     }
 }

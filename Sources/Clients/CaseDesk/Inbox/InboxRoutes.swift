@@ -5,7 +5,7 @@ import Hummingbird
 extension Area {
     /// The lists of cases, with the open case beside them.
     static let inbox = Area(
-        loads: ["Inbox", "Conversation", "Composer"],
+        loads: ["Inbox", "Conversation", "Composer", "Setup"],
         routes: DeskRoutes.addInbox
     )
 }

@@ -7,7 +7,7 @@ struct Navigation {
     /// A navigation target: a list of cases or another page.
     enum Destination: Hashable {
         case view(DeskView)
-        case new, board, settings, none
+        case new, board, settings, setup, none
     }
 
     let session: Session
@@ -80,7 +80,19 @@ struct Navigation {
     }
 
     /// The link to the setup checklist.
-    private var setup: HTML { .nothing }
+    private var setup: HTML? {
+        session.me.unfinishedSetup.map {
+            let count: HTML =
+                #"<span class="count">\#($0.doneCount)/\#(SetupStep.allCases.count)</span>"#
+            return link(
+                ChecklistPage.path,
+                t("Get started"),
+                .check,
+                isCurrent: destination == .setup,
+                count
+            )
+        }
+    }
 
     private func link(
         _ target: DeskView,

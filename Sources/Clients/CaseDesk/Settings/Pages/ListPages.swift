@@ -34,15 +34,18 @@ extension SettingsData {
         return SettingsPage(data: self, actions: add, notice: notice, content: content).html
     }
 
+    /// Says how far a person has come, by the kinds of their valid tokens.
+    static func signInState(_ held: [TokenKind?], _ t: Language) -> HTML {
+        held.contains(.session)
+            ? #"<span class="fine">\#(t("Signed in"))</span>"#
+            : held.contains(.signIn) ? #"<span class="soft">\#(t("Invited"))</span>"# : .nothing
+    }
+
     func peopleTable(_ people: [Principal]) -> HTML {
         let skipped = Int(UInt16(query["skip"]) ?? 0)
         let kinds = Dictionary(grouping: tokens, by: \.principal).mapValues { $0.map(\.kind) }
         let rows = people.dropFirst(skipped).prefix(Self.peopleMax).map { person -> [HTML] in
-            let held = kinds[person.name] ?? []
-            let state: HTML =
-                held.contains(.session)
-                ? #"<span class="fine">\#(t("Signed in"))</span>"#
-                : held.contains(.signIn) ? #"<span class="soft">\#(t("Invited"))</span>"# : .nothing
+            let state = Self.signInState(kinds[person.name] ?? [], t)
             let admin: HTML? = person.admin ? #" <span class="tag">\#(t("Admin"))</span>"# : nil
             return [
                 """

@@ -1,0 +1,197 @@
+import CaseClient
+import CaseLabels
+import Translations
+
+/// The setup checklist. Its forms and links are those of the settings, which lead back here.
+struct ChecklistPage {
+    static let path = "/welcome"
+    /// The most teammates that the checklist names. Settings lists all.
+    private static let peopleMax = 8
+
+    /// The settings as the section People reads them, with this page as the way back.
+    let data: SettingsData
+    let mailboxes: ListMailboxesResponse
+    let hasSamples: Bool
+
+    private var session: Session { data.session }
+    private var t: Language { data.t }
+
+    var html: HTML {
+        let title = t("Get started")
+        let progress = session.me.setup
+        let content: HTML = """
+            <main class="page narrow checklist" data-commands="\(title)"><header><h1>\(title)</h1>\
+            <small>\(progress?.words(t) ?? "")</small></header>\
+            \(progress.map { steps($0) })<footer>\(samples)\(visibility)</footer></main>
+            """
+        return Frame.page(
+            t,
+            in: .setup,
+            title: title,
+            reader: session.me,
+            body: Navigation(session: session, destination: .setup).body(title, content)
+        )
+    }
+
+    private func steps(_ progress: SetupProgress) -> HTML {
+        let items = SetupStep.allCases.enumerated().map { index, step -> HTML in
+            let (isDone, isNext) = (progress.has(step), step == progress.next)
+            let mark: HTML = isDone ? Icon.check.html(t("Done")) : "\(index + 1)"
+            return """
+                <li\(isDone ? #" class="done""# : isNext ? #" aria-current="step""# : "" as HTML)>\
+                <span class="step">\(mark)</span><div><h2>\(step.title(t))</h2>\
+                \(isDone ? result(of: step) : task(step, isNext: isNext))</div></li>
+                """
+        }
+        let end: HTML? =
+            progress.next == nil ? SettingsPage.success(t("Your help desk is set up.")) : nil
+        return #"\#(end)<ol class="steps">\#(items)</ol>"#
+    }
+
+    // MARK: Steps to do
+
+    private func task(_ step: SetupStep, isNext: Bool) -> HTML {
+        func offer(_ text: String, _ label: String, _ section: SettingsSection) -> HTML {
+            "<p>\(text)</p><div>\(link(label, data.url(section.path), isPrimary: isNext))</div>"
+        }
+        switch step {
+        case .mailbox:
+            let kinds = mailboxes.providers.map { MailboxForm.Kind.provider($0) } + [.password]
+            let path = SettingsSection.mailboxes.path
+            let links = kinds.map { kind -> HTML in
+                #"<a class="button" href="\#(data.url(path, ["connect": kind.id]))">\#(kind.title(t))</a>"#
+            }
+            let text = t("Each email to it becomes a case, and your replies are sent from it.")
+            return #"<p>\#(text)</p><div class="row">\#(links)</div>"#
+        case .signature:
+            let fields = data.emailEditor.only("sender-name", "signature")
+            let form = form(fields, at: SettingsSection.email.path, t("Save"))
+            // The preview is tall, so it waits for its turn.
+            let text = t("Customers see them in every reply.")
+            return """
+                <p>\(text)</p><details class="signature"\(isNext ? " open" : "")>\
+                <summary class="button">\(t("Write a signature"))</summary>\(form)</details>
+                """
+        case .publicAddress:
+            let fields = data.generalEditor.only("desk-address")
+            return form(fields, at: SettingsSection.general.path, t("Use this address"))
+        case .hours: return offer(SettingsSection.hours.summary(t), t("Set hours"), .hours)
+        case .sla: return offer(SettingsSection.slas.summary(t), t("Set targets"), .slas)
+        case .teammates:
+            let text = t("Each teammate gets an email with a link that signs them in.")
+            return "<p>\(text)</p>\(invitation)"
+        case .backup:
+            let text = t("A backup lets you restore everything if this machine is lost.")
+            return offer(text, t("Choose a location"), .backup)
+        }
+    }
+
+    private var invitation: HTML {
+        let fields = data.editor(ofPerson: nil).only("name", "email")
+        return form(fields, at: "\(SettingsSection.people.path)/new", t("Send invitation"))
+    }
+
+    /// Renders a part of a settings form. If it is refused, the whole form shows the error.
+    private func form(_ editor: some SettingsForm, at path: String, _ submit: String) -> HTML {
+        let form = editor.form(t)
+        return form.html(
+            action: data.url(path),
+            key: data.key,
+            submit: submit,
+            attributes: "data-plain",
+            editor.fields(form)
+        )
+    }
+
+    private func link(_ label: String, _ url: String, isPrimary: Bool = false) -> HTML {
+        #"<a class="button\#(isPrimary ? " primary" : "")" href="\#(url)">\#(label)</a>"#
+    }
+
+    // MARK: Steps that are done
+
+    private func result(of step: SetupStep) -> HTML {
+        let settings = data.settings
+        switch step {
+        case .mailbox:
+            let addresses = mailboxes.mailboxes.map(\.address).joined(separator: ", ")
+            return addresses.isEmpty
+                ? box(.mail, "\(t("Email is sent through your mail relay."))", .email)
+                : box(.mail, SettingsPage.name(addresses), .mailboxes)
+        case .signature:
+            let all = [settings["signature"] ?? ""] + data.queues.map(\.signature)
+            let lines = all.first { !$0.isEmpty }?.split(separator: "\n") ?? []
+            return box(.texts, SettingsPage.name(lines.joined(separator: " · ")), .email)
+        case .publicAddress:
+            return box(.link, SettingsPage.name(settings["desk-address"] ?? ""), .general)
+        case .hours:
+            let queue = data.queues.first { !$0.hours.isEmpty }
+            let words = WeekGrid().summary(of: queue?.hours ?? "", t)
+            return box(.clock, "\(words)", .hours, of: queue)
+        case .sla:
+            let queue = data.queues.first { !$0.serviceLevels.isEmpty }
+            let words = SLAGrid().summary(of: queue?.serviceLevels.stored ?? "", t)
+            return box(.clock, "\(words)", .slas, of: queue)
+        case .teammates: return #"<ul class="teammates">\#(teammates)</ul>\#(invitation)"#
+        case .backup: return box(.undo, "\(t("Every change is copied to the backup."))", .backup)
+        }
+    }
+
+    private func box(
+        _ icon: Icon,
+        _ text: HTML,
+        _ section: SettingsSection,
+        of queue: Queue? = nil
+    ) -> HTML {
+        let url = queue.map { data.url(section.path, ["queue": $0.name]) } ?? data.url(section.path)
+        return
+            #"<div class="box">\#(icon.html())<span>\#(text)</span>\#(link(t("Change"), url))</div>"#
+    }
+
+    private var teammates: [HTML] {
+        let others = data.staff.filter { $0.role?.hasTeams == true && $0.name != session.me.name }
+        return others.prefix(Self.peopleMax).map { person in
+            """
+            <li class="row">\(Frame.face(person.title, isOurs: true))<b translate="no">\(person.title)</b>\
+            <small class="cut" translate="no">\(person.email)</small><span>\(t.word(for: person.role))</span>\
+            <span class="push">\(SettingsData.signInState(data.tokens.filter { $0.principal == person.name }.map(\.kind), t))</span></li>
+            """
+        }
+    }
+
+    // MARK: Below the steps
+
+    private var samples: HTML {
+        hasSamples
+            ? SampleNotice.removeButton(session) : SampleNotice.addButton(session, isPrimary: false)
+    }
+
+    private var visibility: HTML {
+        let isShown = session.me.setup != nil
+        return SettingsPage.button(
+            isShown ? t("Hide the checklist") : t("Show the checklist"),
+            action: Self.path,
+            ["checklist": isShown ? "off" : "on"],
+            look: isShown ? "bare" : "primary"
+        )
+    }
+}
+
+extension Editor {
+    /// The same form with only these properties. Saving it leaves the others as they are.
+    fileprivate func only(_ names: String...) -> Editor {
+        let kept = groups.map { group in
+            // A group's footer, such as a preview, goes with its properties.
+            Group(
+                properties: group.properties.filter { names.contains($0.name) },
+                footer: group.footer
+            )
+        }
+        return Editor(
+            subject: subject,
+            entry: entry,
+            isNew: isNew,
+            groups: kept,
+            proposals: proposals
+        )
+    }
+}

@@ -1,0 +1,44 @@
+import CaseClient
+import Hummingbird
+
+extension Area {
+    /// A new desk's first steps: the samples and the checklist.
+    static let setup = Area(loads: ["Settings", "Setup"], routes: DeskRoutes.addSetup)
+}
+
+extension DeskRoutes {
+    fileprivate func addSetup(to router: DeskRouter) {
+        get(router, ChecklistPage.path, .people) { calls, data, _ in
+            var data = data
+            data.query["back"] = ChecklistPage.path
+            let samples =
+                data.session.me.role == .supervisor
+                ? try await client.intake.samples(options: calls.options) : []
+            let page = ChecklistPage(
+                data: data,
+                mailboxes: try await client.mailboxes.list(options: calls.options),
+                hasSamples: !samples.isEmpty
+            )
+            return html(page.html)
+        }
+        form(router, RouterPath(ChecklistPage.path)) { session, _, _, form in
+            let isShown = form["checklist"] == "on"
+            try await client.cluster.setSetting(
+                "setup-checklist",
+                to: isShown ? "on" : "off",
+                options: CaseCallOptions(token: session.token)
+            )
+            return .redirect(to: isShown ? ChecklistPage.path : Self.home(of: session.me))
+        }
+        form(router, "samples") { session, _, _, form in
+            let options = CaseCallOptions(idempotencyKey: form.given("key"), token: session.token)
+            let samples = try await client.intake.addSamples(options: options)
+            let first = samples.first { $0.status.isLive } ?? samples.first
+            return .redirect(to: DeskView.mine.path + (first.map { "/\($0.id)" } ?? ""))
+        }
+        form(router, "samples/remove") { session, _, _, _ in
+            try await client.intake.removeSamples(options: CaseCallOptions(token: session.token))
+            return .redirect(to: DeskView.mine.path)
+        }
+    }
+}

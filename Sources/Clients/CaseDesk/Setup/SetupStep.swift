@@ -1,0 +1,46 @@
+import CaseClient
+import Translations
+
+/// A step of the setup checklist. An invitation needs the mailbox and the public address, so those
+/// come first.
+enum SetupStep: CaseIterable {
+    case mailbox, signature, publicAddress, hours, sla, teammates, backup
+
+    func title(_ t: Language) -> String {
+        switch self {
+        case .mailbox: t("Connect your mailbox")
+        case .signature: t("Choose a sender name and signature")
+        case .publicAddress: t("Confirm the public address")
+        case .hours: t("Set your business hours")
+        case .sla: t("Set an SLA")
+        case .teammates: t("Invite your teammates")
+        case .backup: t("Start a backup")
+        }
+    }
+}
+
+extension SetupProgress {
+    func has(_ step: SetupStep) -> Bool {
+        switch step {
+        case .mailbox: mailbox
+        case .signature: signature
+        case .publicAddress: publicAddress
+        case .hours: hours
+        case .sla: sla
+        case .teammates: teammates
+        case .backup: backup
+        }
+    }
+
+    /// The first step that is not done. Nil when the setup is complete.
+    var next: SetupStep? { SetupStep.allCases.first { !has($0) } }
+
+    var doneCount: Int { SetupStep.allCases.count(where: has) }
+
+    func words(_ t: Language) -> String { t("\(doneCount) of \(SetupStep.allCases.count) done") }
+}
+
+extension Principal {
+    /// The setup's progress while the desk should offer this user the checklist.
+    var unfinishedSetup: SetupProgress? { setup?.next == nil ? nil : setup }
+}
