@@ -17,9 +17,9 @@ def test_an_overdue_case_alerts_a_supervisor(floor):
     node.ctl("queue", "set", queue, "--service-level", "first-answer 1s", "--call-for-help", "--helper", "bea")
     late, _ = floor.open("Late already")
     eva.see("Supervisor alert: reply overdue", "#moves", seconds=10)
-    # The exact count is unknown, because urgent cases from other tests may also be in the "Needs help" list.
+    # The exact count is unknown, because urgent cases from other tests may also be in the "Supervisor alerts" list.
     expect(bea.page.locator("#count-help")).not_to_have_text("0", timeout=10_000)
-    bea.page.locator("#views a", has_text="Needs help").click()
+    bea.page.locator("#views a", has_text="Supervisor alerts").click()
     bea.page.locator("#cases a", has_text="Late already").click()
     bea.see("Supervisor alert: reply overdue", "#moves")
     bea.page.get_by_role("button", name="Dismiss alert").click()

@@ -96,7 +96,7 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
     entries = node.ctl("case", "history", case, token=token)
     assert sum(entry["text"] == text for entry in entries) == 1, entries
     # A colleague replies first. The page keeps the agent's unsent text and shows the colleague's reply.
-    eva.page.route("**/events", lambda route: route.abort())
+    eva.page.route("**/events?*", lambda route: route.abort())
     eva.page.reload()
     eva.page.locator("#composer textarea").fill("Too late")
     node.ctl("case", "comment", case, "--text", "I was faster", token=token)
@@ -138,11 +138,8 @@ def test_used_links_and_ended_sessions_let_nobody_in(node, browser, samples):
     node.ctl("token", "list", token=own)
 
 
-# Captures the case list and the navigation, to compare a live-updated page with a freshly loaded one. The value "help"
-# in `data-lists` is ignored, because it may appear only in live-updated rows.
-SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")]
-    .map(part => part.outerHTML.replace(/(?<=data-lists=")[^"]*/, lists => lists.split(" ").filter(list => list != "help").join(" ")))
-    .concat(document.title)"""
+# Captures the case list and the navigation, to compare a live-updated page with a freshly loaded one.
+SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")].map(part => part.outerHTML).concat(document.title)"""
 
 
 @pytest.mark.long
@@ -168,7 +165,7 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
 
         screen.page.on("request", count)
 
-    # Create an urgent case for the supervisor's "Needs help" list, because the random actions usually leave that list
+    # Create an urgent case for the supervisor's "Supervisor alerts" list, because the random actions usually leave that list
     # empty.
     node.ctl("case", "create", "--message", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
              "--as-owner", token=tokens["bo"])
@@ -295,12 +292,11 @@ def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
 
 @pytest.mark.long
 def test_an_available_agent_gets_cases_up_to_the_maximum(node, browser, samples, pictures):
-    """An agent who asks for cases gets the next one, up to the maximum; the board shows it."""
+    """An agent who asks for cases gets the next one, up to the maximum; the dashboard shows it."""
     agents = {agent["name"]: agent for agent in node.ctl("board")[0]["agents"]}
     node.ctl("agent", "set", "eva", "--maximum", str(agents["eva"]["in_hand"] + 2))
     eva = Screen(browser, node.link("eva"))
-    eva.page.get_by_role("button", name="Give me cases").click()
-    eva.see("Available", "#me")
+    eva.set_availability("Available")
     eva.page.get_by_role("link", name="My cases").click()
     eva.page.locator("#cases li[id] a").first.click()
     eva.page.locator("#log").wait_for()
@@ -309,10 +305,9 @@ def test_an_available_agent_gets_cases_up_to_the_maximum(node, browser, samples,
     node.ctl("agent", "add", "kim", "--role", "supervisor")
     kim = Screen(browser, node.link("kim"))
     kim.page.goto(f"{node.address}/board")
-    kim.see("all have their maximum", "#board")
+    kim.see("All agents are at their maximum", "#board")
     pictures(kim, "board")
-    eva.page.get_by_role("button", name="Give me cases").click()
-    eva.see("Paused", "#me")
+    eva.set_availability("Away")
 
 
 @pytest.mark.long

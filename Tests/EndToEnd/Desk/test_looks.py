@@ -99,7 +99,7 @@ def test_every_form_opens_inside_the_window(node, browser, cases):
         pressed = []
         siv.page.goto(f"{node.address}/desk/owner.mia")
         open_each(siv.page, ".cases .move", pressed)
-        assert pressed == ["Hand over all"], pressed
+        assert pressed == ["Urgent first", "Filter", "Reassign all"], pressed
 
 
 def test_facts_change_in_place(node, browser, cases):
@@ -192,4 +192,4 @@ def test_people_are_offered_only_what_they_may_do(node, browser, cases):
         rita.page.goto(f"{node.address}/{path}")
         forms = rita.page.locator("form[method=post]:not([action='/signout'], #do-review)")
         expect(forms).to_have_count(0)
-        expect(rita.page.locator("a[href='/new']")).to_have_count(0)
+        expect(rita.page.locator("a[href^='/new']")).to_have_count(0)

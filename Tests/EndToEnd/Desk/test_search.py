@@ -36,7 +36,7 @@ def test_old_cases_are_found(node, browser, samples, pictures):
         eva.page.locator("input[name=q]").fill(words)
         eva.page.keyboard.press("Enter")
         eva.see("An old invoice", "#cases .group ~ li")
-    expect(eva.page.locator("#cases .group")).to_have_text("Ended")
+    expect(eva.page.locator("#cases .group")).to_have_text("Closed")
     eva.see("It does not read messages.", "#reach")
     pictures(eva, "search")
     eva.page.goto(f"{node.address}/desk/waiting")

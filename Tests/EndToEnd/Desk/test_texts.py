@@ -60,7 +60,6 @@ def test_a_writer_is_warned_of_others_news(floor):
     other, _ = floor.mail("Another matter")
     node.ctl("case", "take", other, token=floor.tokens["eva"])
     field.fill("Half an answer")
-    eva.page.locator("#arrived").click()
     eva.page.locator(f"#case-{other} a").click()
     eva.see("Another matter", "#title")
     expect(field).to_have_value("")
@@ -155,7 +154,7 @@ def test_a_list_keeps_its_scroll_position(floor):
     expect(arrived).to_be_hidden()
     assert row.bounding_box() == before, "the list jumped"
     # The list stays on its second page when a case is opened or changed.
-    eva.page.locator("#cases").get_by_role("link", name="More", exact=True).click()
+    eva.page.locator("#cases").get_by_role("link", name="Next page").click()
     eva.page.wait_for_url("**from=*")
     first = eva.page.locator("#cases li b").first
     title = first.inner_text()
@@ -168,7 +167,7 @@ def test_a_list_keeps_its_scroll_position(floor):
     eva.see("Open", "#moves .facts")
     expect(first).to_have_text(title)
     eva.page.go_back()
-    eva.see("Choose a case.", "main")
+    eva.see("Choose a case", "main")
 
 
 def test_a_hidden_desk_notifies_its_agent(floor):
@@ -184,7 +183,7 @@ def test_a_hidden_desk_notifies_its_agent(floor):
     eva.page.goto(f"{node.address}/desk/mine")
     assert eva.page.evaluate("Notification.permission") == "default", "asked when the page was loaded"
     eva.page.locator("#alerts summary").click()
-    for name in ("Notification", "Sound"):
+    for name in ("Desktop notification", "Sound"):
         eva.page.get_by_label(name, exact=True).check()
     eva.page.evaluate("told.length = 0")
     eva.page.evaluate(HIDE, True)

@@ -61,7 +61,6 @@ function hold(form, button, { delay, ...words }) {
     row?.setAttribute("data-sending", "");
     if (result) say();
     if (result && movesOn && opened(document).case === id) visit(nextCase());
-    document.dispatchEvent(new Event("reply:sent"));
     const isUndone = await choice.promise === "undo";
     for (const button of strip.querySelectorAll("button")) button.remove();
     if (isUndone) strip.remove();

@@ -16,10 +16,22 @@ struct DashboardPage {
     let teams: [Team]
     /// The cases with the earliest SLA targets, earliest first.
     let due: [Case]
-    /// The last days, oldest first. Empty for a user who may not read statistics.
-    let days: [Statistics]
+    /// The last days that have data, oldest first. Nil for a user who may not read statistics.
+    let statistics: [Statistics]?
 
     private var t: Language { session.t }
+
+    /// The last days, oldest first, with zeros for those without data.
+    private var days: [Statistics] {
+        guard let statistics else { return [] }
+        let style = Date.ISO8601FormatStyle().year().month().day()
+        // The days are those of the cluster's time zone, which is at most 12 hours behind UTC.
+        let today = max(style.format(session.now - 12 * 3_600), statistics.last?.day ?? "")
+        let dates = (-1...Int(Self.days)).map { style.format(session.now - Double($0) * 86_400) }
+        return dates.filter { $0 <= today }.prefix(Int(Self.days)).reversed().map { day in
+            statistics.first { $0.day == day } ?? .with { $0.day = day }
+        }
+    }
 
     private var overdue: [Case] {
         due.filter { Double($0.slaTargetMs ?? .max) / 1_000 < session.now.timeIntervalSince1970 }
@@ -67,13 +79,15 @@ struct DashboardPage {
                 at: 1
             )
         }
-        if let today = days.last {
+        if let days = statistics {
+            let latest = days.last { $0.firstAnswer.count > 0 }
+            let note = latest.map { t("Median on \($0.day)") } ?? ""
             let met = share(
                 days.reduce(0) { $0 + $1.inTime },
                 of: days.reduce(0) { $0 + $1.promised }
             )
             all.append(
-                metric(t("First response"), median(today.firstAnswer), "\(t("Today's median"))")
+                metric(t("First response"), median(latest?.firstAnswer ?? Durations()), "\(note)")
             )
             all.append(metric(t("SLA met"), met, "\(t("Last \(Self.days) days"))"))
         }
@@ -81,6 +95,7 @@ struct DashboardPage {
     }
 
     private var chart: HTML? {
+        let days = days
         guard !days.isEmpty else { return nil }
         return Chart(
             t: t,
@@ -179,7 +194,7 @@ struct DashboardPage {
     }
 
     private var lastDays: Table? {
-        guard !days.isEmpty else { return nil }
+        guard let days = statistics else { return nil }
         let rows = days.reversed().map { day -> [HTML] in
             let tenths = day.surveys == 0 ? 0 : (day.ratings * 10 + day.surveys / 2) / day.surveys
             return [

@@ -47,7 +47,7 @@ extension DeskRoutes {
             queues: queues,
             teams: teams,
             due: cases,
-            days: days
+            statistics: mayCount ? days : nil
         )
     }
 }

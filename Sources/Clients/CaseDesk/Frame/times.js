@@ -18,7 +18,7 @@ export function writeTimes(root) {
     const words = formats[format](at);
     if (form !== "due") time.textContent = words;
     else if (left > 0) time.textContent = left < 60 ? minutes(left) : words;
-    else time.textContent = left > -60 ? overdueBy.replace("{time}", minutes(Math.abs(left))) : overdueSince.replace("{time}", words);
+    else time.textContent = left > -60 ? overdueBy.replace("{time}", minutes(Math.max(1, -left))) : overdueSince.replace("{time}", words);
     if (form === "due" && left <= 0) time.parentElement.className = "due late";
     time.title = formats.whole(at);
   }

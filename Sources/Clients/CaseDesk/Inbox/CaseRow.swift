@@ -65,32 +65,8 @@ struct CaseRow {
             """
     }
 
-    // MARK: The row's status line
-
-    /// Renders the next service-level deadline for the case page.
-    static func slaDeadline(_ record: Case, _ t: Language, at now: Date) -> HTML {
-        let slaTargets = [
-            (record.answerDueMs, t("answer by")), (record.solutionDueMs, t("solve by")),
-        ]
-        guard let (at, words) = slaTargets.filter({ $0.0 > 0 }).min(by: { $0.0 < $1.0 }) else {
-            return .nothing
-        }
-        return """
-            <span class="due \(isLate(at, now) ? "late" : "soon")">\(Icon.clock.html()) \(words) \(Frame.time(at))</span>
-            """
-    }
-
     private static func isLate(_ milliseconds: Int64, _ now: Date) -> Bool {
         Double(milliseconds) / 1_000 < now.timeIntervalSince1970
-    }
-
-    /// Shows why the case needs help, and since when.
-    static func help(_ record: Case, _ t: Language) -> HTML {
-        guard let call = record.helpCalls.first else { return .nothing }
-        return """
-            <span class="late">\(Icon.warning.html()) \(t("Needs help")): \(t.word(for: call.reason)) \
-            \(Frame.time(call.sinceMs, .short))</span>
-            """
     }
 
     /// The marks at the end of the second line: priority, alert, escalation and the owner.
@@ -140,21 +116,6 @@ extension Case {
 }
 
 extension Language {
-    /// Returns the display text for the reason why a case needs a supervisor's help. `label` is
-    /// that reason as stored in a history entry.
-    func reason(ofHelp label: String) -> String {
-        HelpReason.allCases.first { $0.label == label }.map(word) ?? label
-    }
-
-    func word(for reason: HelpReason?) -> String {
-        switch reason {
-        case .answerLate: self("the answer is late")
-        case .solutionLate: self("the solution is late")
-        case .urgent: self("urgent")
-        case nil: ""
-        }
-    }
-
     /// The customer's name, falling back to address, phone number or principal.
     func customer(of record: Case) -> String {
         let requester = record.requester

@@ -13,7 +13,6 @@ struct Navigation {
     let session: Session
     /// The current page.
     let destination: Destination
-    var queues: [Queue] = []
     /// Newer problems than the session's, for a page that has just changed them.
     var problems: [Problem]?
 
@@ -37,7 +36,7 @@ struct Navigation {
         let words = if case .find(let words) = view?.kind { words } else { "" }
         let find: HTML = """
             <form class="find" action="/find" role="search">\(Icon.search.html())<input name="q" type="search" \
-            aria-label="\(t("Search cases and customers"))" placeholder="\(t("Search"))" value="\(words)" data-key="/" required></form>
+            aria-label="\(t("Search cases and customers"))" placeholder="\(t("Search"))" value="\(words)" data-key="/" required><kbd aria-hidden="true">/</kbd></form>
             """
         let new: HTML = """
             <a class="button icon" href="/new/email" data-key="C" aria-label="\(t("New email"))" title="\(t("New email")) (C)">\

@@ -1,7 +1,7 @@
 // Binds the keys that elements name in `data-key`. Keys without Ctrl or Alt work only outside fields, and each user can
 // switch them off (WCAG 2.1.4).
 import { commands, fields, run } from "./commands.js";
-import { openPalette } from "./palette.js";
+import { close, openPalette } from "./palette.js";
 
 const chordMilliseconds = 1500, heldMilliseconds = 10_000, heldMax = 500;
 const offName = `single keys off ${document.documentElement.dataset.reader}`;
@@ -31,10 +31,16 @@ function escape({ target }) {
   open?.querySelector("summary").focus();
 }
 
+document.addEventListener("pointerdown", ({ target }) => {
+  for (const menu of document.querySelectorAll(":is(#nav, #cases) .move[open]")) menu.open = menu.contains(target);
+});
+
 document.addEventListener("keydown", event => {
   if (!event.key || event.defaultPrevented || event.isComposing) return;
   const name = nameOf(event), { target } = event, isModified = /^(Ctrl|Alt) /.test(name);
   if (name === "Ctrl K") return event.preventDefault(), openPalette(start);
+  const dialog = document.querySelector("dialog.palette[open]");
+  if (dialog && name === "Escape") return event.preventDefault(), close(dialog);
   if (document.querySelector("dialog:modal")) return;
   if (name === "Escape") return escape(event);
   if (!isModified && (name.length > 1 || target.matches(fields) || isOff())) return;
@@ -88,16 +94,12 @@ async function play() {
   isPlaying = false;
 }
 
-// The keys that follow "Send" are meant for the next case.
-document.addEventListener("reply:sent", () => { for (const key of held) key.path = location.pathname; });
-
 // Plays a key. The browser does nothing by itself for a made event, so this also types and submits.
 function press(key) {
   const target = document.activeElement, isField = target.matches(fields);
   const isLeft = target.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true }));
   if (!isLeft || key.ctrlKey || key.metaKey || key.altKey) return;
-  if (key.key === "Escape") target.closest("dialog")?.close();
-  else if (key.key === "Enter" && target.matches("a, button, summary")) start(target);
+  if (key.key === "Enter" && target.matches("a, button, summary")) start(target);
   else if (key.key === "Enter" && target.matches("input")) target.form?.requestSubmit();
   else if (isField && key.key === "Backspace") document.execCommand("delete");
   else if (isField) document.execCommand("insertText", false, key.key === "Enter" ? "\n" : key.key);

@@ -9,9 +9,15 @@ const keyOf = ({ key }) => key ? [make("kbd", {}, key)] : [];
 // The commands on offer, in the order of their options, and the function that runs the chosen one.
 let offered = [], choose;
 
+// The browser leaves the focus in a closed dialog until it draws again, and a fast key would be typed there.
+export function close(dialog) {
+  dialog.close();
+  if (dialog.contains(document.activeElement)) document.activeElement.blur();
+}
+
 export function openPalette(run) {
   const dialog = document.querySelector("#palette");
-  if (!dialog || dialog.open) return dialog?.close();
+  if (!dialog || dialog.open) return dialog && close(dialog);
   choose = run;
   part("input").value = "";
   dialog.showModal();
@@ -67,7 +73,7 @@ function select(number) {
 function take(option) {
   const command = offered[numberOf(option)];
   if (!command) return;
-  document.querySelector("#palette").close();
+  close(document.querySelector("#palette"));
   // A live update may have replaced the element since the options were made.
   const current = commands().find(({ label, group }) => label === command.label && group === command.group);
   const element = command.element.isConnected ? command.element : current?.element;
@@ -85,7 +91,7 @@ document.addEventListener("keydown", event => {
 });
 document.addEventListener("click", ({ target }) => {
   // A click on a dialog itself is a click on its backdrop.
-  if (target.matches("dialog.palette")) target.close();
+  if (target.matches("dialog.palette")) close(target);
   else if (target.closest("[data-show-keys]")) openKeys();
   else if (target.closest("#palette [role=option]")) take(target.closest("[role=option]"));
 });
