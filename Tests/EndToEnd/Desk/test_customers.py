@@ -99,7 +99,7 @@ def test_a_link_in_an_email_changes_nothing_until_its_button_is_pressed(node, br
     # read the comment.
     owner = Screen(browser, node.link("sam"), locale="en").page
     owner.goto(f"{node.address}/desk/mine/{case}")
-    expect(owner.locator("#cases")).to_contain_text("To read")
+    expect(owner.locator("#cases")).to_contain_text("Closed with a comment")
     owner.get_by_role("button", name="Mark as read").click()
     expect(owner.locator(f"#case-{case}")).to_have_count(0)
 

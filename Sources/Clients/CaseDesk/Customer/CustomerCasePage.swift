@@ -23,7 +23,7 @@ struct CustomerCasePage: Component {
             """
             <header><h1 id="title" translate="no">\(subject)</h1><p class="row soft" id="moves" data-case="\(record.id)">\
             <span class="tag\(record.awaitsCustomer ? " on" : "")">\(record.customerStatus(t))</span>\(owner)</p></header>\
-            <p id="notice" class="late" role="alert" hidden></p><div id="answer">\(nextStep)\(rating)</div>\
+            <p id="notice" class="late" role="alert" hidden></p><div id="answer">\(rating)\(nextStep)</div>\
             <ol id="log" class="said">\(messages.reversed().map(message))</ol>\
             <footer class="row"><small>\(t("Case \(record.id)"))</small><div class="push" id="ending">\(ending)</div></footer>
             """
@@ -34,7 +34,7 @@ struct CustomerCasePage: Component {
     private var owner: HTML? {
         let last = entries.last { $0.kind == .comment && $0.actor == record.owner }
         guard !record.hasEnded, let last, last.role != .aiAgent else { return nil }
-        return t.markup("\(Self.name(of: last)) is looking after your case")
+        return "<span>\(t.markup("\(Self.name(of: last)) is looking after your case"))</span>"
     }
 
     private static func name(of entry: CaseEntry) -> HTML {
