@@ -131,6 +131,7 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
                 if folder:
                     page.screenshot(path=folder / f"{re.sub('[^A-Za-z0-9]+', '-', path).strip('-')}-{width}-{scheme}.png")
     assert not faults, "\n".join(f"{fault} ({paths[0]}, {len(paths)} times)" for fault, paths in faults.items())
+    assert visitor.goto(f"{node.address}/no/such/page").status == 404 and visitor.locator("h1").is_visible()
     assert count > 35, "links are missing"
 
 

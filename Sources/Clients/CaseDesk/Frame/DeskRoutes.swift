@@ -29,6 +29,9 @@ struct DeskRoutes: Sendable {
         page(router, "/") { session, _, _ in .redirect(to: Self.home(of: session.me)) }
         router.get("assets/:hash/:name") { request, _ in try Assets.response(to: request) }
         for area in Area.all { area.routes(self)(router) }
+        router.get("**") { request, _ in
+            html(ErrorPage.noSuchPage(language(of: request)), status: .notFound)
+        }
         return router
     }
 

@@ -2,6 +2,14 @@ import CaseClient
 import Translations
 
 enum ErrorPage {
+    static func noSuchPage(_ t: Language) -> HTML {
+        let title = t("There is no such page.")
+        return CustomerFrame(t: t, company: "", reader: nil).page(
+            title: title,
+            #"<h1>\#(title)</h1><p><a class="button" href="/">\#(t("Go back"))</a></p>"#
+        )
+    }
+
     /// Renders an error page. If the user (`reader`) has lost access to a case while writing on it,
     /// their unsent draft appears below the error.
     static func html(
