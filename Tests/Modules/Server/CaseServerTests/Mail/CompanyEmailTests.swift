@@ -38,7 +38,7 @@ extension MailTests {
             let mails = try scene.mails()
             #expect(mails.map(\.sender.displayName) == ["Tallvik Fibre", "Sanna at Tallvik Fibre"])
             #expect(mails[0].fullText.contains("Regards,\nTallvik Fibre\n\nView your case"))
-            #expect(!scene.relay.mails[0].contains("dark"), "the sender may be forged")
+            #expect(!scene.relay.mails[0].contains("The lamp"), "the sender may be forged")
             let sent = mails[1].fullText
             #expect(sent.hasPrefix("Change **the bulb**.\n\nRegards,\nSanna\nTallvik Fibre\n"))
             #expect(sent.contains("Rolf <rolf@kund.example> wrote:\n\n> \(Self.english)"))
