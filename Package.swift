@@ -213,7 +213,10 @@ let moduleTests = [
             "TestSupport", "casebench", "casectl", "ArgumentParser", "NIOCore", "NIOPosix",
         ]
     ),
-    suite("Tests/Modules/Clients/CaseDeskTests", uses: ["CaseClient", "CaseDesk", "Translations"]),
+    suite(
+        "Tests/Modules/Clients/CaseDeskTests",
+        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "Translations"]
+    ),
     suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(
         "Tests/Modules/Cluster/ReplicaDriverTests",

@@ -125,14 +125,10 @@ def test_used_links_and_ended_sessions_let_nobody_in(node, browser, samples):
     copy.reload()
     assert copy.url.endswith("/signin"), "a copied cookie outlives the session"
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
-    expect(admin.page.get_by_role("button", name="End it")).to_have_count(0)
-    form = admin.page.locator("form[action='/people/agent']")
-    form.locator("[name=name]").fill("Ida")
-    form.locator("[name=role]").select_option("admin")
-    form.locator("button").click()
-    second = Screen(browser, admin.page.locator("#links a").get_attribute("href"))
-    second.page.get_by_role("button", name="End it").click()
-    own = second.page.locator("#links code").inner_text()
+    expect(admin.page.get_by_role("button", name="Revoke token")).to_have_count(0)
+    second = Screen(browser, admin.invite("Ida", "admin"))
+    second.page.get_by_role("button", name="Revoke token").click()
+    own = second.page.locator("#secret").input_value()
     admin.page.goto(f"{node.address}/people")
     assert admin.page.url.endswith("/signin"), "the first admin's token has ended, and its sessions with it"
     node.ctl("token", "list", token=own)

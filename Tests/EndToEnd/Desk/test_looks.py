@@ -156,7 +156,7 @@ def test_lines_are_shown_by_their_speakers(node, browser, cases):
 
 def test_pages_show_no_internal_notation(node, browser, cases):
     """No page shows a program's words, and what was refused is said in the reader's language."""
-    for locale, name in (("en", "Staff"), ("sv", "Personal")):
+    for locale, name in (("en", "People"), ("sv", "Personer")):
         mia, siv = (Screen(browser, node.link(who), locale=locale) for who in ("mia", "siv"))
         admin = Screen(browser, f"{node.address}/signin#{node.token}", locale=locale)
         visits = [(mia, f"desk/mine/{case}") for case in (cases.mail, cases.chat, cases.call)]
@@ -172,17 +172,9 @@ def test_pages_show_no_internal_notation(node, browser, cases):
             ]
             assert not serious, (path, serious)
         assert name in admin.page.locator("main").inner_text()
-    form = admin.page.locator("form[action='/people/agent']")
-    form.locator("[name=name]").fill("mia")
-    form.locator("button").click()
-    expect(admin.page.get_by_role("alert")).to_contain_text("Namn: Det här används redan")
-    # A draft typed into one queue's form must not appear in another queue's form.
-    queues = admin.page.locator("details:has(form[action^='/people/silence'])")
-    queues.last.locator("summary").click()
-    queues.last.locator("[name=remind-after]").fill("5d")
-    admin.page.reload()
-    expect(queues.last.locator("[name=remind-after]")).to_have_value("5d")
-    expect(queues.first.locator("[name=remind-after]")).not_to_have_value("5d")
+    admin.page.goto(f"{node.address}/settings/queues/new")
+    admin.submit(name="Support")
+    expect(admin.page.get_by_role("alert")).to_have_text("Namnet är upptaget.")
 
 
 def test_people_are_offered_only_what_they_may_do(node, browser, cases):

@@ -34,19 +34,16 @@ def look(pictures, screen, name):
     assert not found.violations_count, found.generate_report()
 
 
-def fill(admin, title, **values):
-    form = admin.page.locator("details", has=admin.page.get_by_text(title, exact=True))
-    if form.get_attribute("open") is None:
-        form.locator("summary").click()
-    for name, value in values.items():
-        form.locator(f"[name={name}]").fill(value)
-    form.locator("button").click()
+def connect(admin, title, **values):
+    admin.page.get_by_role("navigation", name="Settings").get_by_role("link", name="Mailboxes").click()
+    admin.page.get_by_role("link", name=title).click()
+    admin.submit(**values)
 
 
 def send_test_mail(admin, address, outcome):
     section = admin.page.locator("section", has=admin.page.get_by_role("heading", name=address))
     section.locator("[name=me]").fill("mia@kund.example")
-    section.get_by_role("button", name="Send me a test mail").click()
+    section.get_by_role("button", name="Send me a test email").click()
     admin.see("Became a case", "main", 30)
     admin.see(outcome, "main")
 
@@ -81,9 +78,8 @@ def first_answer(post, node, browser, pictures):
     furnish(node)
     admin = sign_in(browser, f"{node.address}/signin#{node.token}")
     eva = sign_in(browser, node.link("eva"))
-    admin.page.get_by_role("link", name="Mailboxes").click()
-    fill(admin, "Other provider (OAuth)", address="help@example.com", imap=IMAP, smtp=SMTP, provider="local", scopes="mail",
-         authorize=f"{PROVIDER}/authorize", token=f"{PROVIDER}/token", client="desk", secret=CLIENT_SECRET)
+    connect(admin, "Other provider (OAuth)", address="help@example.com", imap=IMAP, smtp=SMTP, provider="local", scopes="mail",
+            authorize=f"{PROVIDER}/authorize", token=f"{PROVIDER}/token", client="desk", secret=CLIENT_SECRET)
     send_test_mail(admin, "help@example.com", "Takes name+tag")
     look(pictures, admin, "mailboxes")
     mail = letter("Leaking roof", '<p>It is <b>urgent</b>:</p><ul><li>the hall</li></ul><table><tr><td>Order</td><td>77</td></tr></table>'
@@ -173,11 +169,16 @@ def third_party_and_customer(post, node, browser, pictures, eva, case):
 
 
 def by_password(node, pictures, admin):
-    fill(admin, "Other mailbox (IMAP)", address="plain@example.com", imap=IMAP, smtp=SMTP, password="wrong")
-    admin.see("refused the user name or the password", "[role=alert]")
+    connect(admin, "Other mailbox (IMAP)", address="plain@example.com", imap=IMAP, smtp=SMTP, password="wrong")
+    admin.see("refused the user name or the password", "#field-password-error")
     look(pictures, admin, "refused")
-    fill(admin, "Other mailbox (IMAP)", password=PASSWORD)
+    admin.submit(password=PASSWORD)
     send_test_mail(admin, "plain@example.com", "Takes no name+tag")
+    admin.page.locator("section", has_text="plain@example.com").get_by_role("button", name="Disconnect").click()
+    admin.see("plain@example.com was disconnected", "main [role=status]")
+    assert len(node.ctl("mailbox", "list")) == 1
+    admin.submit(password=PASSWORD)
+    assert len(node.ctl("mailbox", "list")) == 2, "the form keeps everything but the password"
     assert Provider.requests.count("refresh_token") > 1, "no token was renewed"
     assert not [path for path in node.work.rglob("*") if path.is_file() and b"-sesame" in path.read_bytes()], "a secret is stored in clear"
 
@@ -224,14 +225,19 @@ def few_calls(node, browser, case):
 
 
 @pytest.mark.long
-def test_an_admin_runs_a_backup_drill(node, browser, pictures):
+def test_an_admin_starts_a_backup_and_tests_a_restore(node, browser, pictures):
     admin = sign_in(browser, f"{node.address}/signin#{node.token}")
     admin.page.get_by_role("link", name="Backup").click()
     admin.see("There is no backup", "main")
-    node.ctl("backup", "create", str(node.work / "backup"))
-    admin.page.reload()
-    admin.see("No drill has passed yet", "main")
-    admin.page.get_by_role("button", name="Run a drill now").click()
+    key = admin.page.locator("[name=encryption-key]").input_value()
+    admin.submit(location=str(node.work / "backup"))
+    admin.see("Tick the box", "#field-kept-error")
+    expect(admin.page.locator("[name=encryption-key]")).to_have_value(key)
+    admin.submit(kept=True)
+    admin.see("No test restore has passed yet", "main")
+    assert node.ctl("backup", "status")[0]["encrypted"]
+    until("the first copy", lambda: "You can restore" in admin.page.reload().text())
+    admin.page.get_by_role("button", name="Test a restore now").click()
     admin.see("Last passed:", "main", 60)
     look(pictures, admin, "backup")
 

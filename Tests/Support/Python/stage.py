@@ -3,6 +3,7 @@
 import pathlib
 import signal
 import tempfile
+import urllib.parse
 import urllib.request
 
 from playwright.sync_api import expect
@@ -60,6 +61,21 @@ class Screen:
         self.page.locator("#availability summary").click()
         self.page.locator(f"#availability [data-command='{word}']").click()
         self.see(word, "#availability summary")
+
+    def submit(self, **values):
+        """Fills in the form of a settings page, and submits it. A list is a select's option, and a bool ticks a box."""
+        form = self.page.locator("main form.form")
+        for name, value in values.items():
+            field = form.locator(f"[name='{name}']")
+            field.select_option(value) if isinstance(value, list) else field.set_checked(value) if isinstance(value, bool) else field.fill(value)
+        with self.page.expect_navigation():
+            form.locator("button.primary").click()
+
+    def invite(self, name, role="agent"):
+        """The admin adds somebody without an email address. Returns the sign-in link that is shown."""
+        self.page.goto(urllib.parse.urljoin(self.page.url, "/settings/people/new"))
+        self.submit(name=name, role=[role])
+        return self.page.locator("#invitation-link").input_value()
 
     def write(self, text, kind="reply"):
         self.page.locator(f"#as-{kind}").check()

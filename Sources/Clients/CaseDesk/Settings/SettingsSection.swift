@@ -46,7 +46,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .replies: t("Agents insert these texts into their replies.")
         case .mailboxes:
             t(
-                "Each new email becomes a case, and then moves to the folder “\("Cases")”. Nothing is deleted."
+                "Each new email becomes a case, and then moves to the folder “Cases”. Nothing is deleted."
             )
         case .audit: t("Every change to settings, people and tokens is recorded here.")
         }

@@ -210,7 +210,7 @@ struct RelayControl: Control {
         }
         let host = form.required("\(name).host")
         if host.contains(where: { $0.isWhitespace || "/@".contains($0) }) {
-            form.reject("\(name).host", t("Enter a server name, such as \("mail.example.com")."))
+            form.reject("\(name).host", t("Enter a server name, such as mail.example.com."))
         }
         let usual = form[name] == "smtps" ? "465" : "587"
         let port = NumberControl(1...65_535, empty: usual).stored(
@@ -228,7 +228,7 @@ struct RelayControl: Control {
             ("", t("No relay")), ("smtp", t("SMTP server with STARTTLS")),
             ("smtps", t("SMTP server with TLS")), ("folder", t("A folder, for trying things out")),
         ])
-        let secret = t("Each node reads the password from its \("--mail-secret-file").")
+        let secret = t("Each node reads the password from its --mail-secret-file.")
         return """
             \(field)<div data-relay="server">\(form.field("\(name).host", t("Server")))\
             \(form.field("\(name).port", t("Port"), attributes: #"inputmode="numeric""#))\

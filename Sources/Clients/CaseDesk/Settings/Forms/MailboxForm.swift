@@ -106,7 +106,7 @@ struct MailboxForm {
 
     /// Puts the cluster's refusal beside its field. A mail server's own words stand above the form.
     mutating func reject(_ error: CaseClientError) {
-        let server = t("Enter a server name, such as \("mail.example.com").")
+        let server = t("Enter a server name, such as mail.example.com.")
         switch (error.field, kind) {
         case ("password", .password):
             form.reject("password", t("The server refused the user name or the password."))
@@ -164,7 +164,7 @@ struct MailboxForm {
                 "imap",
                 t("IMAP server"),
                 hint: t(
-                    "Its name, such as \("imap.example.com"). For another port, add it after a colon."
+                    "Its name, such as imap.example.com. For another port, add it after a colon."
                 )
             ),
             field("smtp", t("SMTP server"), hint: relayHint),

@@ -214,7 +214,7 @@ extension SettingsData {
 
     private var trust: [Property<[String: String]>] {
         let hosts = LineList(separator: " ")
-        let invalid = t("Enter at most 32 names such as \("example.com"), one on each line.")
+        let invalid = t("Enter at most 32 names such as example.com, one on each line.")
         let addresses = LineList(separator: " ") {
             $0
         } check: { text, t in

@@ -120,7 +120,7 @@ struct MailboxesPage {
             }
         )
         let advice = t(
-            "These became no case. To try one again, move it from the folder “\("Refused")” to the inbox."
+            "These became no case. To try one again, move it from the folder “Refused” to the inbox."
         )
         return
             #"<section><h2>\#(t("Refused emails"))</h2><p class="soft">\#(advice)</p>\#(table)</section>"#
