@@ -8,7 +8,7 @@ import { make, showStrip } from "../Components/strip.js";
 import { draftOf, formNamed, keep, putBack, received, renewKey, restored } from "../Frame/drafts.js";
 import { drop, showFiles } from "../Frame/files.js";
 import { opened, parse, refresh, say, show, whileUnderWay } from "../Frame/regions.js";
-import { collect, gates, isAccepted, isWriting, markErrors, refused, untilAnswered, upload } from "../Frame/sending.js";
+import { collect, gates, isAccepted, isSilence, isWriting, markErrors, refused, untilAnswered, upload } from "../Frame/sending.js";
 import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";
 import { nextCase } from "../Inbox/list.js";
@@ -98,7 +98,7 @@ async function prepare(message) {
   try {
     const body = new URLSearchParams(`${message.body}&check=yes`);
     const answer = await fetch(message.target, { method: "POST", body, signal: AbortSignal.timeout(checkMilliseconds) });
-    if (answer.status !== 503) return { answer, page: parse(await answer.text()) };
+    if (!isSilence(answer)) return { answer, page: parse(await answer.text()) };
   } catch {
     // Sending is retried until a node responds.
   }

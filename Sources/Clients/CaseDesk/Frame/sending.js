@@ -58,12 +58,15 @@ export async function upload({ target, body, files }) {
   }
 }
 
+// True if the outcome is unknown: the cluster has no leader, or a proxy has lost the node.
+export const isSilence = answer => [502, 503, 504].includes(answer?.status);
+
 // Repeats `request` until a node responds. Returns the response, if `request` has one, and its page.
 export async function untilAnswered(request, onSilence = () => {}) {
   for (;;) {
     try {
       const answer = await request();
-      if (answer?.status !== 503) return answer && { answer, page: parse(await answer.text()) };
+      if (!isSilence(answer)) return answer && { answer, page: parse(await answer.text()) };
     } catch {
       // The node is unreachable. Retry below.
     }
