@@ -27,7 +27,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .slas: t("SLAs")
         case .replies: t("Saved replies")
         case .mailboxes: t("Mailboxes")
-        case .email: t("Sender and signature")
+        case .email: t("Outgoing email")
         case .automaticEmails: t("Automatic emails")
         case .backup: t("Backup")
         case .audit: t("Audit log")

@@ -7,7 +7,7 @@ import Translations
 extension SettingsData {
     func editor(ofPerson person: Principal?) -> Editor<Principal> {
         let new = Principal.with { ($0.role, $0.teams) = (.agent, [defaultTeam]) }
-        // A change of role ends all sessions, and would lock the admin out.
+        // Admins must not lock themselves out, which a new role or the loss of the permission does.
         let isMe = person?.name == session.me.name
         let roles: [Field.Option] =
             [Role.agent, .supervisor, .reviewer].map { ($0.label, t.word(for: $0)) }
@@ -19,8 +19,10 @@ extension SettingsData {
             )
             : t("A new role signs the person out and revokes their tokens.")
         let shown = person?.role ?? .agent
-        var access = isMe ? [] : [role(roles, hint: hint)]
-        if !isMe || shown.hasTeams { access += membership }
+        let access =
+            isMe
+            ? (shown.hasTeams ? [teamChoice] : [])
+            : [role(roles, hint: hint), teamChoice, permission]
         let hasWorkload = person != nil && (!isMe || shown.mayOwn)
         return Editor(
             subject: person ?? new,
@@ -141,16 +143,13 @@ extension SettingsData {
         )
     }
 
-    private var membership: [Property<Principal>] {
-        [
-            Property("teams", t("Teams"), Choices(options: teamOptions), \.teams),
-            Property(
-                "admin",
-                t("Admin permission"),
-                \.admin,
-                hint: t("Admins can change all settings and invite teammates.")
-            ),
-        ]
+    private var teamChoice: Property<Principal> {
+        Property("teams", t("Teams"), Choices(options: teamOptions), \.teams)
+    }
+
+    private var permission: Property<Principal> {
+        let hint = t("Admins can change all settings and invite teammates.")
+        return Property("admin", t("Admin permission"), \.admin, hint: hint)
     }
 
     private var workload: [Property<Principal>] {

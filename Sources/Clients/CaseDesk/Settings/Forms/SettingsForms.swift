@@ -24,12 +24,26 @@ extension SettingsData {
             subject: settings,
             entry: SettingsEntry.settings,
             groups: [
-                .init(properties: sender, footer: EmailPreview.frame(t)),
+                .init(properties: sender, footer: preview),
                 .init(properties: [satisfaction]),
                 .init(title: t("Mail relay and sending limits"), isFolded: true, properties: relay),
                 .init(title: t("Trusted senders"), isFolded: true, properties: trust),
             ]
         )
+    }
+
+    /// Previews a queue that uses the company's signature, if there is one.
+    private var preview: HTML {
+        let all = (defaultQueue.map { [$0] } ?? []) + queues
+        let shown = all.first(where: \.signature.isEmpty)
+        let note = (shown == nil ? defaultQueue : nil).map { queue -> HTML in
+            let address = url(of: .queues, named: queue.name)
+            let link: HTML =
+                #"<a class="link" href="\#(address)" translate="no">\#(queue.title)</a>"#
+            return
+                #"<p class="soon">\#(t.markup("The queue \(link) has its own signature, which the preview shows."))</p>"#
+        }
+        return "\(note)\(EmailPreview.frame(t, queue: shown?.name ?? ""))"
     }
 
     private var lacksAddress: Bool { settings["desk-address", default: ""].isEmpty }

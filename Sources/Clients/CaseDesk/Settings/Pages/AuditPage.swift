@@ -123,7 +123,8 @@ struct AuditLabels {
             let label: HTML =
                 found.map { "\($0.text)" } ?? #"<code translate="no">\#(field.name)</code>"#
             let before: HTML? =
-                change.added ? nil : "<del>\(control.summary(of: field.before, t))</del> "
+                change.added || control.words(for: field.before, t).isEmpty
+                ? nil : "<del>\(control.summary(of: field.before, t))</del> "
             return
                 #"<div><dt>\#(label)</dt> <dd translate="no">\#(before)<ins>\#(control.summary(of: field.after, t))</ins></dd></div>"#
         }
