@@ -166,7 +166,8 @@ def test_links_let_in_only_their_owner_and_are_kept_nowhere(cluster, post, brows
         reply.add_attachment(mail)
     post.send(reply)
     until("all four emails are imported", lambda: len(post.files("help", "Cases") + post.files("help", "Refused")) == 4)
-    until("the server's own copy is deleted", lambda: not post.files("help", "Sent"))
+    until("the server's own copy is deleted", lambda: not any(".test" in path.name for path in post.files("help", "Sent")))
+    assert [mail["To"] for mail in until("the reply's copy", lambda: post.mails("help", "Sent"))] == ["ann@kund.example"]
     cluster.stop(1)
     kept = b"".join(path.read_bytes() for path in cluster.work.rglob("*") if path.is_file())
     assert b"It is dark." in kept
@@ -220,7 +221,10 @@ def test_links_and_their_limits_hold_on_every_node(cluster, relay):
         for node in (*NODES, *NODES):
             visitor.request(path, node, email=f"{name}@example.com")
         until("three links", lambda: len(secrets(relay, name)) >= 3)
-        assert visitor.opens(secrets(relay, name)[0], node=2) and not visitor.opens(secrets(relay, name)[0], node=3)
+        secret = secrets(relay, name)[0]
+        for token in (secret, "ccl_" + secret[4:]):
+            assert visitor.request("/signin", token=token)[0] == 401, "a link alone is a token"
+        assert visitor.opens(secret, node=2) and not visitor.opens(secret, node=3)
     visitor.request("/my/signin", email="help+x@example.com")
     for number in range(40):
         visitor.request("/my/signin", NODES[number % 3], email=f"stranger@{number}.example")

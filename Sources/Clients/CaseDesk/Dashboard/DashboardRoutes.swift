@@ -32,7 +32,7 @@ extension DeskRoutes {
         let due = DeskView(.due).filter(for: session.me.name).query.with {
             $0.pageSize = UInt32(DashboardPage.overdueMax)
         }
-        let mayCount = [.supervisor, .reviewer, .admin].contains(session.me.role)
+        let mayCount = [.supervisor, .reviewer].contains(session.me.role) || session.me.isAdmin
         async let board = client.directory.board(options: options)
         async let people = client.directory.principals(options: options)
         async let queues = client.directory.queues(options: options)

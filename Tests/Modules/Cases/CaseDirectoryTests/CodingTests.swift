@@ -124,7 +124,7 @@ import Testing
     /// Checks that the sample commands and refusals cover every enum case, by comparing their
     /// protobuf field numbers with the expected set.
     @Test func samplesCoverEveryEnumCase() {
-        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) } + [33])
+        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) } + [33, 51])
         #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })
     }
 
