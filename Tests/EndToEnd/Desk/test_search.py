@@ -45,7 +45,7 @@ def test_old_cases_are_found(node, browser, samples, pictures):
     eva.page.locator("#customer").get_by_role("link", name="An old invoice").click()
     eva.page.wait_for_url(f"**/{old}")
     customer = Screen(browser, node.link("frida"))
-    expect(customer.page.locator("#cases li")).to_have_text([re.compile("A new delivery"), re.compile("An old invoice")])
+    expect(customer.page.locator("main .many li")).to_have_text([re.compile("A new delivery"), re.compile("An old invoice")])
     a_short_page(node, eva, boss)
     a_search_goes_on(node, eva)
 

@@ -155,7 +155,8 @@ export async function refresh(part = "page") {
   await whileUnderWay(async () => {
     try {
       const answer = await fetch(address), page = parse(await answer.text());
-      // The user may have opened another case in the meantime.
+      // The user may have opened another case or list in the meantime.
+      if (address.pathname !== location.pathname) return;
       if (answer.ok && !answer.redirected && opened(page).case === opened(document).case) show(page);
       // A 404 means that the user can no longer see the case. Show a notice instead of replacing the page, so that
       // their typed text stays on screen.
