@@ -258,6 +258,8 @@ import Testing
     /// Frequent queries must use their indexes, without scanning the table or sorting.
     @Test func frequentQueriesUseTheirIndexes() throws {
         let fixture = try ShardFixture()
+        // This comes before the first read, because EXPLAIN does not notice a changed schema.
+        try fixture.apply(.raiseVersion(.newest))
         func plan(_ sql: String) throws -> String {
             try fixture.store.read { reader throws(StoreError) in
                 let statement = try PreparedStatement(
@@ -317,7 +319,6 @@ import Testing
         }
         let inTurn = try plan(try #require(CaseSelection(waiting, of: .all)).sql)
         #expect(inTurn.contains("cases_in_turn") && !inTurn.contains("TEMP B-TREE"))
-        try fixture.apply(.raiseVersion(5))
         var work = CaseQuery(scope: People.anna)
         (work.sort, work.queue) = (.work, People.queue.id)
         let stage = try plan(try #require(CaseSelection(work, of: .stage(.toAnswer, .open))).sql)
