@@ -41,20 +41,22 @@ class Newcomer(Screen):
 
 def answer_a_sample(mia, pictures):
     mia.page.get_by_label("Your name").click()
-    mia.page.keyboard.type("Mia Ek\tmia@kund.example\tTallvik Fibre")
+    for value in "Mia Ek", "mia@kund.example", "Tallvik Fibre":
+        mia.page.keyboard.insert_text(value)
+        mia.page.keyboard.press("Tab")
     mia.click("Create account")
     mia.see("Welcome, Mia", "main", 30)
     pictures(mia, "welcome")
     mia.click("Try with samples")
     mia.see("FIBRE light", seconds=30)
     expect(mia.page.locator("#cases li[id]")).to_have_count(6)
+    mia.see("First response by", "#moves .soon")
     expect(mia.page.locator("#log img")).not_to_have_js_property("naturalWidth", 0)
     mia.page.locator("#composer textarea").click()
     mia.page.keyboard.insert_text(ANSWER)
     pictures(mia, "desk")
     mia.click("Send and resolve")
     mia.send_now()
-    mia.see("Case resolved", "#strip")
     assert 0 < len(mia.clicks) <= CLICKS_MAX
 
     mia.see("bank-statement.pdf")
@@ -63,6 +65,7 @@ def answer_a_sample(mia, pictures):
     mia.send()
     mia.click("Resolved", "#views")
     mia.page.locator("#cases li a", has_text="No internet").click()
+    mia.see("Resolved", "#moves .facts")
     mia.see("Delivered")
     mia.click("See what Ann received")
     email = mia.page.frame_locator("iframe").locator("body")

@@ -30,6 +30,9 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     assert sorted(ids("case", "list", "--owner", "me")) == sorted(added)
     cluster.refuses("sample", "mia", "case", "update", ann, "--requester-address", "kim@kund.example")
 
+    # Ann's SLA is near its end, so a sweep visits her case at once, and must keep the samples' own target.
+    assert mia("case", "show", ann)[0]["answer_due"]
+
     # The customers reply in turn, so Kofi's reply would come before Ann's.
     mia("case", "resolve", kofi, "We have refunded it.")
     until("Kofi has the solution", lambda: not mia("case", "show", kofi)[0]["deliveries"])

@@ -73,6 +73,7 @@ extension CaseRecord {
     mutating func setClocks(_ service: QueueService?, at: Timestamp) {
         // Service-level deadlines are not updated while the case is deleted.
         guard status != .deleted else { return }
+        let service = isSample ? .ofSamples : service
         if !status.isLive { waitsSince = nil }
         let isWorkedOn = status.isLive && status != .parked && status != .pending
         if isWorkedOn {

@@ -42,7 +42,7 @@ extension CaseRecord {
         next.setCloseTime()
         next.setNoReplyTimes(service[next.queue])
         if action == .transferToQueue { next.moved = QueueMove(of: self, by: actor.id, at: at) }
-        next.setClocks(next.isSample ? .ofSamples : service[next.queue], at: at)
+        next.setClocks(service[next.queue], at: at)
         next.dropAlerts(under: rules)
         next.updatedAt = at
         next.entryCount += UInt64(events.count)

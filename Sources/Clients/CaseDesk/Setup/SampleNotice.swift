@@ -15,8 +15,8 @@ struct SampleNotice: Component {
         let isAnswered = record.firstResponseAtMs > 0
         let text =
             isAnswered || !record.status.isLive
-            ? t("No email leaves a sample, and no report counts it.")
-            : t("Send a reply, and \(name) will write back. No email leaves a sample.")
+            ? t("No email is really sent.")
+            : t("Reply, and \(name) will write back. No email is really sent.")
         let email: HTML? =
             isAnswered
             ? #"<a class="button" href="/email/preview?case=\#(record.id)" data-command>\#(t("See what \(name) received"))</a>"#
