@@ -4,7 +4,6 @@ What arrives comes by the API, as a mailbox, a chat widget and a telephone excha
 
 import json
 import time
-from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import expect
@@ -78,24 +77,13 @@ class Worker(Screen):
         expect(self.page.locator(f"#moves[data-case='{case}'], main[aria-busy], #case-{case}:not(.gone)")).to_have_count(0)
 
 
-def staff(admin, name, role="agent"):
-    """The admin adds somebody, who signs in by the link that is shown."""
-    admin.page.goto(urljoin(admin.page.url, "/settings/people/new"))
-    form = admin.page.locator("main form.form")
-    form.locator("[name=name]").fill(name)
-    form.locator("[name=email]").fill(f"{name.lower()}@firm.example")
-    form.locator("[name=role]").select_option(role)
-    form.locator("button.primary").click()
-    return admin.page.locator("#invitation-link").input_value()
-
-
 @pytest.mark.long
 def test_a_working_day_ends_with_every_case_answered(node, browser):
     begun = time.monotonic()
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
     node.ctl("queue", "set", "default", "--address", "support@example.com")
-    agents = [Worker(browser, staff(admin, name)) for name in ("Eva", "Nils")]
-    sam = Worker(browser, staff(admin, "Sam", "supervisor"))
+    agents = [Worker(browser, admin.invite(name, "agent")) for name in ("Eva", "Nils")]
+    sam = Worker(browser, admin.invite("Sam", "supervisor"))
     node.ctl("agent", "add", "door", "--role", "intake")
     door = node.ctl("token", "issue", "door")[0]["secret"]
     contacts(node.work / "contacts")

@@ -87,7 +87,7 @@ def test_one_of_two_simultaneous_replies_is_held_back(floor, browser):
     assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
 
 
-def test_typed_text_is_kept(floor):
+def test_typed_text_is_kept(floor, outbox):
     """Escape, another case, a reload, a page that is left: every text is there again."""
     eva, node = floor.eva, floor.node
     field = eva.page.locator("#composer textarea")

@@ -34,9 +34,9 @@ async function discard(message) {
   localStorage.removeItem(markOf(message));
 }
 
-function post(message) {
+function post(message, options) {
   if (!localStorage.getItem(markOf(message))) localStorage.setItem(markOf(message), Date.now());
-  return fetch(message.target, { method: "POST", body: new URLSearchParams(message.body), keepalive: canOutlive(message) });
+  return fetch(message.target, { method: "POST", body: new URLSearchParams(message.body), ...options });
 }
 
 // Takes the form's text out of it, and sends it when the time for undo is over.
@@ -187,11 +187,10 @@ document.addEventListener("submit", async event => {
 }, true);
 
 function leave() {
-  for (const message of held) {
-    if (!canOutlive(message) || localStorage.getItem(markOf(message))) continue;
+  for (const message of [...held].filter(canOutlive)) {
     message.choose("send");
-    // The next page learns the outcome.
-    post(message).catch(() => {});
+    // Leaving cancels a request that is under way, so this repeats it. The next page learns the outcome.
+    post(message, { keepalive: true, redirect: "manual" }).catch(() => {});
   }
 }
 addEventListener("pagehide", leave);
