@@ -26,6 +26,9 @@ def test_the_demos_link_signs_in_and_ctrl_c_cleans_up(cluster, browser, pictures
         eva.page.locator("#cases li a", has_text="Warranty").click()
         eva.see("router")
         pictures(eva, "demo")
+        eva.page.locator("#cases li a", has_text="No internet").click()
+        eva.see("Remove samples")
+        eva.see("Settings", "#views")
         assert outbox.is_dir()
         os.write(keyboard, b"\x03")
         assert demo.wait() == 0

@@ -78,7 +78,6 @@ def answer_a_sample(mia, pictures):
 def follow_the_checklist(mia, node, pictures):
     mia.click("Get started")
     mia.has_done(0)
-    pictures(mia, "checklist-empty")
     mia.click("Other mailbox (IMAP)")
     mia.fill(address="help@example.com", imap=IMAP, smtp=SMTP, password=PASSWORD)
     mia.page.locator("main button.primary").click()
@@ -87,7 +86,7 @@ def follow_the_checklist(mia, node, pictures):
     mia.has_done(1)
     mia.fill(signature="Kind regards,\n{agent}, {company}")
     expect(mia.page.frame_locator("iframe").locator("body")).to_contain_text("Mia Ek, Tallvik Fibre")
-    pictures(mia, "checklist-signature")
+    pictures(mia, "checklist")
     found = Axe().run(mia.page, options={"iframes": False})
     assert not found.violations_count, found.generate_report()
     mia.click("Save")
@@ -105,7 +104,7 @@ def follow_the_checklist(mia, node, pictures):
     mia.click("Send invitation")
     mia.has_done(6)
     mia.see("Invited", ".teammates")
-    pictures(mia, "checklist")
+    pictures(mia, "checklist-nearly-done")
 
     mia.click("Settings", "#views")
     mia.click("Saved replies")
@@ -115,14 +114,14 @@ def follow_the_checklist(mia, node, pictures):
     mia.see("Saved", "main [role=status]")
 
 
-def answer_a_real_email(post, browser):
+def answer_a_real_email(post, node, browser):
     question = letter("The line is down", "Nothing works.")
     post.send(question)
     eva = Screen(browser, re.search(r"http\S+", text(post.take("eva")))[0])
-    until("the email is a case", lambda: "The line is down" in eva.page.goto(eva.page.url.split("/desk/")[0] + "/desk/unassigned").text())
+    until("the email is a case", lambda: "The line is down" in eva.page.goto(f"{node.address}/desk/waiting").text())
     eva.page.locator("#cases li a", has_text="The line is down").click()
     eva.see("Nothing works.")
-    expect(eva.page.locator("#moves time[data-form=due]")).to_have_count(1)
+    eva.see("First response by", "#moves")
     eva.page.locator("#composer textarea").press_sequentially("/tech")
     eva.page.get_by_role("option", name="technician").click()
     eva.send()
@@ -152,7 +151,7 @@ def test_a_newcomer_answers_a_sample_and_sets_the_desk_up(post, node, browser, p
     mia = Newcomer(browser, node)
     answer_a_sample(mia, pictures)
     follow_the_checklist(mia, node, pictures)
-    answer_a_real_email(post, browser)
+    answer_a_real_email(post, node, browser)
     remove_the_samples(mia)
     guide = (ROOT / "Deploy/Guide/install.md").read_text().split("## The first five minutes")[1].split("\n## ")[0]
     assert set(re.findall(r'"([^"]+)"', " ".join(guide.split()))) <= mia.pressed

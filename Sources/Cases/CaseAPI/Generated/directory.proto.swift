@@ -1577,7 +1577,7 @@ public struct ListTokensResponse: Hashable, Sendable, CallMessage {
 public struct SetupProgress: Hashable, Sendable, CallMessage {
     /// A mailbox is connected, or a queue has an address and a relay sends its email.
     public var mailbox: Bool = false
-    /// The company or a queue has a signature.
+    /// A sender name is set, or the company or a queue has a signature.
     public var signature: Bool = false
     /// The setting desk-address is set.
     public var publicAddress: Bool = false

@@ -12,7 +12,8 @@ extension SystemState {
         return .with { done in
             done.mailbox = mailFacts != nil
             done.signature =
-                !settings.signature.isEmpty || queues.contains { !$0.signature.isEmpty }
+                !(settings.signature + settings.senderName).isEmpty
+                || queues.contains { !$0.signature.isEmpty }
             done.publicAddress = !settings.deskAddress.isEmpty
             done.hours = queues.contains { !$0.service.hours.week.isEmpty }
             done.sla = queues.contains { !$0.service.levels.isEmpty }

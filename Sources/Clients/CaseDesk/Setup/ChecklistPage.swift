@@ -38,7 +38,7 @@ struct ChecklistPage {
             let (isDone, isNext) = (progress.has(step), step == progress.next)
             let mark: HTML = isDone ? Icon.check.html(t("Done")) : "\(index + 1)"
             return """
-                <li\(isDone ? #" class="done""# : isNext ? #" aria-current="step""# : "" as HTML)>\
+                <li\(isDone ? #" class="done""# : isNext ? #" id="next" aria-current="step""# : "" as HTML)>\
                 <span class="step">\(mark)</span><div><h2>\(step.title(t))</h2>\
                 \(isDone ? result(of: step) : task(step, isNext: isNext))</div></li>
                 """
@@ -118,9 +118,12 @@ struct ChecklistPage {
                 ? box(.mail, "\(t("Email is sent through your mail relay."))", .email)
                 : box(.mail, SettingsPage.name(addresses), .mailboxes)
         case .signature:
-            let all = [settings["signature"] ?? ""] + data.queues.map(\.signature)
+            let all =
+                [settings["signature"] ?? ""] + data.queues.map(\.signature) + [
+                    settings["sender-name"] ?? ""
+                ]
             let lines = all.first { !$0.isEmpty }?.split(separator: "\n") ?? []
-            return box(.texts, SettingsPage.name(lines.joined(separator: " · ")), .email)
+            return box(.texts, SettingsPage.name(lines.joined(separator: " ")), .email)
         case .publicAddress:
             return box(.link, SettingsPage.name(settings["desk-address"] ?? ""), .general)
         case .hours:

@@ -10,7 +10,7 @@ extension DeskRoutes {
     fileprivate func addSetup(to router: DeskRouter) {
         get(router, ChecklistPage.path, .people) { calls, data, _ in
             var data = data
-            data.query["back"] = ChecklistPage.path
+            data.query["back"] = "\(ChecklistPage.path)#next"
             let samples =
                 data.session.me.role == .supervisor
                 ? try await client.intake.samples(options: calls.options) : []

@@ -111,6 +111,11 @@ extension SettingsData {
                 NumberControl(1...999, empty: ""),
                 hint: t("It completes phone numbers that have none. Sweden's is 46.")
             ),
+            setting(
+                "setup-checklist",
+                t("Show the checklist “Get started”"),
+                Toggle(on: "on", off: "off")
+            ),
         ]
     }
 
