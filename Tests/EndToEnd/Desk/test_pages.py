@@ -5,6 +5,7 @@ can translate.
 """
 
 import collections
+import itertools
 import re
 import subprocess
 import sys
@@ -17,12 +18,13 @@ from cluster import ROOT, until
 from stage import Node, Screen
 
 GREEK = str.maketrans("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", "αβψδεφγηιξκλμνοπϙρστθωςχυζΑΒΨΔΕΦΓΗΙΞΚΛΜΝΟΠϘΡΣΤΘΩΣΧΥΖ")
-# Addresses, case numbers, placeholders and the product's name are the same in every language.
-UNIVERSAL = re.compile(r"\S*(@|://)\S*|\b(?=[0-9A-Z]*\d)[0-9A-Z]{4,13}\b|\{\w+\}|CaseCluster")
+# Addresses, case numbers, placeholders, keys, the product's name and that of its first account are the same in every language.
+UNIVERSAL = re.compile(r"\S*(@|://)\S*|\b(?=[0-9A-Z]*\d)[0-9A-Z]{4,13}\b|\{\w+\}|\(Ctrl[\w ]*\)|CaseCluster|\badmin\b")
 TEXTS = """() => {
   const texts = [document.title], isOurs = element => !element.closest("[translate=no], kbd, code, style");
   for (const element of [...document.querySelectorAll("html, body, body *")].filter(isOurs)) {
-    texts.push(...[...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.data));
+    if (element.matches("noscript")) texts.push(element.textContent.replace(/<[^>]*>/g, " "));
+    else texts.push(...[...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.data));
     for (const { name, value } of element.attributes) {
       // Scripts show the sentences of data attributes.
       if (/^(aria-label|title|placeholder|alt|label)$/.test(name) || /^data-/.test(name) && /^[A-Z][a-z]+\\b( [a-z]+|$)/.test(value) && name !== "data-key") {
@@ -107,11 +109,12 @@ def pages(page, node, *starts):
         yield path
 
 
-@pytest.mark.parametrize("looks", [
-    pytest.param([(390, "dark")], id="narrow", marks=pytest.mark.long),
-    pytest.param([(width, scheme) for width in (390, 1024, 1440) for scheme in ("light", "dark")], id="all", marks=pytest.mark.release),
+@pytest.mark.parametrize(("looks", "runs_axe"), [
+    pytest.param([(390, "dark")], False, id="narrow", marks=pytest.mark.long),
+    # axe takes a second for each page and look.
+    pytest.param(list(itertools.product((390, 1024, 1440), ("light", "dark"))), True, id="all", marks=pytest.mark.release),
 ])
-def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, company, looks, request):
+def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, company, looks, runs_axe, request):
     folder, axe, faults, count = request.config.getoption("pictures"), Axe(), collections.defaultdict(list), 0
     visitor = browser.new_context(locale="el").new_page()
     mia, ann = (Screen(browser, node.link(name), locale="el").page for name in ("mia", "ann"))
@@ -125,7 +128,7 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
                 page.emulate_media(color_scheme=scheme)
                 if page.evaluate("[document.documentElement, ...document.querySelectorAll('main')].some(box => box.scrollWidth > box.clientWidth)"):
                     faults[f"wider than {width} pixels"].append(path)
-                for fault in axe.run(page).response["violations"]:
+                for fault in axe.run(page).response["violations"] if runs_axe else []:
                     if fault["impact"] in ("serious", "critical"):
                         faults[f"{fault['id']} at {width}, {scheme}: {fault['nodes'][0]['html'][:120]}"].append(path)
                 if folder:
