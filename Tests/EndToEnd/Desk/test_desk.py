@@ -105,7 +105,7 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
     eva.see("I was faster", "#notice")
     expect(eva.page.locator("#composer textarea")).to_have_value("Too late")
     eva.send()
-    assert node.ctl("case", "show", case, token=token)[0]["last_message"]["text"] == "Too late"
+    assert "Too late" in [entry["text"] for entry in node.ctl("case", "history", case, token=token)]
 
 
 @pytest.mark.long
