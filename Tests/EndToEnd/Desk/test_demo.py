@@ -12,7 +12,7 @@ from stage import Screen
 
 
 @pytest.mark.long
-def test_the_demos_link_signs_in_and_ctrl_c_cleans_up(cluster, browser, pictures):
+def test_the_demos_links_sign_in_and_ctrl_c_cleans_up(cluster, browser, pictures):
     keyboard, terminal = pty.openpty()
     environment = os.environ | {"CASECLUSTER_BIN": BIN, "CASECLUSTER_DEMO_PORT": str(cluster.port)}
     demo = subprocess.Popen(["setsid", "--ctty", ROOT / "Deploy/demo"], env=environment, stdin=terminal, stdout=terminal, stderr=terminal)
@@ -22,13 +22,11 @@ def test_the_demos_link_signs_in_and_ctrl_c_cleans_up(cluster, browser, pictures
         while b"Ctrl-C" not in output:
             output += os.read(keyboard, 4096)  # Raises OSError if the demo has ended.
         outbox = pathlib.Path(re.search(r"Replies go to: +(\S+)", output.decode())[1])
-        eva = Screen(browser, re.search(r"http\S+/signin#\S+", output.decode())[0])
+        eva, mia = (Screen(browser, link) for link in re.findall(r"http\S+/signin#\S+", output.decode()))
         eva.page.locator("#cases li a", has_text="Warranty").click()
         eva.see("router")
         pictures(eva, "demo")
-        eva.page.locator("#cases li a", has_text="No internet").click()
-        eva.see("Remove samples")
-        eva.see("Settings", "#views")
+        mia.see("Try with samples", "main")
         assert outbox.is_dir()
         os.write(keyboard, b"\x03")
         assert demo.wait() == 0

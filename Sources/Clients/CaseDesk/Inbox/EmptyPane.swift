@@ -31,9 +31,13 @@ struct EmptyPane: Component {
         }
         switch view.kind {
         case .mine:
-            let text = t(
-                "No customer is waiting for you. While you are Available, new cases are assigned to you."
-            )
+            // Only agents are assigned new cases automatically.
+            let text =
+                session.me.role == .supervisor
+                ? t("No customer is waiting for you.")
+                : t(
+                    "No customer is waiting for you. While you are Available, new cases are assigned to you."
+                )
             return state(
                 .solved,
                 t("All answered"),

@@ -22,8 +22,11 @@ struct Account: Component {
     }
 
     private var availability: HTML {
+        let assigned =
+            session.me.role == .supervisor
+            ? t("Escalated cases are assigned to you") : t("New cases are assigned to you")
         let states: [(Presence, hint: String)] = [
-            (.available, t("New cases are assigned to you")),
+            (.available, assigned),
             (.away, t("You get no new cases")),
             (.offline, t("Colleagues may take over your cases")),
         ]

@@ -114,9 +114,14 @@ struct ChecklistPage {
         switch step {
         case .mailbox:
             let addresses = mailboxes.mailboxes.map(\.address).joined(separator: ", ")
+            let arrival = t("Write to it, and your email appears under Unassigned.")
             return addresses.isEmpty
                 ? box(.mail, "\(t("Email is sent through your mail relay."))", .email)
-                : box(.mail, SettingsPage.name(addresses), .mailboxes)
+                : box(
+                    .mail,
+                    "\(SettingsPage.name(addresses))<br><small>\(arrival)</small>",
+                    .mailboxes
+                )
         case .signature:
             let all =
                 [settings["signature"] ?? ""] + data.queues.map(\.signature) + [
