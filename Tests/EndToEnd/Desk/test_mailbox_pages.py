@@ -132,8 +132,8 @@ def large_mail(post, eva, answer, megabytes):
 
 def third_party_and_customer(post, node, browser, pictures, eva, case):
     node.ctl("settings", "set", "desk-address", node.address)
-    eva.page.locator(".move.more > summary").click()
-    eva.page.locator("summary[title=Forward]").click()
+    eva.page.get_by_label("More actions").click()
+    eva.page.locator("summary[data-command=Forward]").click()
     form = eva.page.locator("#do-forward")
     form.locator("[name=to]").fill("roofer@kund.example")
     form.locator("[name=entry]").select_option("1")
