@@ -19,10 +19,9 @@ export function take(row, ranks) {
   const section = list();
   if (!section) return;
   const { view, search } = section.dataset, old = document.getElementById(row.id) ?? waiting.get(row.id);
-  // Only the cluster knows whether a search finds a case.
-  if (search !== undefined && !old) return;
   row.dataset.rank = row.firstElementChild ? ranks.get(view) ?? old?.dataset.rank ?? "" : "";
-  enter(row, section);
+  // Only the cluster knows whether a search finds a case.
+  if (search === undefined || old) enter(row, section);
   // If few rows remain, refill the list from the next page.
   if (section.dataset.last && section.querySelectorAll("li[id]").length < 10) refresh();
 }

@@ -106,8 +106,8 @@ extension GetCase {
 }
 
 extension Case {
-    /// Fills in the display name of the last message's author from the directory, if the author is
-    /// staff.
+    /// Fills in the display names of the owner and, if the author is staff, of the last message's
+    /// author.
     mutating func nameStaff(_ state: SystemState) {
         // Only the copy for staff has a stage.
         if stage != nil { ownerName = state.principal(PrincipalID(owner))?.title ?? owner }
