@@ -119,7 +119,7 @@ def test_a_working_day_ends_with_every_case_answered(node, browser):
                 node.ctl("intake", "mail", "-", token=door, given=mail)
                 returned = 1
     sam.page.goto(f"{node.address}/board")
-    sam.see("Nothing waits.", "#board")
+    sam.see("No unassigned cases.", "#board")
     token = node.ctl("token", "issue", "sam")[0]["secret"]
     cases = node.ctl("case", "list", "--status", "resolved", "--limit", "100", token=token)
     assert len(cases) == CASES, f"{len(cases)} are solved"

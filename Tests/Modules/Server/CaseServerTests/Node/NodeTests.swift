@@ -61,7 +61,7 @@ import Testing
         for number in 0..<23 {
             ids.insert(try await node.create("case \(number)", token: supervisor).caseIDText)
         }
-        for order in [nil, ListOrder.created, .queue] {
+        for order in [nil, ListOrder.created, .queue, .work] {
             var seen: [String] = []
             var token = ""
             repeat {
