@@ -206,6 +206,8 @@ def hostile_html(post, node, browser):
 def few_calls(node, browser, case):
     eva = sign_in(browser, node.link("eva"))
     eva.page.goto(f"{node.address}/desk/mine/{case}")
+    # The first key or click reports that Eva is present, which is no part of the action.
+    eva.page.keyboard.press("Shift")
     # Remove the mailboxes so that no mail is sent. A mail delivery would change the case again and add to the calls
     # counted below.
     for address in ("help@example.com", "plain@example.com"):
@@ -221,7 +223,8 @@ def few_calls(node, browser, case):
         return until("quiet", is_quiet) - before
     page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("[data-resolve]").click)
     print(f"calls: {page} for a page, {solve} for Resolve")
-    assert page <= 3 and solve <= 6
+    # Resolve is the action (2) and its page (2), the changed row (1), two counts of the sidebar, and the next case (2).
+    assert page <= 3 and solve <= 9
 
 
 @pytest.mark.long
