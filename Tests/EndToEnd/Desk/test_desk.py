@@ -18,6 +18,7 @@ from cluster import BIN, DESK, SEED, Refused
 from stage import Screen
 
 PAGE_BYTES_MAX = 100_000
+PAGE_REQUESTS_MAX = 10
 ANSWER_BYTES_MAX = 20_000
 
 
@@ -322,6 +323,8 @@ def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pict
             ".map(entry => entry.encodedBodySize)"
         )
         assert 0 < sizes[0] < ANSWER_BYTES_MAX and sum(sizes) < PAGE_BYTES_MAX, sizes
+        # The stream of events has not ended, so the browser does not list it.
+        assert len(sizes) + 1 <= PAGE_REQUESTS_MAX, sizes
         overflow = eva.page.evaluate("document.documentElement.scrollWidth - innerWidth")
         assert overflow <= 0, f"{width} px: {overflow} px too wide"
         pictures(eva, f"desk-{scheme}-{locale}-{width}")
