@@ -94,7 +94,7 @@ def test_every_form_opens_inside_the_window(node, browser, cases):
         if width < 1200:
             mia.page.locator("a[href='#about']").click()
         open_each(mia.page, "#customer .move", pressed)
-        for name in ("Park", "Transfer", "Escalate", "Forward", "Close case", "Normal", "Office"):
+        for name in ("Park", "Transfer", "Escalate", "Wait on a third party", "Close case", "Normal", "Office"):
             assert any(name in text for text in pressed), f"{name} was not there at {width}: {pressed}"
         pressed = []
         siv.page.goto(f"{node.address}/desk/owner.mia")
