@@ -18,7 +18,7 @@ struct Session: Sendable {
     /// True for the roles that can be assigned cases.
     var ownsCases: Bool { me.role == .agent || me.role == .supervisor }
     /// True for the staff who have lists of cases.
-    var seesCases: Bool { ownsCases || me.role == .reviewer }
+    var seesCases: Bool { ownsCases || me.role == .reviewer || me.role == .aiAgent }
 
     /// Whether the team's queues appear among this user's views.
     func hasView(ofTeam team: String) -> Bool {
