@@ -66,7 +66,7 @@ def old_email_waits_for_the_admin(cluster, post):
 
 def refused_sending_pauses(cluster, post, lamp):
     cluster.ctl("sara", "case", "note", lamp, "--text", "Only for staff")
-    cluster.ctl("sara", "case", "comment", lamp, "--text", "Which room?")
+    cluster.ctl("sara", "case", "comment", lamp, "--text", "Which room?", "--keep-open")
     until("the server's words", lambda: "535" in problem(cluster))
     until("a third attempt", lambda: cluster.ctl("sara", "mail", "retry") and cluster.ctl("sara", "mail", "list")[0]["tries"] >= 3)
     assert failures(post, "exim-mainlog", "authenticator failed") == 1
@@ -82,10 +82,10 @@ def copies_hold_no_secret(cluster, post, lamp, reply):
     forward = post.take("maker")
     assert "ccl_" not in text(forward) and re.search(r"From: ann@kund.example\nDate: \d+ \w+ 20\d\d ", text(forward)), text(forward)
     assert "<b>dark</b>" in forward.get_body("html").get_content()
-    cluster.ctl("sara", "case", "comment", lamp, "--text", "Ben, do you approve?", "--cc", "ben@kund.example")
+    cluster.ctl("sara", "case", "comment", lamp, "--text", "Ben, do you approve?", "--cc", "ben@kund.example", "--keep-open")
     told = text(post.take("ben"))
     assert "> It is dark" in told and "> Which room?" in told and "staff" not in told and "Known" not in told, told
-    cluster.ctl("sara", "case", "comment", lamp, "--text", "Thank you.")
+    cluster.ctl("sara", "case", "comment", lamp, "--text", "Thank you.", "--keep-open")
     assert "dark" not in text(post.take("ben"))
     post.take("ann"), post.take("ann")
     until("four copies in Sent", lambda: len(post.files("help", "Sent")) == 4)
