@@ -46,7 +46,8 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
 
     mia("case", "delete", elin, "--reason", "spam")
     cluster.refuses("supervisor", "eva", "samples", "remove")
-    assert ids("samples", "remove") == added
+    assert ids("samples", "list") == added
+    mia("samples", "remove")
     assert ids("case", "list") == [real] and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
     assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(1, 0, 1)]
     again = ids("samples", "add")

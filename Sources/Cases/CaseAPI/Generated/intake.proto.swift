@@ -207,8 +207,7 @@ public struct ListSamplesRequest: Hashable, Sendable, CallMessage {
 
 /// The sample cases.
 public struct SamplesResponse: Hashable, Sendable, CallMessage {
-    /// The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
-    /// first.
+    /// The samples that exist after the call. The longest waiting comes first.
     public var cases: [Case] = []
 
     public init() {}

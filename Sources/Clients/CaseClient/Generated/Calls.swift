@@ -861,8 +861,7 @@ extension CaseClient {
         /// made-up customers, who reply five seconds after the first response. Requires a supervisor.
         /// - Parameters:
         ///   - options: The idempotency key, deadline and token of this call.
-        /// - Returns: The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
-        ///   first.
+        /// - Returns: The samples that exist after the call. The longest waiting comes first.
         @discardableResult
         public func addSamples(
             options: CaseCallOptions = CaseCallOptions()
@@ -873,8 +872,7 @@ extension CaseClient {
         /// Lists the sample cases, also those in the Trash. Requires a supervisor.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
-        /// - Returns: The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
-        ///   first.
+        /// - Returns: The samples that exist after the call. The longest waiting comes first.
         public func samples(
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [Case] {
@@ -884,13 +882,10 @@ extension CaseClient {
         /// Erases all sample cases, and no other case. Requires a supervisor.
         /// - Parameters:
         ///   - options: The idempotency key, deadline and token of this call.
-        /// - Returns: The samples that exist now, or those that RemoveSamples has erased. The longest waiting comes
-        ///   first.
-        @discardableResult
         public func removeSamples(
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Case] {
-            try await client.command(IntakeMethods.removeSamples, .init(), options).cases
+        ) async throws(CaseClientError) {
+            _ = try await client.command(IntakeMethods.removeSamples, .init(), options)
         }
     }
 }

@@ -42,13 +42,14 @@ struct SamplesCommand: AsyncParsableCommand {
 
     struct Remove: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Erase all samples, and list them. Other cases stay."
+            abstract: "Erase all samples. Other cases stay."
         )
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try session.show(samples: try await session.client.intake.removeSamples())
+            try await session.client.intake.removeSamples()
+            try session.show(["removed": true], "the samples are removed\n")
         }
     }
 }

@@ -42,8 +42,7 @@ struct SampleService: Sendable {
 
     @Sendable
     private func remove(_ request: SamplesRequest, _ actor: Actor) async throws -> SamplesResponse {
-        let found = try await samples(for: actor)
-        for record in found {
+        for record in try await samples(for: actor) {
             let result = try await run(.erase(reason: "sample"), on: record.id, by: actor)
             // A refusal is no failure if a simultaneous call has erased the case.
             if case .failure(let refusal) = result,
@@ -52,7 +51,7 @@ struct SampleService: Sendable {
                 throw WireError(refusal)
             }
         }
-        return SamplesResponse(found)
+        return SamplesResponse()
     }
 
     /// Runs an action on a case, once for each actor.
