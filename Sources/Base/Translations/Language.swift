@@ -35,6 +35,11 @@ package final class Language: Sendable {
         return all.first { $0.code.lowercased() == tag } ?? all.first { $0.code == base }
     }
 
+    /// Like ``named(_:)``, but also finds the languages that have only the emails to customers.
+    package static func forEmails(_ code: String) -> Language? {
+        named(code) ?? emailsOnly[code]
+    }
+
     /// Returns the first language of an `Accept-Language` header that has a catalogue. Browsers list
     /// them in the order of preference.
     package static func accepted(_ header: String?) -> Language? {
@@ -94,7 +99,20 @@ package final class Language: Sendable {
 
     private static let loaded = load(from: ProcessInfo.processInfo.environment[folderVariable])
 
+    private static let emailsFolder = "Languages/Emails/"
+    private static let emailsOnly = Dictionary(
+        uniqueKeysWithValues: load(embeddedFiles.filter { $0.key.hasPrefix(emailsFolder) })
+            .languages.map { ($0.code, $0) }
+    )
+
     static func load(from folder: String?) -> (languages: [Language], errors: [String]) {
+        load(embeddedFiles.filter { !$0.key.hasPrefix(emailsFolder) }, and: folder)
+    }
+
+    private static func load(
+        _ files: [String: String],
+        and folder: String? = nil
+    ) -> (languages: [Language], errors: [String]) {
         var (languages, errors) = ([String: Language](), [String]())
         func add(_ path: String, _ read: () throws -> String) {
             let code = URL(filePath: path).deletingPathExtension().lastPathComponent
@@ -104,7 +122,7 @@ package final class Language: Sendable {
                 errors.append("\(path): \(error)")
             }
         }
-        for (path, text) in embeddedFiles { add(path) { text } }
+        for (path, text) in files { add(path) { text } }
         if let folder {
             do {
                 for name in try FileManager.default.contentsOfDirectory(atPath: folder).sorted()

@@ -68,6 +68,12 @@ import Testing
         #expect(Language.accepted(String(repeating: "fi,", count: 10_000) + "sv") == nil)
     }
 
+    @Test func someLanguagesAreOnlyForEmails() throws {
+        let t = try #require(Language.forEmails("de"))
+        #expect(t("We have received your message") == "Ihre Nachricht ist angekommen")
+        #expect(Language.named("de") == nil)
+    }
+
     @Test(arguments: ["", "n ?", "(n", "n + 1", "n ? 1", String(repeating: "(", count: 100_000)])
     func aBrokenFormulaIsRefused(formula: String) {
         #expect(PluralRule(formula) == nil)

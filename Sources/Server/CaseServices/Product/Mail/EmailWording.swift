@@ -30,7 +30,7 @@ extension Language {
 extension ClusterSettings {
     /// The language with `code` if there is a translation, else the company's language.
     func language(preferring code: String?) -> Language {
-        code.flatMap(Language.named) ?? .named(language) ?? .english
+        code.flatMap(Language.forEmails) ?? .named(language) ?? .english
     }
 }
 

@@ -37,7 +37,7 @@ extension CaseEntry {
     private static let untranslated = "usual-text"
 
     mutating func setText(_ usual: AutomaticText, customerLanguage code: String?) {
-        let language = code.flatMap(Language.named)
+        let language = code.flatMap(Language.forEmails)
         text = usual.text(language ?? .english)
         if language == nil { interaction.append(NamedValue(Self.untranslated, usual.rawValue)) }
     }

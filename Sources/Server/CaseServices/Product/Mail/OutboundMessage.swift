@@ -55,7 +55,7 @@ extension ReadOutboundMessage: ShardQuery {
         let usual = try shard.usualText(of: found, in: id)
         var outbound = OutboundMessage(
             record: record,
-            text: usual?.text(language.flatMap(Language.named) ?? .english) ?? text,
+            text: usual?.text(language.flatMap(Language.forEmails) ?? .english) ?? text,
             mail: mail,
             copy: copy,
             writtenTo: try writtenTo(shard),
