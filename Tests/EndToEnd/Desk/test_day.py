@@ -48,7 +48,7 @@ class Worker(Screen):
     """A member of staff, who works off what they are given."""
 
     def next_case(self):
-        """Opens the first case that asks for an answer; false where there is none."""
+        """Opens the first case that asks for an answer, and returns its title; false where there is none."""
         rows = self.page.locator("#cases li:not(.gone):is([data-stage=to-answer], [data-stage=offered]) a")
         self.page.mouse.move(700, 5)
         if self.page.locator("#arrived").is_visible():
@@ -60,7 +60,7 @@ class Worker(Screen):
         expect(self.page.locator("#title")).to_have_text(title)
         self.page.keyboard.press("a")
         self.see("Open", "#moves .facts")
-        return True
+        return title
 
     def solve(self, text):
         case = self.page.locator("#moves").get_attribute("data-case")
@@ -92,11 +92,11 @@ def test_a_working_day_ends_with_every_case_answered(node, browser):
     for agent in agents:
         agent.page.goto(f"{node.address}/desk/mine")
         agent.set_availability("Available")
-    solved, returned = 0, 0
+    solved, returned, mailed = 0, 0, None
     while solved < CASES + returned:
         assert time.monotonic() - begun < SECONDS_MAX, f"only {solved} cases were solved in time"
         for agent in agents:
-            if not agent.next_case():
+            if not (title := agent.next_case()):
                 continue
             solved += 1
             if solved % 10 == 5:
@@ -113,9 +113,12 @@ def test_a_working_day_ends_with_every_case_answered(node, browser):
                 sam.solve("I have seen to it myself.")
                 continue
             agent.solve("It is mended.")
+            # The first mail that an agent has answered comes back to that agent.
+            mailed = mailed or int(title[-2:]) % 3 == 0 and title
             if solved == CASES:
-                mail = "From: customer0@kund.example\nTo: support@example.com\nSubject: Re: Lamp\n"
-                mail += "Message-ID: <back@kund.example>\nIn-Reply-To: <day-0@kund.example>\n\nNo, it still blinks.\n"
+                number = int(mailed[-2:])
+                mail = f"From: customer{number}@kund.example\nTo: support@example.com\nSubject: Re: Lamp\n"
+                mail += f"Message-ID: <back@kund.example>\nIn-Reply-To: <day-{number}@kund.example>\n\nNo, it still blinks.\n"
                 node.ctl("intake", "mail", "-", token=door, given=mail)
                 returned = 1
     sam.page.goto(f"{node.address}/board")

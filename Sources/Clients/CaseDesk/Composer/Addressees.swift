@@ -8,13 +8,14 @@ struct Addressees {
     init(_ entry: CaseEntry) { self.entry = entry }
 
     func markup(_ t: Language) -> HTML? {
+        var known = Set<String>()
         func addresses(_ name: String) -> String {
-            var known = Set<String>()
-            return entry.interaction.filter { $0.name == name && known.insert($0.value).inserted }
+            entry.interaction.filter { $0.name == name && known.insert($0.value).inserted }
                 .map(\.value).joined(separator: ", ")
         }
         guard addresses("channel") == "email" else { return nil }
-        let (to, cc, bcc) = (addresses("to"), addresses("cc"), addresses("bcc"))
+        // An incoming email's "to" has its Cc addresses too, so those are taken first.
+        let (cc, bcc, to) = (addresses("cc"), addresses("bcc"), addresses("to"))
         let parts = [
             to.isEmpty ? "" : t("To: \(to)"), cc.isEmpty ? "" : t("Cc: \(cc)"),
             bcc.isEmpty ? "" : t("Bcc: \(bcc)"),

@@ -82,7 +82,7 @@ struct Composer: Component {
         let isTyped = !form["cc"].isEmpty || !form["bcc"].isEmpty
         return """
             \(recipients.html)<span class="as-reply" id="typed" data-remove="\(t("Remove \("{}")"))"></span>\
-            <label class="button bare push as-reply" data-command="\(t("Add Cc or Bcc"))" data-focus="#field-cc">\
+            <label class="button bare as-reply" data-command="\(t("Add Cc or Bcc"))" data-focus="#field-cc">\
             <input class="unseen" type="checkbox" id="shows-copies"\(isTyped ? " checked" : "")>\(t("Cc/Bcc"))</label>
             """
     }
