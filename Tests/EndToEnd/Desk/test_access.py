@@ -225,7 +225,8 @@ def test_links_and_their_limits_hold_on_every_node(cluster, relay):
         for token in (secret, "ccl_" + secret[4:]):
             assert visitor.request("/signin", token=token)[0] == 401, "a link alone is a token"
         assert visitor.opens(secret, node=2) and not visitor.opens(secret, node=3)
-    visitor.request("/my/signin", email="help+x@example.com")
+    for spelling in ("help+x@example.com", "help@\uff45xample.com", "ann@\uff45xample.com", "ann@ex\u00adample.com"):
+        visitor.request("/my/signin", email=spelling)
     for number in range(40):
         visitor.request("/my/signin", NODES[number % 3], email=f"stranger@{number}.example")
     until("the limit for strangers", lambda: any("hourly limit" in cluster.log(node) for node in NODES))
@@ -247,8 +248,11 @@ def test_links_expire_and_nobody_is_locked_out_on_day_31(cluster, relay):
 
     cluster.start([1], "--shards", "1")
     send_through(cluster, relay, nodes=[1])
-    cluster.ctl("admin", "agent", "add", "sam", nodes=[1])
-    eva, sam, invitations = Visitor(cluster), Visitor(cluster), [invitation("sam"), invitation("sam")]
+    for name in ("sam", "tom"):
+        cluster.ctl("admin", "agent", "add", name, nodes=[1])
+    replaced = invitation("sam")
+    eva, sam, invitations = Visitor(cluster), Visitor(cluster), [invitation("sam"), invitation("tom")]
+    assert not sam.opens(replaced)
     eva.request("/signin/email", email="eva@example.com")
     eva.request("/my/signin", email="ann@example.com")
     until("both links", lambda: len(relay.mails) == 2)

@@ -186,7 +186,7 @@ extension SystemState {
         case .restore(let restoration, let id, let members, let keepsTokens):
             try restore(restoration, as: id, members, keepsTokens: keepsTokens)
         case .openCluster(let sendsWaiting): try open(sendsWaiting: sendsWaiting)
-        case .putPrincipal(let entry): try put(entry, index: index, returns: returns)
+        case .putPrincipal(let entry): try put(entry, by: actor, index: index, returns: returns)
         case .removePrincipal(let id): try remove(id, index: index)
         case .setPresence(let id, let presence): try set(presence, of: id, by: actor)
         case .issueToken(let token): try issue(token)

@@ -12,6 +12,7 @@ extension SystemState {
 
     mutating func put(
         _ entry: DirectoryEntry,
+        by actor: PrincipalID? = nil,
         index: LogIndex,
         returns: Bool = false
     ) throws(SystemRefusal) -> String {
@@ -24,9 +25,12 @@ extension SystemState {
         store(.principal(entry))
         if returns { erase(.formerName(entry.id)) }
         if let known, known.role != entry.role { endTokens(of: entry.id) }
-        // An invitation may have gone to the old address, which may be a stranger's.
+        // An invitation may have gone to the old address, which may be a stranger's. People who
+        // change their own address stay signed in.
         if let known, !known.email.isEmpty, TextKey(known.email) != TextKey(entry.email) {
-            endTokens(of: entry.id) { $0.kind == .signIn }
+            endTokens(of: entry.id) {
+                $0.kind == .signIn || $0.kind == .session && actor != entry.id
+            }
         }
         if known?.role == .supervisor, entry.role != .supervisor { dropHelper(entry.id) }
         noteOwner(entry.id, was: known?.role.mayOwn ?? false, is: entry.role.mayOwn, index)

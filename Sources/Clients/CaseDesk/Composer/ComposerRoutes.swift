@@ -15,7 +15,8 @@ extension DeskRoutes {
         form(router, "cases/:case/reply") { session, _, context, values in
             try await reply(session, on: context.parameters.require("case"), values)
         }
-        form(router, "preview") { _, _, _, values in
+        form(router, "preview") { session, _, _, values in
+            guard session.me.role != .requester else { throw HTTPError(.forbidden) }
             guard values["text"].utf8.count <= CaseLimits.textBytesMax else {
                 throw HTTPError(.contentTooLarge)
             }

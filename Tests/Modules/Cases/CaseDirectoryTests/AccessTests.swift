@@ -140,7 +140,7 @@ import Testing
         }
     }
 
-    @Test func newAddressEndsTheInvitationButNotTheSession() {
+    @Test func correctedAddressEndsTheInvitationAndItsSession() {
         var cluster = founded()
         cluster.must(
             .putPrincipal(person(eva, email: "typo@example.com")),
@@ -150,7 +150,7 @@ import Testing
             .putPrincipal(person(eva, email: "eva@example.com"))
         )
         #expect(cluster.apply(session("s2", from: "sent")).refusal != nil)
-        #expect(cluster.state.token("s1")?.isLive(at: cluster.now) == true)
+        #expect(cluster.state.token("s1")?.isLive(at: cluster.now) == false)
     }
 
     // MARK: The first account

@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import Mail
 import Primitives
 import RPC
 import ShardRuntime
@@ -158,6 +159,11 @@ struct AccessService: Sendable {
         guard [.agent, .supervisor, .reviewer, .admin].contains(person.role) else {
             throw WireError.invalid("name", "is not a person on the staff")
         }
+        // An admin invites again when the first link has gone astray.
+        for earlier in state.tokens(of: person.id)
+        where earlier.kind == .signIn && earlier.isLive(at: context.clock.now()) {
+            try await context.proposeSystem(.revokeToken(earlier.id))
+        }
         let (token, expiresAt) = (TokenSecret.make(), context.clock.now() + Self.invitationLifetime)
         try await context.proposeSystem(
             .issueToken(token.signIn(person.id, until: expiresAt)),
@@ -189,11 +195,15 @@ struct AccessService: Sendable {
 
     /// Returns a typed address as `mailto:…`. It must have a domain that email can reach.
     private static func contact(_ address: String) throws(WireError) -> String {
-        let domain = try named(address, "email").drop { $0 != "@" }.dropFirst()
+        guard try named(address, "email").utf8.count <= addressBytesMax else {
+            throw .invalid("email", "is not an email address")
+        }
+        let domain = OutgoingMail.ascii(address).drop { $0 != "@" }.dropFirst()
         let labels = domain.split(separator: ".", omittingEmptySubsequences: false)
         // Quotes and comments would give one mailbox many spellings, and each its own limit.
-        guard address.utf8.count <= addressBytesMax, labels.count > 1, !labels.contains(""),
-            !address.contains(where: { #""()[]\:"#.contains($0) }),
+        guard labels.count > 1, !labels.contains(""),
+            labels.joined().allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }),
+            !address.contains(where: { $0.isWhitespace || #""()[]\:"#.contains($0) }),
             let contact = ContactURI.mail(address)
         else { throw .invalid("email", "is not an email address") }
         return contact

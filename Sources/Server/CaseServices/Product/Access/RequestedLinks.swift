@@ -2,6 +2,7 @@ import CaseAPI
 import CaseDirectory
 import CaseModel
 import CaseRuntime
+import Mail
 import Primitives
 import ShardRuntime
 import Synchronization
@@ -73,11 +74,12 @@ final class RequestedLinks: Sendable {
     private func send(_ request: RequestLinkRequest, to contact: String) async throws {
         let state = context.system.machine.state
         guard state.clusterVersion >= 5, state.linkObstacle == nil,
-            state.reader(ofEmail: request.email) == nil
+            state.reader(ofEmail: request.email) == nil,
+            state.reader(ofEmail: OutgoingMail.ascii(request.email)) == nil
         else { return }
         let link =
             try await request.forCustomer
-            ? customerLink(request, contact, state) : staffLink(request, contact, state)
+            ? customerLink(request, contact, state) : staffLink(request, state)
         guard let link, let address = ContactURI.address(in: contact) else { return }
         _ = await emails.send(
             request.forCustomer ? .customerLink : .staffLink,
@@ -90,12 +92,11 @@ final class RequestedLinks: Sendable {
     /// Returns the link's path and secret, or nil if no link is to be sent.
     private func staffLink(
         _ request: RequestLinkRequest,
-        _ contact: String,
         _ state: SystemState
     ) async throws -> String? {
         let limit = Self.staffPerHour + state.staffEmailCount
         guard let person = state.staff(withEmail: request.email),
-            try await admits(contact, of: .staff, perHour: limit)
+            try await admits(request.email, of: .staff, perHour: limit)
         else { return nil }
         let secret = RequestedLink.makeSecret()
         let token = RequestedLink.token(secret, browserSecret: request.browserSecret)
@@ -120,7 +121,7 @@ final class RequestedLinks: Sendable {
         let query = try context.query(ListRequest(), link.actor(in: state))
         let isKnown = try await context.queryAll(CountCases([query])).joined().contains { $0 > 0 }
         let isAdmitted = try await admits(
-            ContactURI.quotaName(contact),
+            request.email,
             of: isKnown ? .customers : .strangers,
             perHour: isKnown ? Self.customersPerHour : Self.strangersPerHour
         )
@@ -130,11 +131,20 @@ final class RequestedLinks: Sendable {
     /// Counts one link for the address, then for its audience. In this order, requests for one
     /// address can't use up everybody's limit.
     private func admits(
-        _ contact: String,
+        _ address: String,
         of audience: Audience,
         perHour limit: Int
     ) async throws -> Bool {
-        guard admitsHere(contact, perHour: Self.perAddressPerHour) else { return false }
+        // Many Unicode spellings of a domain reach one inbox. The audience is part of the name, so
+        // that requests on the customers' page can't lock a teammate out.
+        let inbox = ContactURI.mail(OutgoingMail.ascii(address)) ?? address
+        let contact = "\(audience) \(audience == .staff ? inbox : ContactURI.quotaName(inbox))"
+        guard admitsHere(contact, perHour: Self.perAddressPerHour) else {
+            if audience == .staff {
+                log.notice("a teammate's address has reached its limit of sign-in links")
+            }
+            return false
+        }
         if admitsHere(audience.rawValue, perHour: limit) {
             guard try await admitsInCluster(contact, perHour: Self.perAddressPerHour) else {
                 return false
