@@ -148,7 +148,7 @@ class Trial:
                 values[name] = typed if self.chance.random() < 0.3 else ""
             elif kind == "email":
                 values[name] = address(SUPPLIER if name == "to" else self.chance.choice(CUSTOMERS))
-            elif kind not in ("checkbox", "radio", "datetime-local"):
+            elif kind not in ("checkbox", "radio", "date", "time"):
                 values[name] = markers[name] = self.marker()
         if action == "reply":
             values["step"] = self.chance.choice(form["steps"])

@@ -10,7 +10,7 @@ struct Strip: Component {
         let fields: HTML
     }
 
-    let text: String
+    let text: HTML
     var button: Button?
 
     var html: HTML {

@@ -1,4 +1,6 @@
 // Shows strips below the list. They are children of the body, so they stay while cases open. See `Strip`.
+import { writeTimes } from "../Frame/times.js";
+
 const resultSeconds = 10;
 
 export const make = (tag, properties, ...children) => {
@@ -23,7 +25,7 @@ export function takeStrip(page) {
   address.searchParams.delete("done");
   history.replaceState(null, "", address);
   document.querySelector("#strips #strip")?.remove();
-  showStrip(strip);
+  writeTimes(showStrip(strip));
   const timer = setInterval(() => {
     if (strip.matches(":hover, :focus-within")) return;
     clearInterval(timer);

@@ -4,7 +4,8 @@ import Translations
 /// The line of buttons above a case: the next step, Resolve, Park, Transfer, and a menu with the
 /// other actions that the cluster allows the user.
 ///
-/// The three in the middle are disabled instead of hidden, so that each keeps its place.
+/// The three in the middle keep their places. One that is unavailable is grey, and says why when
+/// it is pressed.
 struct ActionBar: Component {
     private static let fixed = ["propose-solution", "park", "transfer-to-queue"]
 
@@ -22,8 +23,8 @@ struct ActionBar: Component {
             if offered.contains(where: { $0.action == button.action }) { return forms.html(button) }
             guard hasFixedButtons else { return .nothing }
             return """
-                <button type="button" disabled title="\(obstacle(to: button))">\(button.icon.html())\
-                <span>\(t(button.label))</span></button>
+                <details class="move unavailable" name="move"><summary data-key="\(button.key)">\(button.icon.html())\
+                <span>\(t(button.label))</span></summary><div>\(obstacle(to: button))</div></details>
                 """
         }
         let rest = offered.filter { $0.action != next?.action && !Self.fixed.contains($0.action) }
@@ -38,7 +39,7 @@ struct ActionBar: Component {
             #"<div class="moves">\#(next.map { forms.html($0, isNext: true) })\#(fixed)\#(more)</div>"#
     }
 
-    /// Says why a button is disabled.
+    /// Says why a button is unavailable.
     private func obstacle(to button: ActionButton) -> String {
         let isTransfer = button.action == "transfer-to-queue"
         if isTransfer, record.actions.contains(button.action) {

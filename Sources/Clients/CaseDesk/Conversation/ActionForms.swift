@@ -66,11 +66,13 @@ struct ActionForms {
 
     /// The other queues, and the teammates of the case's team. See `ActionRequest`.
     private var transferChoices: [Field.Option] {
+        // A case without an owner can't be transferred to a teammate, but a supervisor can assign it.
+        let kind = record.actions.contains("transfer-to-agent") ? "agent" : "assign"
         let teammates =
-            record.actions.contains("transfer-to-agent")
+            kind == "agent" || record.actions.contains("reassign")
             ? agents.filter { $0.teams.contains(record.team) } : []
         return queues.map { ("queue.\($0.name)", t("Queue: \($0.title)")) }
-            + teammates.map { ("agent.\($0.name)", $0.title) }
+            + teammates.map { ("\(kind).\($0.name)", $0.title) }
     }
 
     // MARK: Buttons
@@ -102,7 +104,8 @@ struct ActionForms {
         path: String,
         isNext: Bool = false
     ) -> HTML {
-        let (title, form) = (t(button.label), CaseForm(id, t, rejection: rejection))
+        let title = t(button.label)
+        let form = CaseForm(id, t, values: ["time": ParkTime.morning], rejection: rejection)
         let key: HTML? = button.key.isEmpty ? nil : #"<kbd aria-hidden="true">\#(button.key)</kbd>"#
         let label: HTML = "\(button.icon.html())<span>\(title)</span>\(key)"
         let shortcut: HTML? = key.map { _ in
@@ -209,7 +212,8 @@ struct ActionForms {
         let hint = t("Without a date, the case comes back after the queue's waiting time.")
         return """
             <button class="unseen" tabindex="-1" aria-hidden="true"></button><div class="choices">\(presets)</div>\
-            \(form.field("until", t("Until another time"), .line("datetime-local"), hint: hint))\
+            <div class="when">\(form.field("until", t("Until another day"), .line("date")))\
+            \(form.field("time", t("Time"), .line("time")))</div><small>\(hint)</small>\
             <small class="without-script">\(t("Times are in UTC."))</small>\(Frame.hidden("zone", ""))
             """
     }

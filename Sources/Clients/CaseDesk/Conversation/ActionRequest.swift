@@ -12,12 +12,12 @@ struct ActionRequest {
     init(_ name: String, _ values: FormValues) {
         form = values
         switch name {
-        // One list offers queues and teammates, as `queue.NAME` and `agent.NAME`.
+        // One list offers queues and teammates, as `queue.NAME`, `agent.NAME` or `assign.NAME`.
         case "transfer":
             let parts = values["to"].split(separator: ".", maxSplits: 1).map(String.init)
-            let kind = parts.first == "agent" ? "agent" : "queue"
+            let kind = parts.first == "queue" ? "queue" : "agent"
             form[kind] = parts.dropFirst().first ?? ""
-            self.name = "transfer-to-\(kind)"
+            self.name = parts.first == "assign" ? "reassign" : "transfer-to-\(kind)"
         // A text marked as a note is saved as a note, regardless of the button pressed.
         case "comment", "request-info": self.name = values["kind"] == "note" ? "note" : name
         default: self.name = name
@@ -71,9 +71,10 @@ enum ParkTime: String, CaseIterable {
     static let laterHours = 4
     /// The hour at which a case comes back on another day, in the user's zone.
     static let morningHour = 8
+    static let morning = "0\(morningHour):00"
 
-    /// Reads the fields `preset`, `until` and `zone`. `until` is a local time such as
-    /// 2030-01-31T08:00, or a number of hours. The zone is UTC unless the script has named one.
+    /// Reads the fields `preset`, `until`, `time` and `zone`. `until` is a day such as 2030-01-31,
+    /// or a number of hours. The zone is UTC unless the script has named one.
     /// - Returns: nil if the form sets no time.
     static func end(_ form: FormValues, now: Date) throws(CaseClientError) -> Date? {
         var calendar = Calendar(identifier: .gregorian)
@@ -82,7 +83,8 @@ enum ParkTime: String, CaseIterable {
         let text = form["until"]
         guard !text.isEmpty else { return nil }
         if let hours = UInt16(text) { return now + Double(hours) * 3_600 }
-        let parts = text.utf8.prefix(16).split { !(48...57).contains($0) }
+        let local = "\(text)T\(form["time"].isEmpty ? morning : form["time"])"
+        let parts = local.utf8.prefix(16).split { !(48...57).contains($0) }
             .compactMap { Int(String(decoding: $0, as: UTF8.self)) }
         guard parts.count == 5 else { throw .invalid("until") }
         let time = DateComponents(

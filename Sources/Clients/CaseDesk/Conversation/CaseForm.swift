@@ -58,7 +58,7 @@ extension DeskPage.RejectedForm {
         case "close": ["notes": "note", "text": "note"]
         case "add-tag": ["tag": "text", "tags": "text", "add-tag": "text"]
         case "erase": ["sure": "sure", "reason": "reason"]
-        case "transfer-to-queue", "transfer-to-agent":
+        case "transfer-to-queue", "transfer-to-agent", "reassign":
             form.given("to") == nil ? [:] : ["queue": "to", "agent": "to"]
         default:
             [

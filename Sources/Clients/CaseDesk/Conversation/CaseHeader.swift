@@ -20,8 +20,8 @@ struct CaseHeader: Component {
         let name = content.name(of: record.owner)
         let owner: HTML =
             record.owner.isEmpty
-            ? #"<span class="soft cut">\#(t("Unassigned", context: "case"))</span>"#
-            : #"<b class="cut">\#(name)</b>"#
+            ? #"<span class="soft cut unowned">· \#(t("Unassigned", context: "case"))</span>"#
+            : #"<b class="cut">· \#(name)</b>"#
         let bar = ActionBar(
             forms: forms,
             hasFixedButtons: [.agent, .supervisor].contains(session.me.role)
@@ -31,7 +31,7 @@ struct CaseHeader: Component {
             <header><a class="button icon bare back" href="/desk/\(content.view.address)" aria-label="\(t("Back to the list"))">\
             \(Icon.back.html())</a><h1>\(title)</h1>
             <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
-            <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(Frame.status(record.status, t)) · \(owner)</div>
+            <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(Frame.status(record.status, t)) \(owner)</div>
             <div class="deadline">\(deadline)</div>\(bar)</div>\(viewers)
             <a class="button icon bare about-case" href="#about" aria-label="\(details)" title="\(details)">\
             \(Icon.person.html())</a></header>
@@ -46,7 +46,8 @@ struct CaseHeader: Component {
         if let alert = record.helpCalls.first {
             return line("late", .warning, "\(t.alert(alert.reason))")
         }
-        if let target = SLADeadline.all(of: record).min(by: { $0.at < $1.at }) {
+        let target = SLADeadline.all(of: record).min { $0.at < $1.at }
+        if let target, record.status != .parked {
             return line(target.cssClass(at: session.now), .clock, target.text(t, at: session.now))
         }
         if record.noAnswer { return line("soon", .clock, "\(t("No reply came"))") }

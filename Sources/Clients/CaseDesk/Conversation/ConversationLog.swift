@@ -114,9 +114,11 @@ struct ConversationLog {
     private func text(of entry: CaseEntry, _ mark: HTML?, _ hasArrived: Bool) -> HTML {
         let side = side(of: entry)
         let author = author(entry)
+        // An address in brackets gives no initials.
+        let face = Frame.face(String(author.prefix { $0 != "(" }), isOurs: side != .theirs)
         let body = MessageBody(t: t, caseID: record.id, entry: entry)
         return """
-            <li class="entry\(side.cssClass)"\(mark)>\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
+            <li class="entry\(side.cssClass)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
             \(Addressees(entry).markup(t))\(body.html)\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """

@@ -23,7 +23,11 @@ struct StepResult: Component {
 
     var html: HTML {
         guard let (text, opposite) = outcome else { return .nothing }
-        return Strip(text: text, button: opposite.flatMap(button)).html
+        var words: HTML = "\(text)"
+        if done == "park", let end = record?.dueAtMs, end > 0 {
+            words = t.markup("Parked until \(Frame.time(end))")
+        }
+        return Strip(text: words, button: opposite.flatMap(button)).html
     }
 
     private var outcome: (text: String, opposite: String?)? {

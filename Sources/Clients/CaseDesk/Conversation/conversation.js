@@ -6,6 +6,11 @@ document.addEventListener("submit", ({ target }) => {
   if (zone && target.closest("#moves")) zone.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
 }, true);
 
+// A browser sends a half-typed date as empty, which would park the case without one. This makes the server refuse it.
+document.addEventListener("formdata", ({ target, formData }) => {
+  if (target.querySelector(".when :invalid")) formData.set("until", "incomplete");
+}, true);
+
 // A click elsewhere closes the header's menus. Their forms keep what was typed.
 document.addEventListener("click", ({ target }) => {
   for (const menu of document.querySelectorAll(".talk > header details[open]")) {

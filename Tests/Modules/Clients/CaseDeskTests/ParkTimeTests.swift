@@ -22,12 +22,12 @@ import Testing
     }
 
     @Test func typedTimeIsLocalAndAnUnknownZoneIsUTC() throws {
-        #expect(try end(["until": "2030-07-01T09:30"]) == "2030-07-01T07:30:00Z")
-        #expect(try end(["until": "2030-07-01T09:30", "zone": "../x"]) == "2030-07-01T09:30:00Z")
+        #expect(try end(["until": "2030-07-01", "time": "09:30"]) == "2030-07-01T07:30:00Z")
+        #expect(try end(["until": "2030-07-01", "zone": "../x"]) == "2030-07-01T08:00:00Z")
         #expect(try end([:]) == nil)
     }
 
-    @Test(arguments: ["soon", "2030-02-30T08:00", "2030-13-01T08:00", "2030-01-01"])
+    @Test(arguments: ["incomplete", "2030-02-30", "2030-13-01", "2030-01"])
     func impossibleTimeIsRefused(text: String) {
         #expect(throws: CaseClientError.self) { try end(["until": text]) }
     }
