@@ -74,6 +74,7 @@ def test_drafts_recipients_and_senders_are_what_the_agent_sees(node, browser, in
     sam = Screen(browser, node.link("sam"), locale="en")
     page, token = sam.page, node.ctl("token", "issue", "sam")[0]["secret"]
     field = page.locator("#composer textarea")
+    node.ctl("reply", "set", "Greeting", "--text", "Dear {customer}")
 
     def arrives(headers, text="The line is dead.", sender="Ann <ann@kund.example>", to="support@example.com"):
         mail = f"From: {sender}\nTo: {to}\nMessage-ID: <composing-{next(numbers)}@kund.example>\n{headers}\n{text}\n"
@@ -135,4 +136,8 @@ def test_drafts_recipients_and_senders_are_what_the_agent_sees(node, browser, in
     case = opened("Subject: Fwd: that woman again\n", forward, sender="Bo <bo@example.com>")
     page.get_by_role("button", name="Make Lou (lou@kund.example) the customer").click()
     sam.see("Bo (bo@example.com)", "#log .note")
+    expect(field).to_have_attribute("placeholder", "Reply to Lou")
+    field.press("/")
+    field.press("Enter")
+    expect(field).to_have_value("Dear Lou")
     assert (shown(case)["title"], shown(case)["requester"]["address"]) == ("No light", "lou@kund.example"), shown(case)

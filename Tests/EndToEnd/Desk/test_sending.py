@@ -57,6 +57,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     page.goto(f"{node.address}/desk/mine/{other}")
     eva.write("First this.")
     eva.press("Send and keep open")
+    eva.see("First this.", "#pending")
     eva.write("Then that.", "note")
     eva.press("Add note")
     eva.see("Then that.")
@@ -78,7 +79,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
 
 def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outbox, pictures):
     node.ctl("reply", "set", "Thanks", "--text", "Thank you for waiting.")
-    node.ctl("reply", "set", "Router", "--text", "Hello {customer}! Restart it.")
+    node.ctl("reply", "set", "Router", "--text", "Hello {first-name}! Restart it.")
     sam = Screen(browser, node.link("sam"), locale="en")
     page = sam.page
 
@@ -90,7 +91,7 @@ def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outb
 
     page.goto(f"{node.address}/new/email")
     page.get_by_label("To", exact=True).fill("ann@kund.example")
-    page.get_by_label("Name").fill("Ann")
+    page.get_by_label("Name").fill("Ann Berg")
     page.get_by_label("Cc", exact=True).fill("ben@kund")
     page.get_by_label("Bcc").fill("support@example.com")
     page.get_by_label("Message").fill("We dig on Monday.")

@@ -32,21 +32,20 @@ struct Composer: Component {
             .paragraphs,
             attributes: #"placeholder="\#(prompt)""#
         )
-        let reply = mayReply ? tab("reply", t("Reply"), "R", toCustomer, isChosen: !isNote) : nil
+        let reply = mayReply ? tab("reply", t("Reply"), "R", isChosen: !isNote) : nil
         let tools = EditingTools(
             t: t,
             replies: opened.replies,
-            customer: record.requester.name,
             agent: session.me.title
         )
         // Tab leads from the text straight to "Send", so the tools come last in the markup.
         return """
             \(recipients.missing)\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
             novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))
-            <header>\(reply)\(tab("note", t("Internal note"), "N", toTeam, isChosen: isNote))\
+            <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
             \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(tools.panels)
-            <footer><span id="ways">\(mayReply ? sendButtons : nil)\
+            <footer><span id="ways" data-customer="\(record.requester.name)" data-reply="\(toCustomer)" data-note="\(toTeam)">\(mayReply ? sendButtons : nil)\
             <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\
             \(tools.buttons)</footer></form>
             """
@@ -56,12 +55,11 @@ struct Composer: Component {
         _ kind: String,
         _ label: String,
         _ key: String,
-        _ prompt: String,
         isChosen: Bool
     ) -> HTML {
         """
         <label class="kind" data-key="\(key)" data-focus="#composer textarea" title="\(label) (\(key))"><input type="radio" name="kind" \
-        value="\(kind)" id="as-\(kind)" data-prompt="\(prompt)"\(isChosen ? " checked" : "")>\(label)</label>
+        value="\(kind)" id="as-\(kind)"\(isChosen ? " checked" : "")>\(label)</label>
         """
     }
 
@@ -158,7 +156,7 @@ struct SendDelay: Component {
     var html: HTML {
         """
         <span hidden data-delay="\(Self.seconds)" data-sent="\(sent)" data-refused="\(refused)" data-undo="\(t("Undo"))" \
-        data-now="\(t("Send now"))" data-open="\(t("Open", context: "verb"))" \
+        data-pending="\(t("Sending…"))" data-now="\(t("Send now"))" data-open="\(t("Open", context: "verb"))" \
         data-unsure="\(t("Check whether your last message was sent."))"></span>
         """
     }

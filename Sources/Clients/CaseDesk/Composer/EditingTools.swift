@@ -6,16 +6,14 @@ import Translations
 struct EditingTools {
     let t: Language
     let replies: [SavedReply]
-    /// The names for the placeholders of saved replies. The customer's may be empty.
-    let customer: String
+    /// The name for `{agent}` in saved replies. The script fills in the customer's, which can change
+    /// while the form is open.
     let agent: String
 
     /// The parts that appear around the text while they have something to show.
     var panels: HTML {
         let options = replies.enumerated().map { index, reply -> HTML in
-            let text = reply.text
-                .replacing(" {customer}", with: customer.isEmpty ? "" : " \(customer)")
-                .replacing("{customer}", with: customer).replacing("{agent}", with: agent)
+            let text = reply.text.replacing("{agent}", with: agent)
             return """
                 <li role="option" id="saved-\(index)" data-text="\(text)" translate="no"><b>\(reply.name)</b></li>
                 """

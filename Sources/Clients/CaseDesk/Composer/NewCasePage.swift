@@ -33,7 +33,7 @@ struct NewCasePage: Component {
         func tab(_ address: String, _ label: String, isChosen: Bool) -> HTML {
             #"<a class="kind" href="\#(address)"\#(isChosen ? " aria-current=page" : "")>\#(label)</a>"#
         }
-        let tools = EditingTools(t: t, replies: replies, customer: "", agent: session.me.title)
+        let tools = EditingTools(t: t, replies: replies, agent: session.me.title)
         let prompt = new.isEmail ? t("Write to the customer") : t("Write an internal note")
         let text = form.field(
             "text",

@@ -39,6 +39,14 @@ function format(field, pattern) {
 let search = null;
 const options = () => [...document.querySelectorAll("#saved [role=option]:not([hidden])")];
 
+// Returns a saved reply with the customer's present name. Without a name, the space before it goes too.
+function textOf(option) {
+  const form = option.closest("form"), name = (form.querySelector("#ways").dataset.customer ?? form.elements.name.value).trim();
+  // Directories write "Berg, Ann".
+  const first = name.split(",").at(-1).trim().split(/\s/)[0];
+  return option.dataset.text.replace(/( ?)\{(customer|first-name)\}/g, (_, space, kind) => name && space + (kind === "customer" ? name : first));
+}
+
 function select(field, chosen) {
   for (const option of options()) option.ariaSelected = option === chosen;
   field.setAttribute("aria-activedescendant", chosen.id);
@@ -57,8 +65,8 @@ function openReplies(field, start) {
   search.list.hidden = false;
   if (!search.list.querySelector("ul")) return;
   field.setAttribute("aria-controls", "saved-list");
-  for (const option of search.list.querySelectorAll("li:not(:has(small))")) {
-    option.append(make("small", { className: "cut" }, option.dataset.text.slice(0, excerptMax)));
+  for (const option of search.list.querySelectorAll("li")) {
+    option.replaceChildren(option.firstChild, make("small", { className: "cut" }, textOf(option).slice(0, excerptMax)));
   }
   filterReplies();
 }
@@ -78,7 +86,7 @@ function filterReplies() {
 function useReply(option) {
   const { field, start } = search;
   closeReplies();
-  insert(field, option.dataset.text, start, Math.max(start, field.selectionEnd));
+  insert(field, textOf(option), start, Math.max(start, field.selectionEnd));
 }
 
 // Returns true if the open list has used the key.
@@ -133,7 +141,7 @@ function showTyped(form) {
 
 function update(form) {
   const { text, other } = form.elements, tab = form.querySelector("[name=kind]:checked");
-  if (tab) text.placeholder = tab.dataset.prompt;
+  if (tab) text.placeholder = form.querySelector("#ways").dataset[tab.value];
   for (const choice of form.querySelectorAll("[name=kind]")) choice.parentElement.classList.toggle("has-draft", !choice.checked && other.value !== "");
   showTyped(form);
   preview(form);

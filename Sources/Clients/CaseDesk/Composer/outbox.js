@@ -58,6 +58,7 @@ function hold(form, button, { delay, ...words }) {
     delete form.dataset.underWay;
     if (result && !(result.answer && isAccepted(result))) return giveBack(message, result.answer && result);
     const strip = countDown(message, Number(delay)), row = document.getElementById(`case-${id}`);
+    const bubble = id && !movesOn && form.isConnected ? showPending(message) : null;
     row?.setAttribute("data-sending", "");
     if (result) say();
     if (result && movesOn && opened(document).case === id) visit(nextCase());
@@ -66,6 +67,7 @@ function hold(form, button, { delay, ...words }) {
     if (isUndone) strip.remove();
     const isSent = isUndone ? await giveBack(message) : await deliver(message);
     strip.remove();
+    bubble?.remove();
     row?.removeAttribute("data-sending");
     return isSent;
   });
@@ -118,6 +120,15 @@ function countDown({ words, choose }, seconds) {
     choose("send");
   }, 250);
   return showStrip(make("div", { className: "strip", id: "undo", role: "status" }, make("span", {}, words.sent), now, undo));
+}
+
+// Shows the reply below the conversation while it waits, so that the user can read what they might undo.
+function showPending({ words, draft }) {
+  const entry = make("li", { className: "entry us" }, make("span"), make("header", {}, words.pending), make("p", { className: "text" }, draft.values.text));
+  const list = make("ol", { className: "entries", id: "pending" }, entry), log = document.querySelector(".log");
+  log.prepend(list);
+  log.scrollTop = 0;
+  return list;
 }
 
 async function deliver(message) {

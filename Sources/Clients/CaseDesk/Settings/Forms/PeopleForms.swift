@@ -101,7 +101,9 @@ extension SettingsData {
                     isRequired: true
                 ),
                 \.text,
-                hint: t("\("{customer}") and \("{agent}") are replaced by their names.")
+                hint: t(
+                    "\("{customer}") becomes the customer's name, \("{first-name}") their first name, and \("{agent}") the agent's name."
+                )
             ),
         ]
         return Editor(
