@@ -30,7 +30,7 @@ enum ErrorPage {
             <h1>\(title)</h1><p>\(reason)</p>
             \(Frame.keptDrafts(t))<p><a class="button" href="\(next.path)">\(next.label)</a></p>
             """
-        // Somebody who is not signed in may be a customer too.
+        // A visitor who is not signed in may be a customer too.
         guard let reader, reader.role != .requester else {
             let frame = CustomerFrame(t: t, company: reader?.centre ?? "", reader: reader)
             return frame.page(title: title, content)

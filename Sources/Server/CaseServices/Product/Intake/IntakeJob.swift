@@ -283,10 +283,7 @@ struct IntakeJob: Sendable {
             let found = try await context.query(claim, of: context.shard(of: scope(reference)))
             if let found, let record = try await read(found) { return record }
         }
-        // A Message-ID in our format without a valid signature is only a hint, like a case's tag.
-        // Either may come from another CaseCluster, and then names no case of ours.
-        let unsigned = contact.references.reversed().compactMap { SentMail(messageID: $0)?.caseID }
-        for hint in unsigned + [contact.caseIDHint].compactMap(\.self) + contact.quotedCaseIDs {
+        for hint in hints {
             if let record = try await read(hint) { return record }
         }
         if let root = contact.references.first {
@@ -297,6 +294,13 @@ struct IntakeJob: Sendable {
         guard let report = contact.report, let id = try await caseWritten(to: report.recipients)
         else { return nil }
         return try await read(id)
+    }
+
+    /// The cases that the message names by a tag, or by a Message-ID in our format. Without a valid
+    /// signature either may be made up, or come from another CaseCluster.
+    private var hints: [CaseID] {
+        contact.references.reversed().compactMap { SentMail(messageID: $0)?.caseID }
+            + [contact.caseIDHint].compactMap(\.self) + contact.quotedCaseIDs
     }
 
     /// Returns the mails that we sent on this case and that the incoming mail refers to. Only
@@ -459,6 +463,16 @@ struct IntakeJob: Sendable {
             text: text,
             interaction: contact.interaction(raw: raw, beside: text)
         )
+        // A new Cc recipient gets the earlier messages. A case's number and a From that anybody can
+        // forge must not be enough to become one.
+        if contact.origin?.proof != .proved, hints.contains(record.id),
+            answered(on: record.id).isEmpty
+        {
+            let known = record.copies.map { $0.lowercased() }
+            message.interaction?.info.removeAll {
+                $0.name == Interaction.copy && !known.contains($0.value.lowercased())
+            }
+        }
         if senderRole == .customer {
             var sender = senderActor
             if begun != nil { sender.id = record.requester.principal }

@@ -94,6 +94,10 @@ extension ReadOutboundMessage {
             if $0.isConversation, $0.role.isStaff == (reply.role == .system) { last = $0 }
         }
         guard let last, copy.map(last.isCopied) ?? true else { return nil }
+        // A forger may have named the customer in From and themselves in Reply-To. That address gets
+        // back only its own email, and not what the customer has since written on their page.
+        let isElsewhere = record.mailAddress != record.requester.address
+        guard !isElsewhere || last.number == 1 || last.role.isStaff else { return nil }
         return ForwardedMessage(last, of: record)
     }
 

@@ -76,6 +76,38 @@ extension MailTests {
         }
     }
 
+    @Test func forgedReplyToGetsNothingThatTheCustomerWroteOnTheirPage() async throws {
+        try await withNode { scene in
+            let rolf = try await scene.node.add("rolf", .requester) {
+                $0.addresses = ["rolf@kund.example"]
+            }
+            let headers = Self.unacknowledged + "Reply-To: thief@evil.example\r\n"
+            let id = try await submit(scene, "1@kund.example", headers).caseIDText
+            let words = TextAction.with { $0.text = "My door code is 4711." }
+            _ = try await scene.node.execute(id, .comment(words), token: rolf)
+            try await reply(scene, id, "Tack.")
+            try await eventually { scene.relay.mails.count == 1 }
+            #expect(scene.relay.mails[0].contains("thief@evil.example"))
+            #expect(try !scene.mails()[0].fullText.contains("4711"))
+        }
+    }
+
+    @Test func caseNumberAloneAddsNoCopy() async throws {
+        try await withNode { scene in
+            let id = try await submit(scene, "1@kund.example", Self.unacknowledged).caseIDText
+            let headers = Self.unacknowledged + "Cc: thief@evil.example\r\n"
+            let second = try await submit(
+                scene,
+                "2@kund.example",
+                headers,
+                subject: "Re: Lampan",
+                text: "Hello\r\n\r\n> [Case \(id)]"
+            )
+            #expect(second.caseIDText == id)
+            #expect(try await scene.node.get(id, token: scene.agent).copies.isEmpty)
+        }
+    }
+
     @Test func settingsChooseTheLanguageAndTheSatisfactionQuestion() async throws {
         try await withNode { scene in
             await #expect(throws: Refused.self) { try await scene.node.set("language", to: "tlh") }
