@@ -97,6 +97,7 @@ def test_steps_work_without_scripts(floor, browser):
         expect(page.locator(f"#do-{action} .field [role=alert]")).to_have_text(refusal)
         expect(page.locator(f"#do-{action} [aria-invalid]")).to_be_visible()
     assert node.ctl("case", "show", case, token=floor.tokens["sam"])[0]["status"] == "new"
+    more.click()
     page.locator("summary[data-key=T]").click()
     page.locator("#do-transfer-to-queue select").select_option(label="Eva Lind")
     page.locator("#do-transfer-to-queue .primary").click()

@@ -44,9 +44,7 @@ struct ConversationLog {
 
     /// Renders the list items. The first message that `reader` has not read gets `data-unread`.
     func entries(_ entries: [CaseEntry], for reader: String? = nil) -> [HTML] {
-        let arrived = Set(
-            entries.filter { $0.kind == .delivery && $0.text.isEmpty }.map(\.from)
-        )
+        let reports = Dictionary(grouping: entries.filter { $0.kind == .delivery }, by: \.from)
         // The cluster does not record reading. A message counts as read if the reader has written
         // since, or a colleague has answered it.
         var readUpTo = reader.map { reader in
@@ -64,9 +62,15 @@ struct ConversationLog {
             let mark: HTML? = isFirstUnread ? " data-unread" : nil
             let event = EventLine(log: self, entry: entry, transition: transitions[entry.version])
             if let text = event.html {
-                steps.append(Step(entry: entry, text: text))
-            } else if let said = said(entry, mark, hasArrived: arrived.contains("\(entry.number)"))
-            {
+                let step = Step(entry: entry, text: text)
+                // The customer's verdicts are never folded away.
+                if entry.kind == .survey || entry.action == "reject-solution" {
+                    lines += folded(steps) + folded([step])
+                    steps = []
+                } else {
+                    steps.append(step)
+                }
+            } else if let said = said(entry, mark, reports: reports["\(entry.number)"] ?? []) {
                 lines += folded(steps) + [said]
                 steps = []
                 if isFirstUnread { readUpTo = nil }
@@ -92,12 +96,12 @@ struct ConversationLog {
 
     // MARK: Words
 
-    private func said(_ entry: CaseEntry, _ mark: HTML?, hasArrived: Bool) -> HTML? {
+    private func said(_ entry: CaseEntry, _ mark: HTML?, reports: [CaseEntry]) -> HTML? {
         switch entry.kind {
         // The cluster notes in English why it released a case. An event says the same.
         case .note where entry.role == .system && entry.interaction.isEmpty: return nil
         case .created, .comment, .interaction, .note, .review:
-            guard !entry.chat.isEmpty else { return text(of: entry, mark, hasArrived) }
+            guard !entry.chat.isEmpty else { return text(of: entry, mark, reports) }
             let lines = entry.chat.enumerated().map { index, line in
                 said(line, index == 0 ? mark : nil, isFormer: isFromBeforeChange(entry))
             }
@@ -111,7 +115,7 @@ struct ConversationLog {
         }
     }
 
-    private func text(of entry: CaseEntry, _ mark: HTML?, _ hasArrived: Bool) -> HTML {
+    private func text(of entry: CaseEntry, _ mark: HTML?, _ reports: [CaseEntry]) -> HTML {
         let side = side(of: entry)
         let author = author(entry)
         // An address in brackets gives no initials.
@@ -119,7 +123,7 @@ struct ConversationLog {
         let body = MessageBody(t: t, caseID: record.id, entry: entry)
         return """
             <li class="entry\(side.cssClass)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
-            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
+            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, reports))</header>
             \(Addressees(entry).markup(t))\(body.html)\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
@@ -158,7 +162,12 @@ struct ConversationLog {
     }
 
     func author(_ entry: CaseEntry) -> String {
-        if !entry.linkSentTo.isEmpty { return t("\(entry.linkSentTo) (via email link)") }
+        if !entry.linkSentTo.isEmpty {
+            let isNamed = !record.requester.name.isEmpty && !isFromBeforeChange(entry)
+            return isNamed
+                ? t("\(customer) (via the link sent to \(entry.linkSentTo))")
+                : t("\(entry.linkSentTo) (via email link)")
+        }
         if entry.fact("channel") == "call" {
             return entry.fact("agent").map(name) ?? t("Call record")
         }
@@ -207,8 +216,12 @@ struct ConversationLog {
             }
     }
 
-    private func delivery(of entry: CaseEntry, _ hasArrived: Bool) -> HTML {
-        if hasArrived {
+    private func delivery(of entry: CaseEntry, _ reports: [CaseEntry]) -> HTML {
+        // A bounce can follow the relay's acceptance. A failed copy has only its own line.
+        if reports.contains(where: { !$0.text.isEmpty && $0.to == entry.fact("to") }) {
+            return #"<span class="late push">\#(Icon.warning.html()) \#(t("Not delivered"))</span>"#
+        }
+        if reports.contains(where: \.text.isEmpty) {
             return """
                 <a class="fine push" href="/email/preview?case=\(record.id)&amp;entry=\(entry.number)" \
                 title="\(t("See the email"))">\(Icon.check.html()) \(t("Delivered"))</a>

@@ -113,6 +113,20 @@ import Testing
         #expect(unread("sam") == [false, false, false, true])
     }
 
+    @Test func bouncedReplyIsNoLongerShownAsDelivered() {
+        let reply = CaseEntry.with {
+            ($0.number, $0.kind, $0.role, $0.text) = (2, .comment, .agent, "Words")
+            $0.interaction = [.init("to", "ann@example.com")]
+        }
+        let reports = ["", "550 no such user"].map { failure in
+            CaseEntry.with {
+                ($0.kind, $0.from, $0.to, $0.text) = (.delivery, "2", "ann@example.com", failure)
+            }
+        }
+        #expect(log.entries([reply, reports[0]])[0].text.contains("Delivered"))
+        #expect(log.entries([reply] + reports)[0].text.contains("Not delivered"))
+    }
+
     @Test func consecutiveFieldChangesAreCollapsed() {
         let steps = (1...3).map { number in
             CaseEntry.with {
