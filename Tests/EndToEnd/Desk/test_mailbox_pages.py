@@ -169,8 +169,12 @@ def third_party_and_customer(post, node, browser, pictures, eva, case):
 
 
 def by_password(node, pictures, admin):
-    connect(admin, "Other mailbox (IMAP)", address="plain@example.com", imap=IMAP, smtp=SMTP, password="wrong")
-    admin.see("refused the user name or the password", "#field-password-error")
+    admin.page.get_by_role("navigation", name="Settings").get_by_role("link", name="Mailboxes").click()
+    admin.page.get_by_role("link", name="Other mailbox (IMAP)").click()
+    for name, value in dict(address="plain@example.com", imap=IMAP, smtp=SMTP, password="wrong").items():
+        admin.page.locator(f"main [name={name}]").fill(value)
+    admin.page.locator("main button.primary").click()
+    admin.see("refused the user name or the password", "#field-password-error", 30)
     look(pictures, admin, "refused")
     admin.submit(password=PASSWORD)
     send_test_mail(admin, "plain@example.com", "Takes no name+tag")

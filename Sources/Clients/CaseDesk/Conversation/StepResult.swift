@@ -46,7 +46,7 @@ struct StepResult: Component {
         case .delete: (t("Moved to Trash"), "restore")
         case .assignToMe, .accept, .reassign: owner.map { (t("Assigned to \($0)"), nil) }
         case .decline: (t("Returned to the queue"), nil)
-        case .escalate: (t("Case escalated"), nil)
+        case .escalate: (t("Case escalated"), record?.owner == "" ? "assign-to-me" : nil)
         case .takeBack: (t("Case taken back"), nil)
         case .resume: (t("Case resumed"), nil)
         case .reopen: (t("Case reopened"), nil)

@@ -49,11 +49,17 @@ extension DeskRoutes {
 
     private func create(_ session: Session, _ values: FormValues) async throws -> Response {
         var form = Form(session.t, values)
-        let new = CreateRequest.with {
+        var new = CreateRequest.with {
             ($0.title, $0.message) = (form.required("title"), form.required("text"))
             $0.files = values.files
         }
         guard form.isValid else { return newCasePage(session, form) }
+        // A customer who is not in the directory has a name only in their earlier cases.
+        if session.me.name.hasPrefix("mailto:") {
+            let earlier = try await client.cases.list(.init(), options: .init(token: session.token))
+            new.requester = .init()
+            new.requester?.name = earlier.cases.map(\.requester.name).first { !$0.isEmpty } ?? ""
+        }
         do {
             let options = CaseCallOptions(idempotencyKey: values["key"], token: session.token)
             let receipt = try await client.cases.create(new, options: options)

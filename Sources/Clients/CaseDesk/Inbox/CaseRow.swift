@@ -1,5 +1,6 @@
 import CaseClient
 import CaseLabels
+import CaseModel
 import Foundation
 import Translations
 
@@ -31,9 +32,22 @@ struct CaseRow {
             isCustomer
             ? t.customer(of: record) : last.fromName.isEmpty ? last.from : last.fromName
         let who = name.isEmpty ? "" : "\(name): "
-        let text = record.lastMessage == nil ? t.customer(of: record) : who + last.text
-        let isWaiting = last.customers || isOthers
-        let isTurn = [.new, .escalated, .assigned, .open].contains(record.status)
+        let isOurs = record.lastMessage != nil && !last.customers && !isOthers
+        // After our reply, only a rejection or a bounce makes the customer wait without a message.
+        let isBack = isOurs && record.status == .open && record.stage == .toAnswer
+        let isRejected = isBack && record.reopenCount > 0 && !record.messageIsOptional
+        let bounced: HTML = #"<span class="late">\#(t("Not delivered"))</span> · "#
+        let text: HTML =
+            if record.lastMessage == nil {
+                "\(t.customer(of: record))"
+            } else if isRejected {
+                "\(t("Solution rejected by \(t.customer(of: record))"))"
+            } else if isOurs {
+                "\(isBack ? bounced : nil)\(who)\(Self.withoutMarkup(last.text))"
+            } else {
+                "\(who)\(last.text)"
+            }
+        let isWaiting = last.customers || isOthers || isBack
         let mark: HTML = isOpen ? #" aria-current="true""# : .nothing
         let hasEnded = [.resolved, .closed, .archived].contains(record.status)
         let state: HTML =
@@ -44,6 +58,18 @@ struct CaseRow {
             <a href="\(view.path)/\(record.id)"\(mark)>\(state)<b class="cut">\(record.title)</b>\(due)\
             \(Icon.of(record.channel).html(t.word(for: record.channel)))<div><p class="cut">\(text)</p>\(marks)</div></a></li>
             """
+    }
+
+    private var isTurn: Bool { [.new, .escalated, .assigned, .open].contains(record.status) }
+
+    /// The words of a reply's first bytes, which may end inside a link's address.
+    private static func withoutMarkup(_ line: String) -> HTML {
+        let isCut = line.ranges(of: "](").last.map { !line[$0.upperBound...].contains(")") }
+        // The renderer escapes the text, so every angle bracket belongs to a tag.
+        let words = ReplyFormat.blocks(isCut == true ? line + ")" : line).utf8
+            .split(separator: UInt8(ascii: "<"))
+            .flatMap { $0.drop { $0 != UInt8(ascii: ">") }.dropFirst() }
+        return HTML(stringLiteral: String(decoding: words, as: UTF8.self))
     }
 
     /// The row for a customer's case that belongs to another team. The user cannot open it.
@@ -88,7 +114,8 @@ struct CaseRow {
         return #"<span class="marks">\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
     }
 
-    /// The time at the right of the row: the due time if there is one, otherwise the last activity.
+    /// The time at the right of the row: the due time if there is one, otherwise the time of the
+    /// customer's unanswered message, or of the last activity.
     private var due: HTML {
         func due(_ words: HTML) -> HTML { #"<span class="due">\#(words)</span>"# }
         let time = Frame.time(record.dueAtMs, .short)
@@ -99,7 +126,8 @@ struct CaseRow {
         default:
             let isOffer = record.status == .assigned && isOwners && record.dueAtMs > 0
             guard let at = isOffer ? record.dueAtMs : record.slaTargetMs else {
-                return due(Frame.time(record.shownAt, .short))
+                let asked = record.lastMessage.flatMap { $0.customers && isTurn ? $0.atMs : nil }
+                return due(Frame.time(asked ?? record.shownAt, .short))
             }
             let cssClass = Self.isLate(at, now) ? "late" : "soon"
             let title = isOffer ? t("Time to accept") : t("SLA target")

@@ -128,6 +128,7 @@ import Translations
             (data.editor(of: Queue?.none), "name", "SUPPORT", nil),
             (data.generalEditor, "erase-after", "7", "erase-after.sure"),
             (data.emailEditor, "mail-relay", "smtp", "mail-relay.host"),
+            (data.emailEditor, "signature", "{agent} {agnet}", nil),
         ]
         for (editor, name, typed, refused) in attempts {
             let form = submit([name: typed], to: editor).form

@@ -1,4 +1,5 @@
 import CaseClient
+import Foundation
 import Testing
 import Translations
 
@@ -12,6 +13,28 @@ import Translations
     ])
     func anAddressNamesItsView(address: String) {
         #expect(DeskView(address)?.address == address)
+    }
+
+    @Test func aRowSaysWhyTheCustomerWaitsAndSinceWhen() {
+        var record = Case.with {
+            ($0.status, $0.stage, $0.messageIsOptional) = (.open, .toFollowUp, true)
+            ($0.requester.name, $0.updatedAtMs) = ("Ann", 86_400_000)
+            $0.lastMessage = .with {
+                ($0.from, $0.atMs) = ("eva", 1_000)
+                $0.text = "**Done** <i>. See [our terms](https://exam"
+            }
+        }
+        func row() -> String {
+            CaseRow(record: record, t: .english, isOwners: true, now: Date()).html().text
+        }
+        #expect(row().contains(">eva: Done &#60;i&#62;. See our terms</p>"))
+        #expect(!row().contains("unread") && row().contains("1970-01-02"))
+        record.stage = .toAnswer
+        #expect(row().contains("Not delivered") && row().contains("unread"))
+        (record.reopenCount, record.messageIsOptional) = (1, false)
+        #expect(row().contains("Solution rejected by Ann") && row().contains("unread"))
+        record.lastMessage?.customers = true
+        #expect(row().contains("1970-01-01"))
     }
 
     @Test func choicesCannotWidenAViewToOtherCases() {

@@ -40,10 +40,19 @@ struct TextControl: Control {
     var bytesMax = SystemLimits.titleBytesMax
     var isRequired = false
     var attributes: HTML = #"autocomplete="off""#
+    /// The only words that may stand in braces. Nil if braces mean nothing in this text.
+    var placeholders: [String]?
 
     func stored(from form: inout Form, named name: String) -> String {
         let text = isRequired ? form.required(name) : form[name]
-        if text.utf8.count > bytesMax { form.reject(name, form.t("This text is too long.")) }
+        if text.utf8.count > bytesMax {
+            form.reject(name, form.t("This text is too long."))
+        } else if let placeholders {
+            let used = text.matches(of: /\{[\w-]+\}/).map { String($0.output) }
+            if let unknown = used.first(where: { !placeholders.contains($0) }) {
+                form.reject(name, form.t("\(unknown) is not a known placeholder."))
+            }
+        }
         return text
     }
 
@@ -52,6 +61,15 @@ struct TextControl: Control {
         (field.kind, field.isRequired, field.attributes) = (kind, isRequired, attributes)
         return field.html
     }
+}
+
+extension TextControl {
+    static let senderName = TextControl(placeholders: ["{agent}", "{company}", "{queue}"])
+    static let signature = TextControl(
+        kind: .paragraphs,
+        bytesMax: SystemLimits.signatureBytesMax,
+        placeholders: senderName.placeholders
+    )
 }
 
 struct Toggle: Control {

@@ -145,7 +145,7 @@ struct MailboxForm {
             action: data.url("/mailboxes/connect"),
             key: data.key,
             submit: isPassword ? t("Connect") : t("Sign in"),
-            attributes: "data-plain",
+            attributes: isPassword ? "data-plain data-keeps-passwords" : "data-plain",
             fields
         )
         return SettingsPage(

@@ -190,7 +190,7 @@ extension SettingsData {
             Property(
                 "signature",
                 t("Signature"),
-                TextControl(kind: .paragraphs, bytesMax: SystemLimits.signatureBytesMax),
+                TextControl.signature,
                 \.signature,
                 hint: t("Leave it empty for the company's signature.") + " " + placeholderHint
             ),

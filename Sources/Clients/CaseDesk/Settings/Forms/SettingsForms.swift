@@ -171,14 +171,14 @@ extension SettingsData {
             setting(
                 "sender-name",
                 t("Sender name"),
-                TextControl(),
+                TextControl.senderName,
                 hint: t("Leave it empty for the agent's first name and the company name.") + " "
                     + placeholderHint
             ),
             setting(
                 "signature",
                 t("Signature"),
-                TextControl(kind: .paragraphs, bytesMax: SystemLimits.signatureBytesMax),
+                TextControl.signature,
                 hint: t("It stands below every reply, unless the queue has its own.") + " "
                     + placeholderHint
             ),

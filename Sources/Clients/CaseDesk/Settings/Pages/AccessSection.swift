@@ -60,7 +60,7 @@ extension SettingsData {
                     ["id": token.tokenID]
                 ) : nil
             let words = t.markup(
-                "A node keeps a token of \(SettingsPage.name(owner)) in a file. It lets you in when email is down, but also anybody else who can read that file."
+                "The account \(SettingsPage.name(owner)) is your emergency way in when email is down. Its token is in a file on the server, and anybody who can read that file can sign in."
             )
             return #"<div class="row"><p class="soft">\#(words)</p>\#(revoke)</div>"#
         }
