@@ -79,7 +79,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
 
 def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outbox, pictures):
     node.ctl("reply", "set", "Thanks", "--text", "Thank you for waiting.")
-    node.ctl("reply", "set", "Router", "--text", "Hello {first-name}! Restart it.")
+    node.ctl("reply", "set", "Router", "--text", "Hello {first_name}! Restart it.")
     sam = Screen(browser, node.link("sam"), locale="en")
     page = sam.page
 

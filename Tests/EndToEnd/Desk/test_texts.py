@@ -43,6 +43,7 @@ def test_a_writer_is_warned_of_others_news(floor):
     node.ctl("case", "note", case, "--text", "Her own note", token=floor.tokens["eva"])
     floor.mail("Re: Two answers", number, "In sight.")
     eva.see("In sight.")
+    expect(notice).to_have_text("A new message has arrived while you were writing.")
     eva.send("Send and keep open")
     expect(field).to_have_value("")
     # Sending a reply shows a warning if the agent may have missed a new message: the tab was hidden, the message was

@@ -1103,7 +1103,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
 public struct SavedReply: Hashable, Sendable, CallMessage {
     /// A unique name, at most 256 bytes. Required.
     public var name: String = ""
-    /// The text, at most 8,192 bytes. The desk replaces `{customer}`, `{first-name}` and `{agent}` with
+    /// The text, at most 8,192 bytes. The desk replaces `{customer}`, `{first_name}` and `{agent}` with
     /// names.
     public var text: String = ""
 

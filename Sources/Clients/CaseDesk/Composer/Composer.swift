@@ -45,7 +45,8 @@ struct Composer: Component {
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
             \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(tools.panels)
-            <footer><span id="ways" data-customer="\(record.requester.name)" data-reply="\(toCustomer)" data-note="\(toTeam)">\(mayReply ? sendButtons : nil)\
+            <footer><span id="ways" data-customer="\(record.requester.name)" data-reply="\(toCustomer)" data-note="\(toTeam)" \
+            data-news="\(t("A new message has arrived while you were writing."))">\(mayReply ? sendButtons : nil)\
             <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\
             \(tools.buttons)</footer></form>
             """

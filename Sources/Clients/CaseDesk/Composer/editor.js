@@ -1,7 +1,7 @@
 // The composer's tools: saved replies at the cursor, formatting with its preview, and chips for typed recipients. See
 // `EditingTools`.
 import { make } from "../Components/strip.js";
-import { composer } from "../Frame/drafts.js";
+import { composer, isBegun } from "../Frame/drafts.js";
 import { filesOf } from "../Frame/files.js";
 import { say } from "../Frame/regions.js";
 
@@ -44,7 +44,7 @@ function textOf(option) {
   const form = option.closest("form"), name = (form.querySelector("#ways").dataset.customer ?? form.elements.name.value).trim();
   // Directories write "Berg, Ann".
   const first = name.split(",").at(-1).trim().split(/\s/)[0];
-  return option.dataset.text.replace(/( ?)\{(customer|first-name)\}/g, (_, space, kind) => name && space + (kind === "customer" ? name : first));
+  return option.dataset.text.replace(/( ?)\{(customer|first_name)\}/g, (_, space, kind) => name && space + (kind === "customer" ? name : first));
 }
 
 function select(field, chosen) {
@@ -150,6 +150,14 @@ function update(form) {
 document.addEventListener("draft:filled", ({ target }) => target === editor() && update(target));
 document.addEventListener("page:updated", () => editor() && update(editor()));
 document.addEventListener("reset", ({ target }) => target === editor() && setTimeout(update, 0, target));
+
+// A writer who looks at the keyboard would miss a message that only appears in the conversation.
+const countIncoming = () => document.querySelectorAll("#log > .entry:not(.us, .note, .event, .machine)").length;
+let incoming;
+document.addEventListener("page:received", () => { incoming = countIncoming(); });
+document.addEventListener("page:updated", () => {
+  if (composer() && isBegun(composer()) && countIncoming() > incoming) say(composer().querySelector("#ways").dataset.news);
+});
 
 // This listens on the window, so that it runs after drafts.js has exchanged the tabs' texts.
 addEventListener("input", ({ target, data }) => {

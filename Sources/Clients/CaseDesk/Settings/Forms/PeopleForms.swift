@@ -102,7 +102,7 @@ extension SettingsData {
                 ),
                 \.text,
                 hint: t(
-                    "\("{customer}") becomes the customer's name, \("{first-name}") their first name, and \("{agent}") the agent's name."
+                    "\("{customer}") becomes the customer's name, \("{first_name}") their first name, and \("{agent}") the agent's name."
                 )
             ),
         ]
