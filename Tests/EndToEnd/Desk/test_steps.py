@@ -46,6 +46,7 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
     until.fill("2001-01-01")
     until.press("Enter")
     eva.see("Choose a date and time in the future.", "#do-park")
+    expect(page.locator("#do-park .primary")).to_be_enabled()
     expect(until).to_have_value("2001-01-01")
     pictures(eva, "park")
     until.fill("2099-01-01")

@@ -48,7 +48,7 @@ export function run(element) {
   if (element.dataset.focus) document.querySelector(element.dataset.focus)?.focus();
   else if (isSummary && own.open) {
     const first = selector => [...own.querySelectorAll(selector)].find(part => part.checkVisibility());
-    (first("[autofocus]") ?? first(fields) ?? first("input, button, a[href], div > details > summary") ?? element).focus();
+    (first("[autofocus]") ?? first(fields) ?? first("input, button, a[href], :scope details > summary") ?? element).focus();
   }
   return isLeaving;
 }
