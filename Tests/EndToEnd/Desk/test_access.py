@@ -123,6 +123,13 @@ def customer_has_own_cases_only(node, page, token):
     assert node.ctl("case", "show", made["id"], token=token)[0]["requester"]["address"] == "ann@kund.example"
     page.reload()
     expect(page.locator("main")).to_contain_text("Invoice")
+    node.ctl("case", "update", made["id"], "--requester-name", "Ann Ek", token=token)
+    page.get_by_role("link", name="New case").click()
+    page.get_by_label("Subject").fill("Moving")
+    page.get_by_label("How can we help?").fill("We move in May.")
+    page.get_by_role("button", name="Send").click()
+    expect(page.locator("h1")).to_have_text("Moving")
+    assert node.ctl("case", "show", page.url.rsplit("/", 1)[1], token=token)[0]["requester"]["name"] == "Ann Ek"
     assert not node.ctl("requester", "list")
 
 
@@ -167,7 +174,7 @@ def test_links_let_in_only_their_owner_and_are_kept_nowhere(cluster, post, brows
     post.send(reply)
     until("all four emails are imported", lambda: len(post.files("help", "Cases") + post.files("help", "Refused")) == 4)
     until("the server's own copy is deleted", lambda: not any(".test" in path.name for path in post.files("help", "Sent")))
-    assert [mail["To"] for mail in until("the reply's copy", lambda: post.mails("help", "Sent"))] == ["ann@kund.example"]
+    assert [mail["To"] for mail in until("the reply's copy", lambda: post.mails("help", "Sent"))] == ["Ann Ek <ann@kund.example>"]
     cluster.stop(1)
     kept = b"".join(path.read_bytes() for path in cluster.work.rglob("*") if path.is_file())
     assert b"It is dark." in kept
