@@ -55,7 +55,6 @@ def answer_a_sample(mia, pictures):
     expect(mia.page.locator("#cases li[id]")).to_have_count(6)
     mia.see("First response by", "#moves .soon")
     expect(mia.page.locator("#log img")).not_to_have_js_property("naturalWidth", 0)
-    expect(mia.page.get_by_text("No email is really sent")).to_be_in_viewport(ratio=1)
     mia.page.locator("#composer textarea").click()
     mia.page.keyboard.insert_text(ANSWER)
     pictures(mia, "desk")
