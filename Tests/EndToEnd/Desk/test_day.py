@@ -94,7 +94,9 @@ def test_a_working_day_ends_with_every_case_answered(node, browser):
         agent.set_availability("Available")
     solved, returned, mailed = 0, 0, None
     while solved < CASES + returned:
-        assert time.monotonic() - begun < SECONDS_MAX, f"only {solved} cases were solved in time"
+        assert time.monotonic() - begun < SECONDS_MAX, (
+            f"only {solved} cases were resolved in time", [agent.page.locator("#cases, #me").all_inner_texts() for agent in agents],
+            node.ctl("case", "list", token=node.ctl("token", "issue", "sam")[0]["secret"]))
         for agent in agents:
             if not (title := agent.next_case()):
                 continue
