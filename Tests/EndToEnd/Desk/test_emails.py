@@ -74,7 +74,7 @@ def test_html_is_shown_as_written_and_attachments_are_downloaded(node, screen, p
     expect(page.get_by_text("שלום").last).to_have_css("direction", "rtl")
     expect(page.locator(".rich img")).to_have_css("width", "30px")
     screen.see("www.bank.example [evil.example]")
-    screen.see("Save · EXE")
+    screen.see("Download · EXE")
     assert page.locator(".files li").last.evaluate("item => [item, ...item.querySelectorAll('*')].every(one => one.scrollWidth <= one.clientWidth)")
     for scheme in ("light", "dark"):
         page.emulate_media(color_scheme=scheme)
