@@ -147,7 +147,7 @@ class Action:
     def button(self):
         b = self.row.button
         fields = ", ".join(f".{camel(name)}" for name in b.form)
-        return (f'ActionButton(action: "{self.label}", label: Phrase({literal(b.label)}), icon: .{b.icon}, key: "{b.key}", '
+        return (f'ActionButton(action: "{self.label}", label: Phrase({literal(b.en)}), icon: .{b.icon}, key: "{b.key}", '
                 f"fields: [{fields}], isNext: {literal(b.next)}, opensNextCase: {literal(b.leaves)}, actsAtOnce: {literal(b.at_once)})")
 
     def check(self):
