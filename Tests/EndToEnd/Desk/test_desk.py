@@ -295,6 +295,7 @@ def test_an_available_agent_gets_cases_up_to_the_maximum(node, browser, samples,
     eva = Screen(browser, node.link("eva"))
     eva.set_availability("Available")
     eva.page.get_by_role("link", name="My cases").click()
+    expect(eva.page.locator("main[aria-busy]")).to_have_count(0)
     eva.page.locator("#cases li[id] a").first.click()
     eva.page.locator("#log").wait_for()
     eva.page.keyboard.press("a")

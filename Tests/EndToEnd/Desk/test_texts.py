@@ -157,6 +157,8 @@ def test_a_list_keeps_its_scroll_position(floor):
     # The list stays on its second page when a case is opened or changed.
     eva.page.locator("#cases").get_by_role("link", name="Next page").click()
     eva.page.wait_for_url("**from=*")
+    # The address changes before the list has loaded.
+    expect(eva.page.locator("main[aria-busy]")).to_have_count(0)
     first = eva.page.locator("#cases li b").first
     title = first.inner_text()
     eva.page.locator("#cases li a").nth(2).click()
