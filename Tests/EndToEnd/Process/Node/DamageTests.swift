@@ -187,8 +187,14 @@ struct DamageTests {
         let middle = scene.options.directory.path + "/middle"
         try copyDirectory(scene.options.dataDirectory, middle)
         let later = try await NodeProcess.start(scene.options)
+        // This shard's log must be compacted, so that its store cannot be rebuilt from the log.
+        let store = "shard-000\(scene.caseID.shard.rawValue).sqlite"
+        let storeFile = URL(filePath: "\(scene.options.dataDirectory)/store/\(store)")
         for number in 0..<40 {
             try await scene.agent.cases.execute(.comment("later \(number)"), on: scene.caseID)
+            // A checkpoint runs in the background. The comments after it sync the compaction.
+            guard number == 19 else { continue }
+            try await eventually { try Data(contentsOf: storeFile).contains("later 0".utf8) }
         }
         #expect(await later.stop() == 0)
 
@@ -207,10 +213,6 @@ struct DamageTests {
             }
         }
         let files = FileManager.default
-        // Choose a shard whose log has certainly been compacted, so that its store cannot be
-        // rebuilt from the log.
-        let shard = scene.caseID.shard
-        let store = "shard-000\(shard.rawValue).sqlite"
         try await expect("a shard's store", Self.damagedCode, ["the store has lost"]) { path in
             for ending in ["", "-wal", "-shm"] {
                 let file = path + "/store/" + store + ending
