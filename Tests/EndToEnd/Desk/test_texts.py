@@ -135,6 +135,19 @@ def test_typed_text_is_kept(floor, outbox):
     expect(eva.page.locator("main [name=text]")).to_have_value("")
 
 
+def test_a_writer_is_told_that_a_colleague_has_taken_the_case(floor):
+    eva = floor.eva
+    case, _ = floor.mail("Taken by another")
+    eva.page.goto(f"{floor.node.address}/desk/waiting/{case}")
+    eva.write("Careful words.")
+    floor.node.ctl("case", "take", case, token=floor.tokens["sam"])
+    eva.see("Sam Holm", "#moves")
+    eva.page.locator("#composer").get_by_role("button", name="Send", exact=True).click()
+    eva.see("Sam Holm", "#notice")
+    expect(eva.page.locator("#composer textarea")).to_have_value("Careful words.")
+    assert not floor.said(case)[1:]
+
+
 def test_a_list_keeps_its_scroll_position(floor):
     """The list stays where it is, whatever is opened or comes in."""
     eva, node = floor.eva, floor.node

@@ -116,7 +116,9 @@ function follow(form, before, now, isSeen) {
 function exchangeComposer(next, kept) {
   const form = composer(), kinds = root => root?.querySelectorAll("[name=kind]").length ?? 0;
   const gained = kinds(next) - kinds(form);
-  if (!gained || form && isBegun(form) && (gained < 0 || "underWay" in form.dataset)) return;
+  // A begun reply also keeps its Send button when a colleague takes the case. Sending then says what has happened.
+  if (gained < 0 && isBegun(form)) return next?.remove();
+  if (!gained || form && isBegun(form) && "underWay" in form.dataset) return;
   const isFocused = form?.contains(document.activeElement);
   // The place for a draft that can't be sent comes and goes with the reply tab.
   document.querySelector("#kept")?.remove();
