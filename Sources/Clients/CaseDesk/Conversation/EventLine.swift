@@ -53,7 +53,7 @@ struct EventLine {
         }
     }
 
-    /// `entry.to` is the end of the parking, or empty.
+    /// `entry.to` is the end of the parking. It is empty, and does not parse, if there is none.
     private var parking: HTML {
         let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
         guard let end = try? format.parse(entry.to) else { return t.markup("Parked by \(actor)") }

@@ -32,6 +32,7 @@ struct Assets: Sendable {
             for case let path as String in FileManager.default.enumerator(atPath: folder)?
                 .allObjects ?? []
             {
+                // Folders can't be read as text, and are left out.
                 files[path] = try? String(contentsOfFile: "\(folder)/\(path)", encoding: .utf8)
             }
         }

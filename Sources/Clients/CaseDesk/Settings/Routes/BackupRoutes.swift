@@ -36,7 +36,7 @@ extension DeskRoutes {
                 return .redirect(to: data.back ?? data.url(nil, ["saved": "yes"]))
             }
             if error.field == "target" {
-                form.reject("location", t("This location can't be used."))
+                form.reject("location", t("Check this location, or choose another."))
             }
             notice = SettingsPage.failure(
                 t("The backup could not be started."),
