@@ -128,11 +128,23 @@ let clients = [
         uses: ["CaseAPI", "HTTP2Transport", "Primitives", "RPC", "NIOCore", "NIOPosix"]
     ),
     library(
+        "Sources/Clients/WebPages",
+        uses: ["CZlib", "Primitives", "Translations", "Hummingbird", "NIOCore"]
+    ),
+    library(
+        "Sources/Clients/CaseChannels",
+        uses: [
+            "CaseClient", "CaseLabels", "CaseModel", "HTTP1Transport", "HTTP2Transport",
+            "Primitives", "Translations", "WebPages", "HTTPTypes", "Hummingbird", "Logging",
+            "NIOCore", "NIOPosix",
+        ],
+        embeds: true
+    ),
+    library(
         "Sources/Clients/CaseDesk",
         uses: [
-            "CZlib", "CaseClient", "CaseDirectory", "CaseLabels", "CaseModel", "HTTP1Transport",
-            "HTTP2Transport",
-            "Primitives", "Translations",
+            "CaseChannels", "CaseClient", "CaseDirectory", "CaseLabels", "CaseModel",
+            "HTTP1Transport", "HTTP2Transport", "Primitives", "Translations", "WebPages",
             "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ],
         embeds: true
@@ -215,7 +227,7 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Clients/CaseDeskTests",
-        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "Translations"]
+        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "Translations", "WebPages"]
     ),
     suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(

@@ -20,6 +20,7 @@ import PackagePlugin
                 cat "$file"
                 printf '\n"""#####,\n'
             done
+            [ $# != 0 ] || echo :
             echo ']'
         } >"$output"
         """######

@@ -1,4 +1,5 @@
 import Translations
+import WebPages
 
 /// A bar chart as SVG, with the same numbers in a table that unfolds below it.
 ///

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 extension EmailPreview {
     /// A sample reply as a customer gets it, to stand inside a form of settings. It follows the

@@ -1,3 +1,5 @@
+import WebPages
+
 /// A labelled control of a `Form`, with its hint and its own error.
 struct Field: Component {
     typealias Option = (value: String, label: String)

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// The values of a form and the errors in them.
 ///

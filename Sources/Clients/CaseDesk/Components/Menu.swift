@@ -1,3 +1,5 @@
+import WebPages
+
 /// A button that opens a list of links, buttons or forms below it. It needs no script.
 ///
 /// The list is placed by the nearest positioned ancestor, so that it never leaves the window. On a

@@ -1,3 +1,5 @@
+import WebPages
+
 /// The dark strip below the list: it says what a step did, and offers the opposite step.
 ///
 /// A page renders it anywhere. `strip.js` moves it out of the page's regions, so that it stays while

@@ -1,3 +1,5 @@
+import WebPages
+
 /// A table that scrolls sideways in a narrow window.
 struct Table: Component {
     struct Column {

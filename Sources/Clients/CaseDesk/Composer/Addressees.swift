@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The To, Cc and Bcc of one email in the conversation. Only staff's entries have Bcc recipients.
 struct Addressees {

@@ -1,6 +1,7 @@
 import CaseClient
 import CaseModel
 import Translations
+import WebPages
 
 /// The form below a conversation, which sends every reply and internal note.
 ///

@@ -2,6 +2,7 @@ import CaseClient
 import CaseModel
 import Foundation
 import Hummingbird
+import WebPages
 
 extension Area {
     /// Writing: replies, internal notes and new cases.

@@ -1,6 +1,7 @@
 import CaseClient
 import CaseModel
 import Translations
+import WebPages
 
 /// The addresses that an agent has typed into the fields Cc and Bcc.
 struct CopyFields: Sendable {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The tools of a form with the class `editor`: attachments, saved replies, formatting and the
 /// preview. `editor.js` and `files.js` make them work, so they are hidden without scripts.

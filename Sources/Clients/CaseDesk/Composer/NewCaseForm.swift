@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The form with which staff start a case: by an email to the customer, or with an internal note.
 struct NewCaseForm: Sendable {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The pages "New email" and "New case". Each has its own address, and so its own draft: a note never
 /// becomes an email.

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// Shows the recipients that a reply has by itself, as chips above the text.
 struct Recipients {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// A submission of the composer.
 struct ReplyForm: Sendable {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The line of buttons above a case: the next step, Resolve, Park, Transfer, and a menu with the
 /// other actions that the cluster allows the user.

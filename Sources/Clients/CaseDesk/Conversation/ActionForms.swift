@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// Renders the button of a case action. An action that takes input opens a small form.
 struct ActionForms {

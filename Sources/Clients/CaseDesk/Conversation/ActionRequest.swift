@@ -1,6 +1,7 @@
 import CaseClient
 import CaseModel
 import Foundation
+import WebPages
 
 /// A submitted form of a case, as an action for the cluster.
 struct ActionRequest {

@@ -2,6 +2,7 @@ import CaseClient
 import CaseLabels
 import Foundation
 import Translations
+import WebPages
 
 /// The side panel with a case's customer and properties. Users with permission edit each value in
 /// place.

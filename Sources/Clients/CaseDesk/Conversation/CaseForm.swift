@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// One of the small forms of an open case. After a refusal it comes back as it was typed, with the
 /// error beside its field.

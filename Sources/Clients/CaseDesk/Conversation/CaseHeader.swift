@@ -2,6 +2,7 @@ import CaseClient
 import CaseLabels
 import Foundation
 import Translations
+import WebPages
 
 /// The two lines above a conversation: the title with the next deadline, and the status and owner
 /// with the buttons.

@@ -2,6 +2,7 @@ import CaseClient
 import CaseLabels
 import Foundation
 import Translations
+import WebPages
 
 /// The desk's view of one case: title and buttons, conversation, reply field and side panel.
 struct CasePane {

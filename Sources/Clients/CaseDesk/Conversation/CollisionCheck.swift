@@ -1,4 +1,5 @@
 import CaseClient
+import WebPages
 
 /// Detects changes to a case that a user must see before their message is sent.
 ///

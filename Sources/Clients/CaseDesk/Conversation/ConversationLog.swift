@@ -2,6 +2,7 @@ import CaseClient
 import CaseLabels
 import CaseModel
 import Translations
+import WebPages
 
 /// Renders a case's history as a conversation. Each message shows its author, on a background that
 /// depends on its `Side`. Events appear as grey lines.

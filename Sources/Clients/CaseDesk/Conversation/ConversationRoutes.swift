@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Hummingbird
+import WebPages
 
 extension Area {
     /// Actions on a case, and the parts of its messages that load by themselves.

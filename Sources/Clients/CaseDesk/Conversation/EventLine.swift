@@ -3,6 +3,7 @@ import CaseLabels
 import CaseModel
 import Foundation
 import Translations
+import WebPages
 
 /// Words one event of a case's history as a sentence.
 struct EventLine {

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// Renders the body of a message: its formatted text, its collapsed quoted text and its
 /// attachments.

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// Says above the composer why a form was refused, unless one of the form's fields says it.
 struct RefusalNotice: Component {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The menu below a third-party mail, with which staff classify its sender.
 struct SenderButtons {

@@ -1,6 +1,7 @@
 import CaseClient
 import CaseModel
 import Translations
+import WebPages
 
 /// Says in a strip what a step did, and offers the opposite step if the user may take it.
 ///

@@ -1,4 +1,5 @@
 import Translations
+import WebPages
 
 /// The customer's response to a solution, chosen through one of the two buttons in its email.
 enum SolutionAnswer: String, CaseIterable {

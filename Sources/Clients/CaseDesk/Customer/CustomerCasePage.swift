@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// One case as its customer sees it: the next step, then the conversation with the newest on top.
 struct CustomerCasePage: Component {

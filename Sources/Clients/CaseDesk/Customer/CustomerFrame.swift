@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The frame of every page for customers. It names the company, and never this product.
 struct CustomerFrame {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// A customer's cases: the live ones, then the closed ones.
 struct CustomerListPage: Component {

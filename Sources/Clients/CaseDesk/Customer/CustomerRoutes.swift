@@ -2,6 +2,7 @@ import CaseClient
 import Foundation
 import Hummingbird
 import Translations
+import WebPages
 
 extension Area {
     /// The customer's own pages, and those that an email's links open.

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// Shows the team's load, why cases wait, and the statistics of the last days.
 struct DashboardPage {

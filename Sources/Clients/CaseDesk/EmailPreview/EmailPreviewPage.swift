@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// Shows staff a case's email as the customer gets it.
 struct EmailPreviewPage: Component {

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Hummingbird
+import WebPages
 
 extension Area {
     /// Our emails as their recipients get them.

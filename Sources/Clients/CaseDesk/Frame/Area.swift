@@ -1,3 +1,6 @@
+import Synchronization
+import WebPages
+
 /// A part of the desk. Its folder holds its routes, forms, markup, styles and scripts.
 struct Area: Sendable {
     /// A new area is a folder and a line here.
@@ -27,5 +30,22 @@ struct Area: Sendable {
         self.routes = routes
     }
 
-    var assets: Assets { .of(folders) }
+    /// The module's `.css` and `.js` files by their paths.
+    static let sources = Assets.sources(embeddedFiles, of: "CaseDesk")
+    /// Holds at most one entry for each area.
+    private static let made = Mutex<[[String]: Assets]>([:])
+
+    var assets: Assets {
+        if let assets = Self.made.withLock({ $0[folders] }) { return assets }
+        let prefixes = folders.map { "\($0)/" }
+        let assets = Assets(
+            "desk",
+            in: "/assets",
+            prefixes: prefixes,
+            of: Self.sources,
+            styles: Icon.styles
+        )
+        Self.made.withLock { $0[folders] = assets }
+        return assets
+    }
 }

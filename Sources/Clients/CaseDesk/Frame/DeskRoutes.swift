@@ -1,3 +1,4 @@
+import CaseChannels
 import CaseClient
 import CaseModel
 import Foundation
@@ -7,6 +8,7 @@ import Hummingbird
 import Logging
 import NIOCore
 import Translations
+import WebPages
 
 typealias DeskRouter = Router<BasicRequestContext>
 
@@ -25,9 +27,13 @@ struct DeskRoutes: Sendable {
 
     func router() -> DeskRouter {
         let router = Router()
+        // A middleware applies only to later routes. Other sites may frame and post to these.
+        ChannelRoutes(client: client, now: now, logger: logger).add(to: router)
         router.add(middleware: PagePolicy(logger: logger))
         page(router, "/") { session, _, _ in .redirect(to: Self.home(of: session.me)) }
-        router.get("assets/:hash/:name") { request, _ in try Assets.response(to: request) }
+        router.get("assets/:hash/:name") { request, _ in
+            try Assets.response(to: request, from: Area.all.lazy.map(\.assets))
+        }
         for area in Area.all { area.routes(self)(router) }
         router.get("**") { request, _ in
             html(ErrorPage.noSuchPage(language(of: request)), status: .notFound)
@@ -122,11 +128,7 @@ struct DeskRoutes: Sendable {
     }
 
     func html(_ page: HTML, status: HTTPResponse.Status = .ok) -> Response {
-        Response(
-            status: status,
-            headers: [.contentType: "text/html; charset=utf-8"],
-            body: ResponseBody(byteBuffer: ByteBuffer(string: page.text))
-        )
+        Response(page, status: status)
     }
 
     /// Returns true if the error is about the user's input and should be shown beside the form.

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 enum ErrorPage {
     static func noSuchPage(_ t: Language) -> HTML {

@@ -2,6 +2,7 @@ import CaseClient
 import CaseLabels
 import Foundation
 import Translations
+import WebPages
 
 /// The parts that all pages share.
 enum Frame {

@@ -1,3 +1,5 @@
+import WebPages
+
 /// A 16 by 16 icon, drawn in the colour of the surrounding text.
 enum Icon: String, CaseIterable {
     // Channels

@@ -2,6 +2,7 @@ import CaseClient
 import CaseLabels
 import Foundation
 import Translations
+import WebPages
 
 /// One page of a view's cases, under the headings of their groups.
 struct CaseList: Component {

@@ -3,6 +3,7 @@ import CaseLabels
 import CaseModel
 import Foundation
 import Translations
+import WebPages
 
 /// One case in a list. Pages and live updates use the same markup, so the script can replace a row
 /// with its update.

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// The agent's screen. Its regions have IDs, so the script can fetch the same URL again and replace
 /// them.

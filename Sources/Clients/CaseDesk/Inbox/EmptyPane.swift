@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The pane beside a list while no case is open.
 ///

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Hummingbird
+import WebPages
 
 extension Area {
     /// The lists of cases, with the open case beside them.

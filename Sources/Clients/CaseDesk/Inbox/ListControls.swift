@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The menus that sort and filter a list. They are links and a plain form, so they need no script.
 struct ListControls: Component {

@@ -2,6 +2,7 @@ import CaseClient
 import HTTPTypes
 import Hummingbird
 import NIOCore
+import WebPages
 
 extension Area {
     /// The stream of events.

@@ -1,6 +1,7 @@
 import CaseClient
 import NIOCore
 import Synchronization
+import WebPages
 
 /// Caches the HTML list rows of changed cases, so that each case is read and rendered once for all
 /// users.

@@ -2,6 +2,7 @@ import CaseClient
 import Hummingbird
 import NIOCore
 import Translations
+import WebPages
 
 /// Pushes changed case rows and counts to connected browsers.
 ///

@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The user's name and availability at the foot of the sidebar, and the button that signs out.
 struct Account: Component {

@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The sidebar on every staff page. It lists only the views that the user may open.
 struct Navigation {

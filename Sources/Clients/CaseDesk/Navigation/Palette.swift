@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The dialog that finds any command (Ctrl K), and the one that lists the keys. `palette.js` fills
 /// both from the page's elements that have `data-command` or `data-key`.

@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The list of problems at the top of every staff page.
 enum ProblemBanner {

@@ -1,5 +1,6 @@
 import CaseClient
 import Hummingbird
+import WebPages
 
 /// The queues and counts in the sidebar.
 struct Sidebar: Sendable {

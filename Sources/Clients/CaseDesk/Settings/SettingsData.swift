@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// The request for a settings page, and what the cluster has stored. Forms and pages are functions
 /// of it. A list that the section does not need stays empty.

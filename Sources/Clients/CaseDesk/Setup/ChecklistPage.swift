@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The setup checklist. Its forms and links are those of the settings, which lead back here.
 struct ChecklistPage {

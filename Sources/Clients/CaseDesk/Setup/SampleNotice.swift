@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// The last item of a sample's conversation: says what happens next, and leads to the sent email.
 struct SampleNotice: Component {

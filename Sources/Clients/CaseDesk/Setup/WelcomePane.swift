@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The pane beside an admin's inbox until the setup is done: it offers the samples and the checklist.
 struct WelcomePane: Component {

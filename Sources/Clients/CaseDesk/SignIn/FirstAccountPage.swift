@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The page that the setup link opens.
 struct FirstAccountPage {

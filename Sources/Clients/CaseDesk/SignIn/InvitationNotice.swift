@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// Tells an admin that an invitation was emailed, or why not, and then shows its link to copy.
 struct InvitationNotice {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The page on which staff or customers ask for a sign-in link, and which those links open.
 ///

@@ -1,16 +1,17 @@
 import CaseClient
 import Testing
 import Translations
+import WebPages
 
 @testable import CaseDesk
 
 @Suite struct FrameTests {
     @Test func everyScriptAndStyleBelongsToAnAreaAndNoImportsFormACircle() {
-        let paths = Assets.sources.keys.sorted()
+        let paths = Area.sources.keys.sorted()
         let folders = Area.all.flatMap(\.folders)
         #expect(paths.filter { path in !folders.contains { path.hasPrefix("\($0)/") } } == [])
         #expect(
-            ScriptBundle(of: paths.filter { $0.hasSuffix(".js") }, in: Assets.sources).errors == []
+            ScriptBundle(of: paths.filter { $0.hasSuffix(".js") }, in: Area.sources).errors == []
         )
     }
 

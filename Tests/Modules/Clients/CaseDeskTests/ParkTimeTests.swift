@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Testing
+import WebPages
 
 @testable import CaseDesk
 

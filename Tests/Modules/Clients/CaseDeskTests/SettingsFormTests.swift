@@ -3,6 +3,7 @@ import CaseDirectory
 import Foundation
 import Testing
 import Translations
+import WebPages
 
 @testable import CaseDesk
 

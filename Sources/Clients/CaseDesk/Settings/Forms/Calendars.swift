@@ -3,6 +3,7 @@ import CaseModel
 import Foundation
 import Primitives
 import Translations
+import WebPages
 
 /// Business hours as a week: a box for each day, and the times at which it opens and closes.
 struct WeekGrid: Control {

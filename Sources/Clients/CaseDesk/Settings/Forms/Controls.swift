@@ -1,5 +1,6 @@
 import CaseDirectory
 import Translations
+import WebPages
 
 /// Converts between a stored text, such as `first-answer 4h`, and the inputs that people fill in.
 ///

@@ -1,6 +1,7 @@
 import CaseClient
 import Primitives
 import Translations
+import WebPages
 
 /// A thing that a form saves.
 enum SettingsEntry: Equatable {

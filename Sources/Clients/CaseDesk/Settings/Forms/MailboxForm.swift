@@ -1,6 +1,7 @@
 import CaseClient
 import CaseModel
 import Translations
+import WebPages
 
 /// The form that connects a mailbox, or signs in to it again.
 struct MailboxForm {

@@ -4,6 +4,7 @@ import CaseLabels
 import CaseModel
 import Primitives
 import Translations
+import WebPages
 
 /// A whole number. Its field is a text field, because a number field sends bad input as empty.
 struct NumberControl: Control {

@@ -2,6 +2,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import Translations
+import WebPages
 
 /// The forms for the settings of the whole cluster.
 extension SettingsData {

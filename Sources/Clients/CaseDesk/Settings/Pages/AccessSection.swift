@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// The parts of a page that create and revoke sign-in links, sessions and tokens.
 extension SettingsData {

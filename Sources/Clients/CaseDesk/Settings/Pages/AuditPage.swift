@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The audit log: a sentence for each change, and below it the values before and after.
 struct AuditPage {

@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// Says who changed what, such as "Mia Ek changed the signature of the queue Support."
 struct AuditSentence {

@@ -2,6 +2,7 @@ import CaseClient
 import Foundation
 import Primitives
 import Translations
+import WebPages
 
 /// Starts the backup, or shows how up to date it is and when a restore was last tested.
 struct BackupPage {

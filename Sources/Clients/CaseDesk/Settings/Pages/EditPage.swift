@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// A settings page with one form.
 struct EditPage {

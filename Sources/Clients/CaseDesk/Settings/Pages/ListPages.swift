@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The lists of people, programs, teams, queues and saved replies.
 extension SettingsData {

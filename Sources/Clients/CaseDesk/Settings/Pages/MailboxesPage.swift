@@ -1,6 +1,7 @@
 import CaseClient
 import CaseLabels
 import Translations
+import WebPages
 
 /// The connected mailboxes, their tests, and the ways to connect another one.
 struct MailboxesPage {

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Translations
+import WebPages
 
 /// The frame of every settings page: the menu of sections, the title, and the outcome of the last step.
 struct SettingsPage {

@@ -2,6 +2,7 @@ import CaseClient
 import HTTP1Transport
 import Hummingbird
 import Translations
+import WebPages
 
 /// The forms that invite people, and create and revoke their tokens.
 ///

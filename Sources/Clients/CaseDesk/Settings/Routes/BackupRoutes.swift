@@ -2,6 +2,7 @@ import CaseClient
 import HTTPTypes
 import Hummingbird
 import Translations
+import WebPages
 
 extension DeskRoutes {
     func addBackup(to router: DeskRouter) {

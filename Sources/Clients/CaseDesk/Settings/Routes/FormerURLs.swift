@@ -1,5 +1,6 @@
 import CaseClient
 import Hummingbird
+import WebPages
 
 extension DeskRoutes {
     /// Keeps the URLs and field names of earlier releases working, for bookmarks and scripts.

@@ -2,6 +2,7 @@ import CaseClient
 import CaseModel
 import Hummingbird
 import Translations
+import WebPages
 
 extension DeskRoutes {
     private static let refusedShownMax: UInt32 = 10

@@ -1,6 +1,7 @@
 import CaseClient
 import Hummingbird
 import Translations
+import WebPages
 
 extension Area {
     /// The pages on which admins set the desk up.

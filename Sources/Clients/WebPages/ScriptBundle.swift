@@ -6,17 +6,17 @@ import Foundation
 /// change, and both must begin in the first column:
 /// - `import { a, b as c } from "../Frame/file.js";`, on one line;
 /// - `export function`, `export async function`, `export class` and `export const`, with one name.
-struct ScriptBundle {
-    private(set) var text = "const modules = {};\n"
+package struct ScriptBundle {
+    package private(set) var text = "const modules = {};\n"
     /// Imports that are circular or lead nowhere, and other forms of import and export.
-    private(set) var errors: [String] = []
+    package private(set) var errors: [String] = []
 
     private let sources: [String: String]
     /// The names that each added module exports.
     private var exports: [String: [String]] = [:]
 
     /// `sources` has each module's text by its path, such as `Frame/times.js`.
-    init(of paths: [String], in sources: [String: String]) {
+    package init(of paths: [String], in sources: [String: String]) {
         self.sources = sources
         for path in paths { add(path, importers: []) }
     }

@@ -2,38 +2,38 @@ import Hummingbird
 import Primitives
 
 /// The values of a submitted form, with CRLF line endings converted to LF.
-struct FormValues: Sendable {
+package struct FormValues: Sendable {
     private var values: [String: String]
 
-    init(_ values: [String: String] = [:]) {
+    package init(_ values: [String: String] = [:]) {
         self.values = values
     }
 
-    subscript(name: String) -> String {
+    package subscript(name: String) -> String {
         get { values[name] ?? "" }
         set { values[name] = newValue }
     }
 
     /// Returns the values of all fields whose names start with `prefix`, sorted by name.
-    func all(_ prefix: String) -> [String] {
+    package func all(_ prefix: String) -> [String] {
         values.filter { $0.key.hasPrefix(prefix) }.sorted { $0.key < $1.key }.map(\.value)
     }
 
     /// Returns the field `name` and its parts, whose names are `name.PART`.
-    func parts(of name: String) -> [String: String] {
+    package func parts(of name: String) -> [String: String] {
         values.filter { $0.key == name || $0.key.hasPrefix("\(name).") }
     }
 
-    mutating func replaceParts(of name: String, with new: [String: String]) {
+    package mutating func replaceParts(of name: String, with new: [String: String]) {
         for old in parts(of: name).keys { values[old] = nil }
         values.merge(new) { $1 }
     }
 
     /// The tokens of the uploaded files.
-    var files: [String] { self["files"].split(separator: " ").map(String.init) }
+    package var files: [String] { self["files"].split(separator: " ").map(String.init) }
 
     /// Returns a field's value, or nil if the form has no such field.
-    func given(_ name: String) -> String? { values[name] }
+    package func given(_ name: String) -> String? { values[name] }
 }
 
 extension FormValues {
@@ -45,7 +45,7 @@ extension FormValues {
     ///
     /// Hummingbird's decoder compares `Character`s, and needs minutes for a megabyte of accents.
     /// - Throws: 400 if there are too many fields, or a name is too long or given twice.
-    init(decoding body: [UInt8]) throws {
+    package init(decoding body: [UInt8]) throws {
         self.init()
         let fields = body.split(separator: UInt8(ascii: "&"), maxSplits: Self.fieldsMax)
         guard fields.count <= Self.fieldsMax else {
@@ -63,7 +63,7 @@ extension FormValues {
     }
 
     /// Decodes the query of a URL, as a form with the method GET sends it.
-    init(query request: Request) throws {
+    package init(query request: Request) throws {
         try self.init(decoding: Array((request.uri.query ?? "").utf8))
     }
 

@@ -1,0 +1,61 @@
+import CaseClient
+import Foundation
+import Hummingbird
+import Logging
+import Translations
+import WebPages
+
+typealias ChannelRouter = RouterGroup<BasicRequestContext>
+
+/// The routes that are open to anybody: live chat, the web form and the call webhook.
+package struct ChannelRoutes: Sendable {
+    /// The module's `.css` and `.js` files by their paths.
+    static let sources = Assets.sources(embeddedFiles, of: "CaseChannels")
+
+    let client: CaseClient
+    let now: @Sendable () -> Date
+    let logger: Logger
+
+    /// `client` has no token of its own. `now` is the node's clock.
+    package init(client: CaseClient, now: @escaping @Sendable () -> Date, logger: Logger) {
+        self.client = client
+        self.now = now
+        self.logger = logger
+    }
+
+    package func add(to router: Router<BasicRequestContext>) {
+        _ = router.group().add(middleware: ChannelPolicy(logger: logger))
+    }
+
+    func language(of request: Request) -> Language {
+        .accepted(request.headers[.acceptLanguage]) ?? .english
+    }
+}
+
+/// Adds the security headers that a route has not set itself. These routes read no cookie, so they
+/// need no check against cross-site posts.
+private struct ChannelPolicy<Context: RequestContext>: RouterMiddleware {
+    let logger: Logger
+
+    func handle(
+        _ request: Request,
+        context: Context,
+        next: (Request, Context) async throws -> Response
+    ) async throws -> Response {
+        var response: Response
+        do {
+            response = try await next(request, context)
+        } catch let error as any HTTPResponseError {
+            throw error  // A client error, which carries its own HTTP response.
+        } catch {
+            // The path is left out, because it may hold a token.
+            logger.error("failed to serve a channel", metadata: ["reason": "\(type(of: error))"])
+            throw error
+        }
+        response.headers[.contentSecurityPolicy] =
+            response.headers[.contentSecurityPolicy] ?? "default-src 'none'; frame-ancestors 'none'"
+        response.headers[.xContentTypeOptions] = "nosniff"
+        if response.headers[.cacheControl] == nil { response.headers[.cacheControl] = "no-store" }
+        return response
+    }
+}
