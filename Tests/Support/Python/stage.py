@@ -54,7 +54,7 @@ class Screen:
         self.page.locator("button.primary").click()
         self.page.wait_for_url(lambda address: "signin" not in address)
 
-    def see(self, words, where="#log", seconds=5):
+    def see(self, words, where="#log", seconds=20):
         expect(self.page.locator(where)).to_contain_text(words, timeout=seconds * 1_000)
 
     def set_availability(self, word):

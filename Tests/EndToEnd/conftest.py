@@ -1,17 +1,21 @@
-"""Each test of the desk gets a node of its own, and Debian's Chromium."""
+"""Each test in a browser gets a node of its own, and Debian's Chromium."""
 import shutil
 
 import pytest
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import expect, sync_playwright
 
 from office import furnish
 from stage import Floor, Node, Screen
 
 
-@pytest.fixture(scope="package")
+@pytest.fixture(scope="session")
 def chromium():
+    """Every name that ends in .test is this machine, so that a site can be on another host than the node."""
+    # The wait is shorter than the minute after which a page reloads itself, and so still finds a lost event.
+    expect.set_options(timeout=20_000)
     with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])
+        yield playwright.chromium.launch(executable_path=shutil.which("chromium"),
+                                         args=["--no-sandbox", "--host-resolver-rules=MAP *.test 127.0.0.1"])
 
 
 @pytest.fixture
