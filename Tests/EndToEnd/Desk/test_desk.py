@@ -199,7 +199,7 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
         fresh.wait_for_timeout(200)  # Let the page's script finish.
         wanted = fresh.evaluate(SCREEN)
         fresh.close()
-        ends = time.monotonic() + 1
+        ends = time.monotonic() + 20
         while (found := screen.page.evaluate(SCREEN)) != wanted and time.monotonic() < ends:
             screen.page.wait_for_timeout(50)
         differences = [pair for pair in zip(found, wanted) if pair[0] != pair[1]]

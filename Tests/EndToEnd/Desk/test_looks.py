@@ -9,7 +9,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import ROOT
-from stage import Screen
+from stage import Screen, box_of
 
 CONTACTS = ROOT / "Deploy/Samples"
 # Matches internal notation that users must not see: address schemes, field names, state changes like `a → b`, and raw
@@ -53,9 +53,9 @@ def cases(node, samples):
 
 
 def is_inside(part, page):
-    box, window = part.bounding_box(), page.viewport_size
+    box, window = box_of(part), page.viewport_size
     return (
-        box is not None and min(box["x"], box["y"]) >= -0.5 and box["width"] > 100
+        min(box["x"], box["y"]) >= -0.5 and box["width"] > 100
         and box["x"] + box["width"] <= window["width"] + 0.5 and box["y"] + box["height"] <= window["height"] + 0.5
     )
 
@@ -80,7 +80,7 @@ def open_each(page, within, pressed):
 
 
 def is_inside_window(button, page):
-    box, window = button.bounding_box(), page.viewport_size
+    box, window = box_of(button), page.viewport_size
     return box["x"] >= 0 and box["y"] >= 0 and box["x"] + box["width"] <= window["width"] and box["y"] + box["height"] <= window["height"]
 
 

@@ -5,7 +5,7 @@ import datetime
 import pytest
 from playwright.sync_api import expect
 
-from stage import Screen
+from stage import Screen, box_of
 
 pytestmark = pytest.mark.long
 TOKYO = datetime.timezone(datetime.timedelta(hours=9))
@@ -22,7 +22,7 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
         return node.ctl("case", "show", case, token=token)[0]
 
     def places():
-        return [page.locator(".moves").get_by_text(name, exact=True).first.bounding_box() for name in ("Resolve", "Park", "Transfer")]
+        return [box_of(page.locator(".moves").get_by_text(name, exact=True).first) for name in ("Resolve", "Park", "Transfer")]
 
     def undo(label):
         expect(page).not_to_have_url(f"{node.address}/desk/mine/{case}")
@@ -36,7 +36,7 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
     expect(page.get_by_text("Assign the case to yourself first.")).to_be_visible()
     page.get_by_role("button", name="Assign to me").click()
     eva.see("Assigned to Eva Lind", "#strip")
-    assert places() == before and None not in before
+    assert places() == before
 
     page.locator("summary[data-key=P]").click()
     until = page.get_by_label("Until another day")

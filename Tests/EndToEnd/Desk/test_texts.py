@@ -6,7 +6,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from stage import Screen
+from cluster import until
+from stage import Screen, box_of
 
 HIDE = """isHidden => {
     for (const [name, value] of [["hidden", isHidden], ["visibilityState", isHidden ? "hidden" : "visible"]])
@@ -84,6 +85,7 @@ def test_one_of_two_simultaneous_replies_is_held_back(floor, browser):
         screen.page.evaluate("void setTimeout(() => document.querySelector('#undo .icon')?.click())")
     for screen in screens:
         expect(screen.page.locator("#undo")).to_have_count(0)
+    until("one is told", lambda: any(screen.page.locator("#notice").is_visible() for screen in screens))
     told = [screen.page.locator("#notice").is_visible() for screen in screens]
     assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
 
@@ -156,17 +158,17 @@ def test_a_list_keeps_its_scroll_position(floor):
     row = eva.page.locator("#cases li a").nth(30)
     row.scroll_into_view_if_needed()
     row.hover()
-    before = row.bounding_box()
+    before = box_of(row)
     title = row.locator("b").inner_text()
     row.click()
     eva.see(title, "#title")
     floor.mails(["Has come", "Has come, too"])
     arrived = eva.page.locator("#arrived")
     expect(arrived).to_have_text("2 new")
-    assert row.bounding_box() == before, "a row moved under the pointer"
+    assert box_of(row) == before, "a row moved under the pointer"
     eva.page.reload()
     expect(arrived).to_be_hidden()
-    assert row.bounding_box() == before, "the list jumped"
+    assert box_of(row) == before, "the list jumped"
     # The list stays on its second page when a case is opened or changed.
     eva.page.locator("#cases").get_by_role("link", name="Next page").click()
     eva.page.wait_for_url("**from=*")
@@ -206,11 +208,6 @@ def test_a_hidden_desk_notifies_its_agent(floor):
     case, _ = floor.mail("Nothing works")
     node.ctl("case", "reassign", case, "--to", "eva", "--reason", "yours", token=floor.tokens["sam"])
     expect(eva.page).to_have_title(re.compile(r"^● \("))
-    ends = 30
-    while len(eva.page.evaluate("told")) < 4 and ends:
-        eva.page.wait_for_timeout(100)
-        ends -= 1
-    told = eva.page.evaluate("told")
-    assert "Nothing works" in told and "tone" in told, told
+    until("a notification and a sound", lambda: {"Nothing works", "tone"} <= set(eva.page.evaluate("told")))
     eva.page.evaluate(HIDE, False)
     assert not eva.page.title().startswith("●"), eva.page.title()

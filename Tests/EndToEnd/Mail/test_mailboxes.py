@@ -170,7 +170,7 @@ def test_an_email_that_kills_its_node_twice_is_refused(cluster, post):
     large = letter("Large", "Here.")
     large.add_attachment(os.urandom(6_000_000), "application", "zip", filename="a.zip")
     put(post, "help", large), put(post, "help", letter("Behind", "Hello."))
-    for has_begun in (lambda: any(file.execute("SELECT 1 FROM chunks").fetchone() for file in cluster.files(1)),
+    for has_begun in (lambda: any(cluster.row_counts(1, "chunks")),
                       lambda: "retrying an interrupted email import" in cluster.log(1)):
         until("the import has begun", has_begun)
         cluster.stop(1, signal.SIGKILL)

@@ -71,7 +71,7 @@ def await_reset(held):
 
 
 def stored_mebibytes(cluster, shard):
-    return [file.execute("SELECT count(*) FROM chunks").fetchone()[0] for file in cluster.files(1)][shard]
+    return cluster.row_counts(1, "chunks")[shard]
 
 
 @pytest.fixture
@@ -100,7 +100,7 @@ def test_stalled_uploads_block_nobody_and_are_cut_off(cluster, ann):
 def case_in(cluster, customer, shard=None):
     """Creates cases until one is in the shard. Returns it, and its shard."""
     def counts():
-        return [file.execute("SELECT count(*) FROM cases").fetchone()[0] for file in cluster.files(1)]
+        return cluster.row_counts(1, "cases")
     until("all cases are stored", lambda: sum(counts()) == cluster.case_count)
     while True:
         before, case = counts(), customer.create()

@@ -8,7 +8,12 @@ import urllib.request
 
 from playwright.sync_api import expect
 
-from cluster import DESK, OPERATIONS
+from cluster import DESK, OPERATIONS, until
+
+
+def box_of(part):
+    """The place and size of an element. Playwright answers None if an update replaces it while it is measured."""
+    return until("the element is shown", part.bounding_box)
 
 
 class Node:
