@@ -25,6 +25,12 @@ let base = [
     system("CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
     system("CNghttp2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
     system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
+    .target(
+        name: "CPhoneNumber",
+        path: "Sources/Base/CPhoneNumber",
+        publicHeadersPath: ".",
+        linkerSettings: [.linkedLibrary("phonenumber"), .linkedLibrary("protobuf")]
+    ),
     system("CSQLiteSettings", pkgConfig: "sqlite3", apt: "libsqlite3-dev"),
     system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Base/EmbedFiles"),
@@ -105,7 +111,8 @@ let server = [
     library(
         "Sources/Server/CaseServices",
         uses: [
-            "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime",
+            "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
+            "CaseModel", "CaseRuntime",
             "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "ReplicaStore",
             "ShardRuntime", "Translations", "Logging", "NIOCore", "NIOPosix",
         ],

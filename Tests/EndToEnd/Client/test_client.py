@@ -82,4 +82,4 @@ def test_the_client_compiles_little_and_nothing_of_the_server(tmp_path):
 
 def test_the_client_loads_no_library_of_the_server():
     libraries = subprocess.check_output(["ldd", f"{BIN}/outside"], text=True)
-    assert set(re.findall(r"\blib(nghttp2|ssl|sqlite3|gmime|curl)\b", libraries)) == {"nghttp2", "ssl"}
+    assert set(re.findall(r"\blib(nghttp2|ssl|sqlite3|gmime|curl|phonenumber)\b", libraries)) == {"nghttp2", "ssl"}

@@ -41,7 +41,7 @@ package enum PhoneNumber {
 
     /// Returns the digits and whether they follow a `+`. Returns nil if the number contains
     /// anything but digits and separators.
-    private static func digits(of text: String) -> (digits: String, isInternational: Bool)? {
+    package static func digits(of text: String) -> (digits: String, isInternational: Bool)? {
         guard text.utf8.count <= bytesMax else { return nil }
         var scalars = Array(text.unicodeScalars.drop { separators.contains($0) })
         for scheme in ["tel:", "sip:", "sips:"]

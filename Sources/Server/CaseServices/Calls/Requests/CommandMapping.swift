@@ -127,7 +127,7 @@ extension CreateRequest {
         if directory.hasRequester(named: given) || given.hasPrefix("unverified:") {
             return PrincipalID(given)
         }
-        guard let uri = ContactURI.normalized(given, countryCode: directory.countryCode) else {
+        guard let uri = ContactURI.typed(given, countryCode: directory.countryCode) else {
             throw RequestError(
                 "requester.principal",
                 "is no customer in the directory, email address, phone number or visitor:ID"
@@ -235,7 +235,7 @@ extension String {
         _ directory: some DirectoryLookup
     ) throws(RequestError) -> String {
         let text = try Check.length(self, field, bytesMax: CaseLimits.nameBytesMax)
-        return PhoneNumber.e164(text, countryCode: directory.countryCode) ?? text
+        return PhoneNumber.normalized(text, countryCode: directory.countryCode) ?? text
     }
 }
 

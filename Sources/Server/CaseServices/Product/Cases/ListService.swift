@@ -365,7 +365,11 @@ extension ServiceContext {
             query.needsHelpIn = QueueList(state.queuesCalling(id))
         }
         if !request.requester.isEmpty {
-            let found = state.requesters(named: request.requester)
+            let given = request.requester
+            let isName = state.hasKnown(PrincipalID(given))
+            let uri =
+                isName ? nil : ContactURI.typed(given, countryCode: state.settings.countryCode)
+            let found = state.requesters(named: uri ?? given)
             try require(!found.isEmpty, "requester", request.requester)
             query.requesters = found.isEmpty ? [PrincipalID(request.requester)] : found
         }

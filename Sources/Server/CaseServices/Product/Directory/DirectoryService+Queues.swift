@@ -12,7 +12,7 @@ extension DirectoryService {
         let found = request.queue
         var recipients: [String] = []
         for (position, address) in found.addresses.enumerated() {
-            guard let uri = ContactURI.normalized(address, countryCode: countryCode) else {
+            guard let uri = ContactURI.typed(address, countryCode: countryCode) else {
                 throw WireError.invalid(
                     "queue.addresses[\(position)]",
                     "is not a mail address, telephone number or widget:NAME"

@@ -130,7 +130,8 @@ struct DirectoryService: Sendable {
             contacts.append(uri)
         }
         for (position, phone) in found.phones.enumerated() {
-            guard let uri = ContactURI.phone(phone, countryCode: countryCode) else {
+            let number = PhoneNumber.normalized(phone, countryCode: countryCode)
+            guard let uri = number.flatMap({ ContactURI.phone($0) }) else {
                 throw WireError.invalid(
                     "principal.phones[\(position)]",
                     "is not a telephone number (a national one needs the setting country-code)"

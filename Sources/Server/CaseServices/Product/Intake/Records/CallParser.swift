@@ -65,7 +65,7 @@ enum CallParser {
         guard !["", "anonymous", "withheld", "private", "unknown"].contains(trimmed) else {
             return nil
         }
-        if let number = PhoneNumber.e164(trimmed, countryCode: countryCode) { return number }
+        if let number = PhoneNumber.normalized(trimmed, countryCode: countryCode) { return number }
         if let inner = PhoneNumber.inner(trimmed) { return inner }
         throw .invalidField(
             path: path,

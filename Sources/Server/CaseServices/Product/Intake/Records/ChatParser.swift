@@ -71,7 +71,7 @@ enum ChatParser {
         let email = try RecordReader.email(ifPresent: visitor.email, path: "visitor.email")
         var phone: String?
         if let text = visitor.phone, !TextHygiene.isBlank(text) {
-            guard let number = PhoneNumber.e164(text, countryCode: countryCode) else {
+            guard let number = PhoneNumber.normalized(text, countryCode: countryCode) else {
                 throw .invalidField(
                     path: "visitor.phone",
                     reason: "must be a number like +46701234567"
