@@ -115,6 +115,7 @@ function accepted({ form, body, text, texts, chosen, files, opensNext }, { answe
   const movesOn = opensNext && (form.isConnected || isHere(page)), strip = form.closest(".strip");
   if (!form.isConnected && !isHere(page) && !strip) return takeStrip(page);
   strip?.remove();
+  if ("stays" in form.dataset) return;
   if (movesOn) {
     takeStrip(page);
     visit(nextCase());

@@ -75,6 +75,7 @@ struct LiveUpdates: Sendable {
         var hasMissed = cursor.isEmpty
         var events: [WatchEvent] = []
         var problems: [Problem]?
+        var rings = LiveRings(self.client, session)
         do {
             while let event = try await changes.next() {
                 guard event.heartbeat else {
@@ -83,7 +84,9 @@ struct LiveUpdates: Sendable {
                     continue
                 }
                 cursors.note(event.resumeToken)
-                var text = try await render(events, views, session)
+                try await rings.begin()
+                var text = try await render(events, views, &rings, session)
+                if let event = rings.event() { text.writeImmutableBuffer(event.bytes) }
                 // Only the heartbeats of agents and supervisors carry the problems.
                 if problems != event.problems, [.agent, .supervisor].contains(session.me.role) {
                     problems = event.problems
@@ -104,6 +107,7 @@ struct LiveUpdates: Sendable {
     private func render(
         _ events: [WatchEvent],
         _ views: [LiveView],
+        _ rings: inout LiveRings,
         _ session: Session
     ) async throws -> ByteBuffer {
         guard !events.isEmpty else { return ByteBuffer() }
@@ -123,7 +127,13 @@ struct LiveUpdates: Sendable {
                 event.gone
                 ? ServerEvent(ranks: [], row: ServerEvent.fields(CaseRow.gone(event.caseIDText)))
                 : try await rows.row(of: event, reading, in: views, session)
-            if let row { text.writeImmutableBuffer(row.bytes) }
+            guard let row else { continue }
+            text.writeImmutableBuffer(row.bytes)
+            if event.gone {
+                rings.forget(try CaseID(checking: event.caseIDText))
+            } else if let record = rows.record(event.caseIDText), record.version == event.version {
+                rings.note(record)
+            }
         }
         for (caseID, why) in alerts(events, session) {
             guard let record = rows.record(caseID) else { continue }

@@ -6,6 +6,7 @@
 import { tell as alertOf, writeTitle } from "../Navigation/alerts.js";
 import { take as takeRow } from "../Inbox/list.js";
 import { isUnderWay, parse, refresh, whenOver } from "../Frame/regions.js";
+import { showRings } from "./rings.js";
 
 const { reader } = document.documentElement.dataset;
 const tabs = new BroadcastChannel(`cases ${reader}`);
@@ -26,6 +27,7 @@ const refreshIfLive = () => document.querySelector("#cases, #log, #board") && re
 function take(kind, data) {
   if (kind === "page") return refreshIfLive();
   if (kind === "problems") return showProblems(data);
+  if (kind === "rings") return showRings(data);
   // During a page load, remember the latest event per element, to apply it again afterwards. The map key is the
   // element's ID.
   if (isUnderWay()) repeated.set(/ id="([^"]*)"/.exec(data)[1], [kind, data]);
@@ -86,7 +88,7 @@ function listen(steal) {
     const views = await viewsOfTabs();
     if (isOver) return;
     source = new EventSource(`/events?views=${encodeURIComponent(views.join(" "))}`);
-    for (const kind of ["case", "count", "page", "problems"]) source.addEventListener(kind, event => tell(kind, event.data));
+    for (const kind of ["case", "count", "page", "problems", "rings"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
     // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers.
     source.onopen = () => { if (isLost) timer = setTimeout(tell, Math.random() * 5000, "page"); isLost = false; };

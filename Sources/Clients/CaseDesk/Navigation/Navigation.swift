@@ -136,7 +136,8 @@ struct Navigation {
         return """
             <details id="alerts"><summary data-command>\(Icon.bell.html())\(t("Notifications"))</summary>
             \(field("title", t("Count in the tab's title")))\(field("notification", t("Desktop notification")))
-            <p id="alerts-refused" class="late" role="alert" hidden>\(refused)</p>\(field("sound", t("Sound")))</details>
+            <p id="alerts-refused" class="late" role="alert" hidden>\(refused)</p>\(field("sound", t("Sound")))\
+            \(field("chat", t("Ring for chats")))</details>
             """
     }
 }

@@ -3,7 +3,7 @@
 // settings.
 const { reader } = document.documentElement.dataset;
 const place = `alerts ${reader}`;
-const wishes = { title: true, notification: false, sound: false, ...JSON.parse(localStorage.getItem(place)) };
+const wishes = { title: true, notification: false, sound: false, chat: true, ...JSON.parse(localStorage.getItem(place)) };
 const tabs = reader && new BroadcastChannel(place);
 
 // The tab title shows the user's case count, and a dot while there is an unseen case.
@@ -35,11 +35,11 @@ async function isInSight() {
 }
 
 let audio;
-// Two short tones, the second one higher.
-function play() {
+// Plays short tones, given in hertz.
+function play(pitches = [660, 880]) {
   audio ??= new AudioContext();
   audio.resume();
-  for (const [number, pitch] of [660, 880].entries()) {
+  for (const [number, pitch] of pitches.entries()) {
     const tone = audio.createOscillator(), volume = audio.createGain(), start = audio.currentTime + number * 0.16;
     tone.frequency.value = pitch;
     volume.gain.setValueAtTime(0.2, start);
@@ -51,6 +51,24 @@ function play() {
 }
 // Browsers allow audio only after the user has interacted with the page.
 if (wishes.sound) addEventListener("pointerdown", () => { audio ??= new AudioContext(); }, { once: true });
+
+const ringMilliseconds = 3000;
+// Repeats a tone while a strip asks for it. One tab plays it for all, and only one that the browser lets play.
+let isRinging = false;
+export async function ring() {
+  if (isRinging) return;
+  isRinging = true;
+  while (wishes.chat && document.querySelector("#rings [data-sounds]")) {
+    audio ??= new AudioContext();
+    const mayPlay = audio.state === "running" || navigator.userActivation?.hasBeenActive;
+    const rest = () => new Promise(done => setTimeout(done, ringMilliseconds));
+    await (mayPlay ? navigator.locks.request(`ring ${reader}`, { ifAvailable: true }, lock => {
+      if (lock) play([660, 880, 660, 880]);
+      return rest();
+    }) : rest());
+  }
+  isRinging = false;
+}
 
 // Raises an alert. The first child of `news` holds the reason, and the second holds the case title.
 export async function tell(news) {
@@ -78,7 +96,7 @@ document.addEventListener("change", async ({ target: field }) => {
   }
   wishes[name] = field.checked;
   localStorage.setItem(place, JSON.stringify(wishes));
-  if (name === "sound" && field.checked) play();
+  if (["sound", "chat"].includes(name) && field.checked) play();
   writeTitle();
 });
 

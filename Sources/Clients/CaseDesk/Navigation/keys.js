@@ -7,7 +7,9 @@ const chordMilliseconds = 1500, heldMilliseconds = 10_000, heldMax = 500;
 const offName = `single keys off ${document.documentElement.dataset.reader}`;
 const isOff = () => localStorage.getItem(offName) !== null;
 
-function nameOf({ key, ctrlKey, metaKey, altKey, shiftKey }) {
+function nameOf({ key, code, ctrlKey, metaKey, altKey, shiftKey }) {
+  // On a Mac, Alt changes the letter.
+  if (altKey && !/^\w$/.test(key) && /^Key/.test(code)) key = code.slice(3);
   const isModified = ctrlKey || metaKey || altKey;
   return [(ctrlKey || metaKey) && "Ctrl", altKey && "Alt", isModified && shiftKey && "Shift", key.length === 1 ? key.toUpperCase() : key]
     .filter(Boolean).join(" ");
@@ -47,7 +49,7 @@ document.addEventListener("keydown", event => {
   const wanted = performance.now() - chord.at < chordMilliseconds && !isModified ? `${chord.name} ${name}` : name;
   chord = { at: -Infinity };
   const all = commands(), form = target.closest("form");
-  const isInReach = ({ element }) => !isModified || !element.form || element.form === form;
+  const isInReach = ({ element }) => !isModified || !element.form || element.form === form || element.closest("#rings");
   const element = all.find(command => command.key === wanted && isInReach(command))?.element
     ?? (name === "Ctrl Enter" && [...form?.querySelectorAll("button.primary") ?? []].find(button => button.checkVisibility()));
   if (!element && !isModified && all.some(({ key }) => key.startsWith(`${wanted} `))) chord = { name, at: performance.now() };

@@ -1,0 +1,55 @@
+import CaseClient
+
+/// Tracks the rings of one browser's stream.
+///
+/// Each event holds all rings, so a browser that was disconnected keeps none that is over.
+struct LiveRings {
+    /// The most rings on a screen. Those of the newest cases wait until others are over.
+    static let shownMax = 5
+
+    private let client: CaseClient
+    private let session: Session
+    private var rings: [CaseID: Ring] = [:]
+    private var isRead = false
+    /// The rings that the browser has, or nil before the first event.
+    private var sent: [Ring]?
+
+    init(_ client: CaseClient, _ session: Session) {
+        (self.client, self.session) = (client, session)
+    }
+
+    /// Reads the cases that ring already, unless that is done.
+    mutating func begin() async throws {
+        guard !isRead, session.ownsCases else { return }
+        let request = DeskRequest.with { $0.lists = Ring.queries(for: session) }
+        do throws(CaseClientError) {
+            let page = try await client.cases.desk(request, options: .init(token: session.token))
+            for record in page.lists.flatMap(\.cases) { note(record) }
+            isRead = true
+        } catch {
+            // A list needs every shard. The changes of the others must go on, so try again later.
+            guard error.code == .unavailable || error.code == .deadlineExceeded else { throw error }
+        }
+    }
+
+    /// Takes a case's present state.
+    mutating func note(_ record: Case) {
+        rings[record.id] = session.ownsCases ? Ring.of(record, session) : nil
+    }
+
+    /// Ends the ring of a case that the user can no longer see.
+    mutating func forget(_ caseID: CaseID) { rings[caseID] = nil }
+
+    /// Returns the event for the browser, or nil if it has these rings already.
+    mutating func event() -> ServerEvent? {
+        let shown = Array(rings.values.sorted { $0.order < $1.order }.prefix(Self.shownMax))
+        guard shown != sent, session.ownsCases else { return nil }
+        sent = shown
+        return ServerEvent("rings", "\(shown.map { $0.html(client) })")
+    }
+}
+
+extension Ring {
+    /// Rings with a tone come first, because they must be answered in time.
+    fileprivate var order: (Int, Int64, CaseID) { (sounds ? 0 : 1, record.createdAtMs, record.id) }
+}

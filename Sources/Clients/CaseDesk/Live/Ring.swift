@@ -1,0 +1,82 @@
+import CaseClient
+import Translations
+
+/// A strip that stays on every page of the desk for as long as a customer waits on the line.
+///
+/// `LiveRings` sends a user's rings, and `rings.js` shows them.
+struct Ring: Equatable, Sendable {
+    struct Button: Equatable, Sendable {
+        enum Effect: Equatable, Sendable {
+            /// Opens the case.
+            case open
+            /// Performs the action of this name, and opens the case.
+            case take(String)
+            /// Performs the action of this name, and leaves the page as it is.
+            case dismiss(String)
+        }
+
+        let label: String
+        let effect: Effect
+    }
+
+    let record: Case
+    /// A sentence that names the customer.
+    let title: String
+    var detail = ""
+    /// The first button has the key Alt A, which works while the user types.
+    var buttons: [Button] = []
+    /// True if a tone repeats while the strip shows.
+    var sounds = false
+
+    /// Returns the ring that a case has for the user, if any.
+    static func of(_ record: Case, _ session: Session) -> Ring? { chat(record, session) }
+
+    /// The lists that hold the cases which ring when a user's stream begins.
+    static func queries(for session: Session) -> [ListRequest] {
+        [
+            ListRequest.with {
+                ($0.owner, $0.statuses, $0.channel) = (session.me.name, [.assigned, .open], .chat)
+            }
+        ]
+    }
+
+    private static func chat(_ record: Case, _ session: Session) -> Ring? {
+        guard record.owner == session.me.name, record.stage == .offered else { return nil }
+        let t = session.t
+        return Ring(
+            record: record,
+            title: t("Chat from \(t.customer(of: record))"),
+            detail: record.lastMessage?.text ?? record.title,
+            buttons: [
+                Button(label: t("Accept"), effect: .take("accept")),
+                Button(label: t("Decline"), effect: .dismiss("decline")),
+            ],
+            sounds: true
+        )
+    }
+
+    func html(_ client: CaseClient) -> HTML {
+        let controls = buttons.enumerated().map { html(of: $1, isFirst: $0 == 0, client) }
+        return """
+            <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")>\
+            \(Icon.of(record.channel).html())<span><b class="cut">\(title)</b><span class="cut">\(detail)</span></span>\
+            <div>\(controls)</div></div>
+            """
+    }
+
+    private func html(of button: Button, isFirst: Bool, _ client: CaseClient) -> HTML {
+        let key: HTML? = isFirst ? #" data-key="Alt A" title="\#(button.label) (Alt A)""# : nil
+        func form(_ action: String, _ mark: HTML?) -> HTML {
+            """
+            <form method="post" action="/cases/\(record.id)/\(action)" data-case="\(record.id)" data-live\(mark)>\
+            \(ActionForms.frame(record, .mine, client, hasVersion: false))<button\(key)>\(button.label)</button></form>
+            """
+        }
+        return switch button.effect {
+        case .open:
+            #"<a class="button" href="/desk/mine/\#(record.id)"\#(key)>\#(button.label)</a>"#
+        case .take(let action): form(action, nil)
+        case .dismiss(let action): form(action, " data-stays")
+        }
+    }
+}
