@@ -14,7 +14,9 @@ extension PhoneNumber {
     /// Besides the spellings of `e164`, it reads every country's national numbers, and
     /// international numbers without their plus (`492111234567`).
     ///
-    /// - Parameter countryCode: the centre's calling code, such as `46`. Nil or empty if unknown.
+    /// - Parameters:
+    ///   - text: at most 96 bytes.
+    ///   - countryCode: the centre's calling code, such as `46`. Nil or empty if unknown.
     /// - Returns: nil for an extension, a name or any other text.
     static func normalized(_ text: String, countryCode: String?) -> String? {
         guard let (digits, hasPlus) = digits(of: text), digits.utf8.count >= 7 else { return nil }
