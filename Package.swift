@@ -47,8 +47,8 @@ let network = [
     library(
         "Sources/Network/HTTP1Transport",
         uses: [
-            "HTTP2Transport", "HTTPTypes", "Hummingbird", "HummingbirdCore", "Logging", "NIOCore",
-            "NIOPosix",
+            "HTTP2Transport", "Primitives", "HTTPTypes", "Hummingbird", "HummingbirdCore", "Logging",
+            "NIOCore", "NIOPosix",
         ]
     ),
     library("Sources/Network/RPC", uses: ["HTTP2Transport", "Primitives", "NIOCore", "NIOPosix"]),

@@ -13,18 +13,27 @@ package struct ChannelRoutes: Sendable {
     static let sources = Assets.sources(embeddedFiles, of: "CaseChannels")
 
     let client: CaseClient
+    /// The connections for visitors' streams.
+    let watches: WatchConnections
     let now: @Sendable () -> Date
     let logger: Logger
 
-    /// `client` has no token of its own. `now` is the node's clock.
-    package init(client: CaseClient, now: @escaping @Sendable () -> Date, logger: Logger) {
-        self.client = client
+    /// Opens connections of its own beside those of `desk`, so that strangers can't use up the
+    /// streams that carry the staff's calls. `now` is the node's clock.
+    package init(beside desk: CaseClient, now: @escaping @Sendable () -> Date, logger: Logger) throws {
+        client = try CaseClient(beside: desk)
+        watches = WatchConnections(client)
         self.now = now
         self.logger = logger
     }
 
     package func add(to router: Router<BasicRequestContext>) {
         _ = router.group().add(middleware: ChannelPolicy(logger: logger))
+    }
+
+    package func shutdown() async {
+        await watches.shutdown()
+        await client.shutdown()
     }
 
     func language(of request: Request) -> Language {

@@ -149,6 +149,9 @@ public struct CaseCallOptions: Sendable, Hashable {
     /// Overrides the configuration's token, so that a program can act for many users over one
     /// connection.
     public var token: String?
+    /// The address of the browser for which a node's web server makes the call. See
+    /// `RelayedAddress`.
+    package var relayedFor: String?
     /// True if the call is slow even on a healthy node. Timing out an attempt early and retrying
     /// would only repeat the work.
     var isSlow = false

@@ -1,3 +1,4 @@
+import CaseChannels
 import CaseClient
 import Foundation
 import HTTP1Transport
@@ -5,6 +6,7 @@ import HTTP2Transport
 import Logging
 import NIOCore
 import NIOPosix
+import Primitives
 import ServiceLifecycle
 
 /// The web server of the browser desk. It is an ordinary cluster client that renders HTML.
@@ -21,6 +23,8 @@ package final class DeskServer: Service {
         package var cluster: CaseClientConfiguration
         /// The clock that case deadlines are compared with.
         package var now: @Sendable () -> Date
+        /// Returns the setting `trusted-proxies`, which no caller without a token can read.
+        package var trustedProxies: @Sendable () -> [AddressRange]
 
         package init(
             host: String,
@@ -28,7 +32,8 @@ package final class DeskServer: Service {
             tls: (certificate: String, key: String)?,
             connections: ConnectionTable,
             cluster: CaseClientConfiguration,
-            now: @escaping @Sendable () -> Date = { Date() }
+            now: @escaping @Sendable () -> Date = { Date() },
+            trustedProxies: @escaping @Sendable () -> [AddressRange] = { [] }
         ) {
             self.host = host
             self.port = port
@@ -36,6 +41,7 @@ package final class DeskServer: Service {
             self.connections = connections
             self.cluster = cluster
             self.now = now
+            self.trustedProxies = trustedProxies
         }
     }
 
@@ -51,6 +57,7 @@ package final class DeskServer: Service {
     package let certificates: [TLSContext]
     private let client: CaseClient
     private let live: LiveUpdates
+    private let channels: ChannelRoutes
     private let server: HTTP1Server
 
     /// Starts listening.
@@ -95,15 +102,17 @@ package final class DeskServer: Service {
             now: configuration.now,
             logger: logger
         )
+        channels = try ChannelRoutes(beside: client, now: configuration.now, logger: logger)
         let server = try await HTTP1Server.start(
             HTTP1Server.Configuration(
                 host: configuration.host,
                 port: configuration.port,
                 tls: tls,
                 connections: configuration.connections,
-                group: Self.browsers
+                group: Self.browsers,
+                trustedProxies: configuration.trustedProxies
             ),
-            router: routes.router(),
+            router: routes.router(beside: channels),
             logger: logger
         )
         certificates = [tls, client.certificates].compactMap { $0 }
@@ -120,6 +129,7 @@ package final class DeskServer: Service {
         // node after its restart.
         await server.stop()
         await live.shutdown()
+        await channels.shutdown()
         await client.shutdown()
     }
 }

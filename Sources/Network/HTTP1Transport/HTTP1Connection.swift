@@ -2,6 +2,7 @@ import HTTP2Transport
 import HTTPTypes
 import Hummingbird
 import NIOCore
+import Primitives
 import Synchronization
 
 /// Gives a request handler access to the connection on which its request arrived.
@@ -9,8 +10,8 @@ package struct HTTP1Connection: Sendable {
     /// The connection of the request that the current task handles, or nil outside a request.
     @TaskLocal package static var current: HTTP1Connection?
 
-    /// The memory for the request bodies of one server. Staff have their own, which customers and
-    /// strangers can't use up.
+    /// The memory for the request bodies of one server. Each class of caller has its own, which the
+    /// others can't use up.
     struct Budgets: Sendable {
         /// The limit of each budget. It fits sixty messages of maximum length.
         private static let bytesMax = 64 << 20
@@ -18,7 +19,16 @@ package struct HTTP1Connection: Sendable {
         private static let shareBytes = 26 << 20
 
         let staff = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
-        let others = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
+        let customers = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
+        let anonymous = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
+
+        func of(_ caller: ConnectionTable.Caller) -> ArrivalBudget {
+            switch caller {
+            case .staff: staff
+            case .customer: customers
+            case .anonymous: anonymous
+            }
+        }
     }
 
     /// The sender of a request.
@@ -33,7 +43,7 @@ package struct HTTP1Connection: Sendable {
     }
 
     private final class SenderBox: Sendable {
-        let value = Mutex(Sender(.anonymous, name: ""))
+        let value = Mutex<Sender?>(nil)
     }
 
     /// Bodies up to this many bytes don't count toward a budget, so large requests never block
@@ -43,24 +53,39 @@ package struct HTTP1Connection: Sendable {
     /// The local port that the browser connected to, or nil once the connection is closed.
     package var localPort: Int? { channel.localAddress?.port }
 
+    /// The browser's address: the peer's, or the one that trusted proxies name with the PROXY
+    /// protocol or in `X-Forwarded-For`.
+    package var senderAddress: HostAddress? {
+        guard let peer = peer?.ipAddress.flatMap({ HostAddress($0) }) else { return nil }
+        let forwarded = (HTTPField.Name("X-Forwarded-For").map { headers[values: $0] } ?? [])
+            .flatMap { $0.utf8.split(separator: UInt8(ascii: ",")).map(Substring.init) }
+        let source = connections.proxySource(channel).map { [$0[...]] } ?? []
+        return .sender(peer: peer, earlier: source + forwarded.reversed(), proxies: trustedProxies())
+    }
+
     private let channel: any Channel
+    /// Kept here, because a closed channel forgets it.
+    private let peer: SocketAddress?
     private let connections: ConnectionTable
     private let memory: Budgets
     private let sender = SenderBox()
     private let turns: AnonymousThrottle
-    /// The request's Cookie header.
-    private let cookie: String?
+    private let headers: HTTPFields
+    private let trustedProxies: @Sendable () -> [AddressRange]
 
     init(
         _ channel: any Channel,
         _ connections: ConnectionTable,
         _ memory: Budgets,
         _ turns: AnonymousThrottle,
-        cookie: String?
+        headers: HTTPFields,
+        trustedProxies: @escaping @Sendable () -> [AddressRange]
     ) {
         self.channel = channel
         self.turns = turns
-        self.cookie = cookie
+        peer = channel.remoteAddress
+        self.headers = headers
+        self.trustedProxies = trustedProxies
         self.connections = connections
         self.memory = memory
     }
@@ -76,6 +101,24 @@ package struct HTTP1Connection: Sendable {
         as sender: (Identity) -> Sender,
         _ ask: () async throws -> Identity
     ) async throws -> Identity {
+        let identity = try await authenticate(as: sender, ask)
+        if let current, let cookie = current.headers[.cookie] { current.turns.remember(cookie) }
+        return identity
+    }
+
+    /// Like `identify`, for a chat's visitor, who counts as a customer. Anybody can become one, so
+    /// their new connections are throttled all the same. `name` returns the visitor's case.
+    package static func identifyVisitor<Identity>(
+        name: (Identity) -> String,
+        _ ask: () async throws -> Identity
+    ) async throws -> Identity {
+        try await authenticate(as: { Sender(.customer, name: name($0)) }, ask)
+    }
+
+    private static func authenticate<Identity>(
+        as sender: (Identity) -> Sender,
+        _ ask: () async throws -> Identity
+    ) async throws -> Identity {
         guard let current else { return try await ask() }
         let (connections, channel) = (current.connections, current.channel)
         connections.setBusy(channel, true)
@@ -84,7 +127,6 @@ package struct HTTP1Connection: Sendable {
             let known = sender(identity)
             current.sender.value.withLock { $0 = known }
             connections.isKnown(channel, as: known.caller)
-            if let cookie = current.cookie { current.turns.remember(cookie) }
             return identity
         } catch {
             connections.setBusy(channel, false)
@@ -113,8 +155,10 @@ package struct HTTP1Connection: Sendable {
         guard bytes > smallBodyBytes else {
             return try await use(current.collect(request, upTo: bytes) { _ in true })
         }
-        let (channel, sender) = (current.channel, current.sender.value.withLock { $0 })
-        let budget = sender.caller == .staff ? current.memory.staff : current.memory.others
+        let sender =
+            current.sender.value.withLock { $0 }
+            ?? Sender(.anonymous, name: current.senderAddress?.quotaName ?? "")
+        let (channel, budget) = (current.channel, current.memory.of(sender.caller))
         let ticket = budget.begin(for: sender.name, now: .now()) { channel.close(promise: nil) }
         defer { budget.end(ticket) }
         budget.watch(ticket, on: channel.eventLoop)

@@ -5,6 +5,7 @@ import Hummingbird
 import HummingbirdCore
 import Logging
 import NIOCore
+import Primitives
 
 /// Serves web pages and health probes over HTTP/1.1, using Hummingbird's router with this project's
 /// listener and TLS.
@@ -32,19 +33,23 @@ package final class HTTP1Server: Sendable {
         /// The table that tracks and limits connections.
         package var connections: ConnectionTable
         package var group: any EventLoopGroup
+        /// Returns the proxies that are believed about a request's sender.
+        package var trustedProxies: @Sendable () -> [AddressRange]
 
         package init(
             host: String,
             port: Int,
             tls: TLSContext? = nil,
             connections: ConnectionTable,
-            group: any EventLoopGroup
+            group: any EventLoopGroup,
+            trustedProxies: @escaping @Sendable () -> [AddressRange] = { [] }
         ) {
             self.host = host
             self.port = port
             self.tls = tls
             self.connections = connections
             self.group = group
+            self.trustedProxies = trustedProxies
         }
     }
 
@@ -72,7 +77,7 @@ package final class HTTP1Server: Sendable {
         quiet.logLevel = .critical
         let (tls, turns) = (configuration.tls, AnonymousThrottle())
         let http = HTTP1Channel(
-            responder: responder(router, configuration.connections, turns, quiet),
+            responder: responder(router, configuration, turns, quiet),
             configuration: HTTP1Channel.Configuration(
                 httpDecoderConfiguration: .init(
                     maxHeaderFieldSize: headBytesMax,
@@ -93,6 +98,7 @@ package final class HTTP1Server: Sendable {
             try options?.setOption(.maxMessagesPerRead, value: 1)
             try options?.setOption(.allowRemoteHalfClosure, value: true)
             let pipeline = channel.pipeline.syncOperations
+            try pipeline.addHandler(ProxyHeader(configuration.connections))
             if let tls { try pipeline.addHandler(TLSHandler(context: tls)) }
             try pipeline.addHandler(FirstBytes(http, turns, configuration.connections, quiet))
         }
@@ -101,12 +107,12 @@ package final class HTTP1Server: Sendable {
 
     private static func responder(
         _ router: Router<BasicRequestContext>,
-        _ connections: ConnectionTable,
+        _ configuration: Configuration,
         _ turns: AnonymousThrottle,
         _ logger: Logger
     ) -> HTTP1Channel.Responder {
         let pages = router.buildResponder()
-        let memory = HTTP1Connection.Budgets()
+        let (connections, memory) = (configuration.connections, HTTP1Connection.Budgets())
         return { (request: Request, writer: consuming ResponseWriter, channel: any Channel) in
             let source = ApplicationRequestContextSource(channel: channel, logger: logger)
             let connection = HTTP1Connection(
@@ -114,7 +120,8 @@ package final class HTTP1Server: Sendable {
                 connections,
                 memory,
                 turns,
-                cookie: request.headers[.cookie]
+                headers: request.headers,
+                trustedProxies: configuration.trustedProxies
             )
             connections.touch(channel)
             defer { connections.setBusy(channel, false) }

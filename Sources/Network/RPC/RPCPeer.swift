@@ -1,5 +1,6 @@
 import HTTP2Transport
 import NIOCore
+import Primitives
 
 /// The remote end of a call's connection.
 package struct RPCPeer: Sendable {
@@ -7,6 +8,8 @@ package struct RPCPeer: Sendable {
     package let identity: PeerIdentity?
     /// The peer's socket address as text.
     package let address: String
+    /// The peer's IP address, or nil if it has none.
+    package let host: HostAddress?
     /// Whether the peer connects from a loopback address.
     package let isLoopback: Bool
     /// Whether the connection uses TLS.
@@ -17,6 +20,7 @@ package struct RPCPeer: Sendable {
         self.isEncrypted = isEncrypted
         let ip = address?.ipAddress ?? ""
         self.address = address.map { "\($0.ipAddress ?? "?"):\($0.port ?? 0)" } ?? "unknown"
+        host = HostAddress(ip)
         isLoopback = ip.hasPrefix("127.") || ip == "::1" || ip.hasPrefix("::ffff:127.")
     }
 }

@@ -127,7 +127,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
                         // own node's certificate. That node forwards calls to the leader.
                         followsLeaders: false
                     ),
-                    now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) }
+                    now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) },
+                    trustedProxies: { node.trustedProxies }
                 ),
                 logger: logger
             )

@@ -36,6 +36,10 @@ package final class Node: Service, Sendable {
     package let address: String
     /// The time that the node uses for timestamps. It can differ from the machine's clock.
     package var time: Timestamp { context.clock.now() }
+    /// The proxies that the web server believes about a browser's address.
+    package var trustedProxies: [AddressRange] {
+        context.system.machine.state.settings.trustedProxies.compactMap(AddressRange.init)
+    }
     /// The address advertised to clients.
     package let clientAddress: String
     /// The paths of the node's certificate and key (PEM), or nil without TLS.

@@ -67,6 +67,9 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The rate limit for each requester, in calls per second per node.
     package private(set) var requesterRate: Int64 = 50
 
+    /// The load balancers that are believed about a browser's address, as `AddressRange` reads them.
+    package private(set) var trustedProxies: [String] = []
+
     /// The destination of outgoing mail: an SMTP relay's URL without a password, or the absolute
     /// path of a directory. If empty, no mail is sent.
     package private(set) var mailRelay = ""
@@ -214,6 +217,15 @@ package struct ClusterSettings: Hashable, Sendable {
             "Calls a second that each requester may make on a node; ten seconds' at once.",
             { String($0.requesterRate) },
             { assign(rate($1), to: &$0.requesterRate) }
+        ),
+        row(
+            "trusted-proxies",
+            "addresses or networks, as 10.0.0.0/8, with spaces between them, or nothing",
+            "",
+            "The load balancers that name a visitor's address, in X-Forwarded-For or with the PROXY protocol.",
+            since: 5,
+            { $0.trustedProxies.joined(separator: " ") },
+            { assign(words($1) { AddressRange($0) != nil }, to: &$0.trustedProxies) }
         ),
         row(
             "mail-relay",

@@ -76,7 +76,10 @@ extension CaseClient {
         _ options: CaseCallOptions,
         staleness: RPCMetadata? = nil
     ) async throws(CaseClientError) -> RPCReply {
-        let identity = try identity(options.token ?? configuration.token)
+        var identity = try identity(options.token ?? configuration.token)
+        if let address = options.relayedFor {
+            identity = CallIdentity(plain: identity.plain.merging(RelayedAddress.metadata(address)))
+        }
         let metadata = staleness.map { identity.plain.merging($0) } ?? identity.plain
         // Stale reads may go to any node.
         let mayFollow = configuration.followsLeaders && staleness == nil

@@ -25,10 +25,10 @@ struct DeskRoutes: Sendable {
     let now: @Sendable () -> Date
     let logger: Logger
 
-    func router() -> DeskRouter {
+    func router(beside channels: ChannelRoutes) -> DeskRouter {
         let router = Router()
         // A middleware applies only to later routes. Other sites may frame and post to these.
-        ChannelRoutes(client: client, now: now, logger: logger).add(to: router)
+        channels.add(to: router)
         router.add(middleware: PagePolicy(logger: logger))
         page(router, "/") { session, _, _ in .redirect(to: Self.home(of: session.me)) }
         router.get("assets/:hash/:name") { request, _ in

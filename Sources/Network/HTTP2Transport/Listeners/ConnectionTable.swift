@@ -147,6 +147,15 @@ package final class ConnectionTable: Sendable {
         state.withLock { $0.entries[ObjectIdentifier(channel)]?.caller } ?? .anonymous
     }
 
+    /// Records the source address that the connection's PROXY header names. Anybody can send one.
+    package func setProxySource(_ channel: any Channel, _ address: String?) {
+        change(channel) { $0.proxySource = address }
+    }
+
+    package func proxySource(_ channel: any Channel) -> String? {
+        state.withLock { $0.entries[ObjectIdentifier(channel)]?.proxySource }
+    }
+
     package func closeAll() {
         let all = state.withLock { Array($0.entries.values.map(\.channel)) }
         for channel in all { channel.close(promise: nil) }
@@ -169,6 +178,7 @@ extension ConnectionTable {
         let channel: any Channel
         var caller = Caller.anonymous
         var isBusy = false
+        var proxySource: String?
         /// The sequence number of this connection's newest record (`Mark`) in the LRU queues. Its
         /// older records are ignored.
         var stamp: UInt64 = 0

@@ -170,8 +170,11 @@ final class WatchService: ShardListener {
             position: position,
             filter: filter
         )
+        // A token of one case has slots of its own, so it can't end its customer's other watches.
+        let holder = actor.onlyCase.map { PrincipalID("\(actor.id.rawValue) \($0)") } ?? actor.id
+        let limit = actor.onlyCase == nil ? WatchSlots.callerMax : WatchSlots.caseMax
         let (id, leaver) = slots.withLock {
-            $0.begin(actor.id, isCustomer: actor.role == .requester)
+            $0.begin(holder, isCustomer: actor.role == .requester, limit: limit)
         }
         streams.withLock { $0[id] = stream }
         if filter.isDesk {

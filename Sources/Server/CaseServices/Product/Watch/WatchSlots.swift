@@ -10,6 +10,9 @@ struct WatchSlots {
     /// The maximum number of watch streams per caller. It is enough for all of a person's browsers,
     /// or for a program that opens many streams.
     static let callerMax = 64
+    /// The maximum for a token of one case. Anybody gets such a token by beginning a chat, and the
+    /// tabs of a browser share one stream.
+    static let caseMax = 8
     /// The maximum number of watches per node. Each watch stores a position for every shard.
     static let nodeMax = 10_000
 
@@ -30,12 +33,13 @@ struct WatchSlots {
     /// be evicted.
     mutating func begin(
         _ caller: PrincipalID,
-        isCustomer: Bool
+        isCustomer: Bool,
+        limit: Int = callerMax
     ) -> (id: UInt64, leaver: UInt64?) {
         last += 1
         slots[last] = Slot(caller: caller, isCustomer: isCustomer)
         callers[caller, default: []].append(last)
-        if let own = callers[caller], own.count > Self.callerMax { return (last, own.first) }
+        if let own = callers[caller], own.count > limit { return (last, own.first) }
         guard slots.count > Self.nodeMax else { return (last, nil) }
         let customers = slots.lazy.filter(\.value.isCustomer).map(\.key)
         return (last, customers.min() ?? slots.keys.min())

@@ -1,4 +1,3 @@
-import CaseClient
 import Synchronization
 
 /// A connection pool for the watch streams that keep browsers up to date. It grows on demand, and
@@ -6,7 +5,7 @@ import Synchronization
 ///
 /// Page requests use separate connections. A connection carries at most 256 streams, so long-lived
 /// watches could otherwise leave none for page requests.
-final class WatchConnections: Sendable {
+package final class WatchConnections: Sendable {
     /// The maximum number of watches per connection. It leaves some of the 256 streams free,
     /// because a watch briefly uses two streams while it is reopened.
     static let watchesMax = 200
@@ -21,11 +20,11 @@ final class WatchConnections: Sendable {
     private let pages: CaseClient
     private let lines = Mutex<[Line]>([])
 
-    init(_ pages: CaseClient) { self.pages = pages }
+    package init(_ pages: CaseClient) { self.pages = pages }
 
     /// Returns a client for a new watch, and counts the watch against that client's limit. Opens a
     /// new connection if all existing ones are full.
-    func take() throws(CaseClientError) -> CaseClient {
+    package func take() throws(CaseClientError) -> CaseClient {
         let result: Result<CaseClient, CaseClientError> = lines.withLock { lines in
             if let index = lines.firstIndex(where: { $0.watches < Self.watchesMax }) {
                 lines[index].watches += 1
@@ -44,14 +43,14 @@ final class WatchConnections: Sendable {
 
     /// Records that a watch on `client` has ended, so that the connection has room for another
     /// watch.
-    func giveBack(_ client: CaseClient) {
+    package func giveBack(_ client: CaseClient) {
         lines.withLock { lines in
             guard let index = lines.firstIndex(where: { $0.client === client }) else { return }
             lines[index].watches -= 1
         }
     }
 
-    func shutdown() async {
+    package func shutdown() async {
         let clients = lines.withLock { lines in
             defer { lines = [] }
             return lines.map(\.client)
