@@ -47,7 +47,8 @@ let network = [
     library(
         "Sources/Network/HTTP1Transport",
         uses: [
-            "HTTP2Transport", "Primitives", "HTTPTypes", "Hummingbird", "HummingbirdCore", "Logging",
+            "HTTP2Transport", "Primitives", "HTTPTypes", "Hummingbird", "HummingbirdCore",
+            "Logging",
             "NIOCore", "NIOPosix",
         ]
     ),

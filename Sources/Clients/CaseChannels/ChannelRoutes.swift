@@ -20,7 +20,11 @@ package struct ChannelRoutes: Sendable {
 
     /// Opens connections of its own beside those of `desk`, so that strangers can't use up the
     /// streams that carry the staff's calls. `now` is the node's clock.
-    package init(beside desk: CaseClient, now: @escaping @Sendable () -> Date, logger: Logger) throws {
+    package init(
+        beside desk: CaseClient,
+        now: @escaping @Sendable () -> Date,
+        logger: Logger
+    ) throws {
         client = try CaseClient(beside: desk)
         watches = WatchConnections(client)
         self.now = now

@@ -60,7 +60,11 @@ package struct HTTP1Connection: Sendable {
         let forwarded = (HTTPField.Name("X-Forwarded-For").map { headers[values: $0] } ?? [])
             .flatMap { $0.utf8.split(separator: UInt8(ascii: ",")).map(Substring.init) }
         let source = connections.proxySource(channel).map { [$0[...]] } ?? []
-        return .sender(peer: peer, earlier: source + forwarded.reversed(), proxies: trustedProxies())
+        return .sender(
+            peer: peer,
+            earlier: source + forwarded.reversed(),
+            proxies: trustedProxies()
+        )
     }
 
     private let channel: any Channel

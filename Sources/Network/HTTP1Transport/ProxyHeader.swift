@@ -58,6 +58,9 @@ final class ProxyHeader: ChannelInboundHandler {
         guard bytes.count >= end else { return .incomplete }
         // Byte 12 is 0x21 for a relayed connection, and byte 13 names TCP over IPv4 or IPv6.
         let size = bytes[12] == 0x21 ? [0x11: 4, 0x21: 16][bytes[13]] ?? 0 : 0
-        return .header(bytes: end, source: 16 + size <= end ? HostAddress(bytes: bytes[16..<16 + size]) : nil)
+        return .header(
+            bytes: end,
+            source: 16 + size <= end ? HostAddress(bytes: bytes[16..<16 + size]) : nil
+        )
     }
 }

@@ -42,13 +42,18 @@ package struct HostAddress: Hashable, Sendable, CustomStringConvertible {
 
     private static func version4(_ text: ArraySlice<UInt8>) -> [UInt8]? {
         let parts = text.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-        let bytes = parts.compactMap { number($0, radix: 10, digitsMax: 3).flatMap(UInt8.init(exactly:)) }
+        let bytes = parts.compactMap {
+            number($0, radix: 10, digitsMax: 3).flatMap(UInt8.init(exactly:))
+        }
         return parts.count == 4 && bytes.count == 4 ? bytes : nil
     }
 
     private static func version6(_ text: ArraySlice<UInt8>) -> [UInt8]? {
         let colon = UInt8(ascii: ":")
-        guard let gap = text.indices.dropLast().first(where: { text[$0] == colon && text[$0 + 1] == colon })
+        guard
+            let gap = text.indices.dropLast().first(where: {
+                text[$0] == colon && text[$0 + 1] == colon
+            })
         else { return groups(text).flatMap { $0.count == 16 ? $0 : nil } }
         guard !text[..<gap].contains(UInt8(ascii: ".")), let head = groups(text[..<gap]),
             let tail = groups(text[(gap + 2)...]), head.count + tail.count < 16
@@ -74,7 +79,9 @@ package struct HostAddress: Hashable, Sendable, CustomStringConvertible {
 
     fileprivate static func number(_ text: ArraySlice<UInt8>, radix: Int, digitsMax: Int) -> Int? {
         // `Int` would also accept a sign.
-        guard text.count <= digitsMax, text.allSatisfy({ $0 >= UInt8(ascii: "0") }) else { return nil }
+        guard text.count <= digitsMax, text.allSatisfy({ $0 >= UInt8(ascii: "0") }) else {
+            return nil
+        }
         return Int(String(decoding: text, as: UTF8.self), radix: radix)
     }
 }
@@ -87,10 +94,15 @@ package struct AddressRange: Hashable, Sendable {
 
     /// Reads one address, or an address with the length of its prefix.
     package init?(_ text: String) {
-        let parts = Array(text.utf8).split(separator: UInt8(ascii: "/"), maxSplits: 1, omittingEmptySubsequences: false)
+        let parts = Array(text.utf8).split(
+            separator: UInt8(ascii: "/"),
+            maxSplits: 1,
+            omittingEmptySubsequences: false
+        )
         guard let start = HostAddress(String(decoding: parts[0], as: UTF8.self)) else { return nil }
         let width = parts[0].contains(UInt8(ascii: ":")) ? 128 : 32
-        let length = parts.count == 1 ? width : HostAddress.number(parts[1], radix: 10, digitsMax: 3)
+        let length =
+            parts.count == 1 ? width : HostAddress.number(parts[1], radix: 10, digitsMax: 3)
         guard let length, length <= width else { return nil }
         (self.start, hostBits) = (start, width - length)
     }
@@ -117,7 +129,8 @@ extension HostAddress {
     ) -> HostAddress {
         var sender = peer
         for text in earlier.prefix(proxiesMax) {
-            guard proxies.contains(where: { $0.contains(sender) }), let hop = HostAddress(withPort: text)
+            guard proxies.contains(where: { $0.contains(sender) }),
+                let hop = HostAddress(withPort: text)
             else { break }
             sender = hop
         }

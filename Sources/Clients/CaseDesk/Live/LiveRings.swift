@@ -1,4 +1,5 @@
 import CaseClient
+import WebPages
 
 /// Tracks the rings of one browser's stream.
 ///

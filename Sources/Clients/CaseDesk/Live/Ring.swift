@@ -1,5 +1,6 @@
 import CaseClient
 import Translations
+import WebPages
 
 /// A strip that stays on every page of the desk for as long as a customer waits on the line.
 ///

@@ -12,7 +12,8 @@ import Testing
             rendered == [
                 "reopen-window=7d", "night=02:00", "zone=Etc/UTC", "key-retention=1d",
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
-                "requester-rate=50", "trusted-proxies=", "mail-relay=", "desk-address=", "centre-name=",
+                "requester-rate=50", "trusted-proxies=", "mail-relay=", "desk-address=",
+                "centre-name=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
                 "setup-checklist=on",
                 "mail-rate=0", "mail-return-tags=on", "automatic-mails=4", "acknowledgements=200",
