@@ -47,18 +47,25 @@ extension FormValues {
     /// - Throws: 400 if there are too many fields, or a name is too long or given twice.
     package init(decoding body: [UInt8]) throws {
         self.init()
-        let fields = body.split(separator: UInt8(ascii: "&"), maxSplits: Self.fieldsMax)
-        guard fields.count <= Self.fieldsMax else {
-            throw HTTPError(.badRequest, message: "a form has at most \(Self.fieldsMax) fields")
-        }
-        for field in fields {
-            guard let sign = field.firstIndex(of: UInt8(ascii: "=")) else { continue }
-            let name =
-                sign - field.startIndex <= Self.nameBytesMax ? Self.text(field[..<sign]) : nil
-            guard let name, given(name) == nil else {
-                throw HTTPError(.badRequest, message: "a field's name is too long, or given twice")
+        for (name, value) in try Self.pairs(in: body) {
+            guard given(name) == nil else {
+                throw HTTPError(.badRequest, message: "a field's name is given twice")
             }
-            self[name] = Self.text(field[(sign + 1)...])
+            self[name] = value
+        }
+    }
+
+    static func pairs(in body: [UInt8]) throws -> [(name: String, value: String)] {
+        let fields = body.split(separator: UInt8(ascii: "&"), maxSplits: fieldsMax)
+        guard fields.count <= fieldsMax else {
+            throw HTTPError(.badRequest, message: "a form has at most \(fieldsMax) fields")
+        }
+        return try fields.compactMap { field in
+            guard let sign = field.firstIndex(of: UInt8(ascii: "=")) else { return nil }
+            guard sign - field.startIndex <= nameBytesMax else {
+                throw HTTPError(.badRequest, message: "a field's name is too long")
+            }
+            return (text(field[..<sign]), text(field[(sign + 1)...]))
         }
     }
 
@@ -80,9 +87,18 @@ extension FormValues {
                 byte = UInt8(high << 4 | low)
                 index += 2
             }
-            if byte == 10, bytes.last == 13 { bytes.removeLast() }
             bytes.append(byte)
             index += 1
+        }
+        return text(of: bytes)
+    }
+
+    /// Decodes UTF-8, and turns CRLF into LF.
+    static func text(of raw: some Sequence<UInt8>) -> String {
+        var bytes: [UInt8] = []
+        for byte in raw {
+            if byte == 10, bytes.last == 13 { bytes.removeLast() }
+            bytes.append(byte)
         }
         return GraphemeClusters.shortened(String(decoding: bytes, as: UTF8.self))
     }

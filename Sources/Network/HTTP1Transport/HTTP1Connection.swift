@@ -173,26 +173,38 @@ package struct HTTP1Connection: Sendable {
         return try await use(body)
     }
 
+    /// Returns the first `smallBodyBytes` of a body that is too large to keep, and drops the rest. A
+    /// browser shows a response only after it has sent everything.
+    /// - Throws: an HTTP error: 413 beyond `bytesMax`, or 400 if the body is incomplete.
+    package static func start(of request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
+        guard let current else { return try await request.body.collect(upTo: smallBodyBytes) }
+        return try await current.collect(request, upTo: bytesMax, keeping: smallBodyBytes) { _ in
+            true
+        }
+    }
+
     /// Reads the request body, and asks `hasCapacity` for each new size. The connection may be evicted
     /// during the read, so that slow clients cannot occupy all connection slots.
     private func collect(
         _ request: Request,
         upTo bytesMax: Int,
+        keeping keptMax: Int = .max,
         hasCapacity: (Int) -> Bool
     ) async throws -> ByteBuffer {
         connections.setBusy(channel, false)
         defer { connections.setBusy(channel, connections.caller(channel) != .anonymous) }
-        var body = ByteBuffer()
+        var (body, count) = (ByteBuffer(), 0)
         do {
             for try await part in request.body {
-                let count = body.readableBytes + part.readableBytes
+                let before = count
+                count += part.readableBytes
                 guard count <= bytesMax else { throw HTTPError(.contentTooLarge) }
                 guard hasCapacity(count) else { throw HTTPError(.serviceUnavailable) }
                 // Restart the idle timeout while a large file makes progress on a slow line.
-                if count / ArrivalBudget.stepBytes > body.readableBytes / ArrivalBudget.stepBytes {
+                if count / ArrivalBudget.stepBytes > before / ArrivalBudget.stepBytes {
                     connections.touch(channel)
                 }
-                body.writeImmutableBuffer(part)
+                if before < keptMax { body.writeImmutableBuffer(part) }
             }
         } catch let error as any HTTPResponseError {
             throw error

@@ -116,12 +116,13 @@ extension HostAddress {
     /// The most proxies in a row that are followed.
     private static let proxiesMax = 16
 
-    /// Returns the address of a request's sender. Each trusted proxy is believed about the hop before
+    /// Finds a request's sender. Each trusted proxy is believed about the hop before
     /// it, so addresses that the sender wrote into a header are never reached.
     /// - Parameters:
     ///   - peer: the other end of the connection.
     ///   - earlier: the hops before `peer`, nearest first, as `X-Forwarded-For` spells them.
     ///   - proxies: the trusted proxies.
+    /// - Returns: the nearest hop that is not a trusted proxy.
     package static func sender(
         peer: HostAddress,
         earlier: some Sequence<some StringProtocol>,
