@@ -235,7 +235,7 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Clients/CaseDeskTests",
-        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "Translations", "WebPages"]
+        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "Translations", "WebPages", "NIOCore"]
     ),
     suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(
