@@ -62,6 +62,7 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case storage
     case tooManyCalls = "too-many-calls"
     case unauthenticated
+    case visitorLimit = "visitor-limit"
     case watchReplaced = "watch-replaced"
 
     // Errors that the client finds by itself.

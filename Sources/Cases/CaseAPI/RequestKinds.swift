@@ -34,17 +34,20 @@ extension SignInRequest: KeyedRequest {}
 extension SignOutRequest: KeyedRequest {}
 extension NameRequest: KeyedRequest {}
 extension RestoreRequest: KeyedRequest {}
+extension SendLineRequest: KeyedRequest {}
 
 extension PutPrincipalRequest: PutRequest {}
 extension PutTeamRequest: PutRequest {}
 extension PutQueueRequest: PutRequest {}
 extension PutReplyRequest: PutRequest {}
+extension PutWidgetRequest: PutRequest {}
 
 extension ListPrincipalsResponse: DirectoryPage {}
 extension ListTeamsResponse: DirectoryPage {}
 extension ListQueuesResponse: DirectoryPage {}
 extension ListRepliesResponse: DirectoryPage {}
 extension ListTokensResponse: DirectoryPage {}
+extension ListWidgetsResponse: DirectoryPage {}
 
 extension Queue {
     /// Sets whether the owner's reply makes a case pending, for every cluster version. Read the
@@ -52,4 +55,9 @@ extension Queue {
     public mutating func setRepliesPend(_ pends: Bool) {
         (commentPends, keepsOpen) = (pends, !pends)
     }
+}
+
+extension BeginRequest {
+    /// The `create_key` with which the files of a visitor's first message are uploaded.
+    package static let createKey = "first"
 }

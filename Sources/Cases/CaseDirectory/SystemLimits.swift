@@ -56,6 +56,14 @@ package enum SystemLimits {
     /// The maximum number of mailboxes. The same limit applies to OAuth providers. The coordinator
     /// needs one thread and one connection per mailbox.
     package static let mailboxesMax = 50
+    /// The maximum number of widgets. The script that sites load has the colour of each.
+    package static let widgetsMax = 50
+    /// The maximum length of a widget's name, which is part of URLs.
+    package static let widgetNameBytesMax = 64
+    /// The maximum number of a widget's sites. All stand in one response header.
+    package static let sitesMax = 32
+    /// The maximum length of a widget's greeting, and of its privacy link.
+    package static let widgetTextBytesMax = 1_024
     /// The maximum size in bytes of a mailbox record or an OAuth provider record. It must fit a
     /// refresh token of up to 4 kB.
     package static let mailboxBytesMax = 16 << 10

@@ -15,7 +15,7 @@ import Synchronization
 /// client is enough for a whole program. It is thread-safe and opens connections on demand.
 ///
 /// The calls are grouped by service: ``cases``, ``directory``, ``cluster``, ``intake``,
-/// ``mailboxes`` and ``backups``.
+/// ``visitors``, ``mailboxes`` and ``backups``.
 public final class CaseClient: Sendable {
     /// The configuration passed to the initializer.
     public let configuration: CaseClientConfiguration

@@ -65,6 +65,7 @@ package final class Features: Sendable {
         let directory = DirectoryService(context: context, assignments: assignments)
         directory.register(in: &router)
         ChangesService(context: context, directory: directory).register(in: &router)
+        WidgetService(directory: directory).register(in: &router)
 
         let desk = DeskService(cases: cases, directory: directory)
         router.unary(CasesMethods.desk, calling: desk.answer)

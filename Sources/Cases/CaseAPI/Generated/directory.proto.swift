@@ -1178,6 +1178,142 @@ public struct ListRepliesResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "replies", 2: "more", 3: "directory_version"] }
 }
 
+/// The live chat and the web form of a site.
+public struct Widget: Hashable, Sendable, CallMessage {
+    /// A unique name of at most 64 lower-case ASCII letters, digits, `-` and `_`. It is public, as in
+    /// `/chat/NAME`. Required.
+    public var name: String = ""
+    /// The queue that gets the cases. Empty selects the default queue.
+    public var queue: String = ""
+    /// The sites that may show the widget, at most 32: `https://shop.example.com`, with a port if it
+    /// has one, or `https://*.example.com`. A bare host means `https://`, and a path is left out.
+    public var sites: [String] = []
+    /// The brand colour as `#rrggbb`. Empty selects a blue.
+    public var colour: String = ""
+    /// The text above the conversation, at most 1,024 bytes. Empty selects a default.
+    public var greeting: String = ""
+    /// The privacy policy, an `http` or `https` URL. May be empty.
+    public var privacyLink: String = ""
+    /// The time at which the signing key was made, or 0 if there is none. Output only.
+    package var keyMadeAtMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.keyMadeAtMs)
+        writer.plain(6, self.privacyLink)
+        writer.plain(5, self.greeting)
+        writer.plain(4, self.colour)
+        writer.repeated(3, self.sites)
+        writer.plain(2, self.queue)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.queue = try reader.plain(2)
+        self.sites = try reader.repeated(3)
+        self.colour = try reader.plain(4)
+        self.greeting = try reader.plain(5)
+        self.privacyLink = try reader.plain(6)
+        self.keyMadeAtMs = try reader.plain(7)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "queue", 3: "sites", 4: "colour", 5: "greeting", 6: "privacy_link", 7: "key_made_at"] }
+}
+
+/// Adds or replaces a widget.
+public struct PutWidgetRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The complete widget. Required.
+    public var widget: Widget = .init()
+    /// See PutPrincipalRequest.
+    public var onlyNew: Bool = false
+    /// See PutPrincipalRequest.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.directoryVersion)
+        writer.plain(3, self.onlyNew)
+        writer.unlessEmpty(2, self.widget)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: Widget = try reader.optional(2) { self.widget = value }
+        self.onlyNew = try reader.plain(3)
+        self.directoryVersion = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "widget", 3: "only_new", 4: "directory_version"] }
+}
+
+/// A page of widgets.
+public struct ListWidgetsResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var widgets: [Widget] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.widgets)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widgets = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widgets", 2: "more", 3: "directory_version"] }
+}
+
+/// A request for a widget's new signing key.
+public struct NewSigningKeyRequest: Hashable, Sendable, CallMessage {
+    /// The widget's name. Required.
+    public var widget: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.widget)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widget = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget"] }
+}
+
+/// A new signing key.
+public struct NewSigningKeyResponse: Hashable, Sendable, CallMessage {
+    /// The secret with which the site signs its JWTs. The bytes of this text are the HMAC key.
+    public var key: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.key)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.key = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "key"] }
+}
+
 /// No options yet.
 public struct BoardRequest: Hashable, Sendable, CallMessage {
     public init() {}
@@ -1632,6 +1768,10 @@ package enum DirectoryMethods {
     package static let issueToken = ProtocolMethod<IssueTokenRequest, IssueTokenResponse>(path: "/casecluster.v1.Directory/IssueToken")
     package static let putReply = ProtocolMethod<PutReplyRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutReply")
     package static let listReplies = ProtocolMethod<ListDirectoryRequest, ListRepliesResponse>(path: "/casecluster.v1.Directory/ListReplies")
+    package static let putWidget = ProtocolMethod<PutWidgetRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutWidget")
+    package static let removeWidget = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveWidget")
+    package static let listWidgets = ProtocolMethod<ListDirectoryRequest, ListWidgetsResponse>(path: "/casecluster.v1.Directory/ListWidgets")
+    package static let newSigningKey = ProtocolMethod<NewSigningKeyRequest, NewSigningKeyResponse>(path: "/casecluster.v1.Directory/NewSigningKey")
     package static let board = ProtocolMethod<BoardRequest, BoardResponse>(path: "/casecluster.v1.Directory/Board")
     package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
     package static let signIn = ProtocolMethod<SignInRequest, SignInResponse>(path: "/casecluster.v1.Directory/SignIn")

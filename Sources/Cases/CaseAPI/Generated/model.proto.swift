@@ -357,6 +357,48 @@ public struct Requester: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principal", 2: "name", 3: "address", 4: "phone"] }
 }
 
+/// The origin of a case that began in a widget's chat or web form.
+public struct Visitor: Hashable, Sendable, ProtoMessage {
+    /// The widget's name.
+    public var widget: String
+    /// The site's id for the signed-in user (`sub` of the JWT). Empty if the visitor only typed their
+    /// name and address, or the case has since changed its customer.
+    public var signedAs: String
+    /// True while the visitor has said no more than a greeting, so that a later line gives the title.
+    public var awaitsTitle: Bool
+
+    public init(
+        widget: String = "",
+        signedAs: String = "",
+        awaitsTitle: Bool = false
+    ) {
+        self.widget = widget
+        self.signedAs = signedAs
+        self.awaitsTitle = awaitsTitle
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.awaitsTitle)
+        writer.plain(2, self.signedAs)
+        writer.plain(1, self.widget)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widget = try reader.plain(1)
+        self.signedAs = try reader.plain(2)
+        self.awaitsTitle = try reader.plain(3)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.widget.hasSameBytes(as: right.widget) else { return false }
+        guard left.signedAs.hasSameBytes(as: right.signedAs) else { return false }
+        guard left.awaitsTitle == right.awaitsTitle else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "signed_as", 3: "awaits_title"] }
+}
+
 /// A link to another case.
 public struct CaseLink: Hashable, Sendable, CallMessage {
     /// The relation between the cases.
@@ -655,10 +697,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var stage: WorkStage?
         internal var ownerName: String = ""
         internal var isSample: Bool = false
+        internal var visitor: Visitor?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
             writer.plain(71, self.ownerName)
             writer.optional(70, self.stage)
@@ -764,6 +808,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.stage = try reader.known(70)
             self.ownerName = try reader.plain(71)
             self.isSample = try reader.plain(80)
+            self.visitor = try reader.optional(90)
         }
     }
 
@@ -1045,6 +1090,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.isSample }
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
     }
+    /// Set if the case began in a widget: in its chat if the channel is chat, else in its web form.
+    public var visitor: Visitor? {
+        get { box.value.visitor }
+        _modify { Box.makeUnique(&box); yield &box.value.visitor }
+    }
 
     public init(
     ) {
@@ -1057,7 +1107,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

@@ -214,6 +214,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case setUp(FirstAccount)
     /// Extends a session that a one-time token started to the full lifetime from now.
     case renewSession(String)
+    /// Adds or replaces a widget. Without a signing key, it keeps the one that it has.
+    case putWidget(WidgetRecord)
+    case removeWidget(String)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -261,6 +264,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .reportProblems: 41
         case .setUp: 50
         case .renewSession: 51
+        case .putWidget: 90
+        case .removeWidget: 91
         }
     }
 
@@ -411,6 +416,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(50, value50)
         case .renewSession(let value51):
             writer.put(51, value51)
+        case .putWidget(let value90):
+            writer.put(90, value90)
+        case .removeWidget(let value91):
+            writer.put(91, value91)
         }
     }
 
@@ -559,6 +568,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .setUp(try reader.take())
         case 51:
             self = .renewSession(try reader.take())
+        case 90:
+            self = .putWidget(try reader.take())
+        case 91:
+            self = .removeWidget(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -607,6 +620,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.reportProblems(let left1, let left2), .reportProblems(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.setUp(let left50), .setUp(let right50)): return left50 == right50
         case (.renewSession(let left51), .renewSession(let right51)): return left51.hasSameBytes(as: right51)
+        case (.putWidget(let left90), .putWidget(let right90)): return left90 == right90
+        case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
         default: return true
         }
     }
@@ -703,6 +718,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             needed = 5
             needed = max(needed, value50.versionNeeded)
         case .renewSession(_):
+            needed = 5
+        case .putWidget(_):
+            needed = 5
+        case .removeWidget(_):
             needed = 5
         }
         return needed

@@ -28,6 +28,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case provider(MailProviderRecord)
     case backup(BackupRecord)
     case restoration(Restoration)
+    case widget(WidgetRecord)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -52,6 +53,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .provider: 18
         case .backup: 19
         case .restoration: 20
+        case .widget: 21
         }
     }
 
@@ -97,6 +99,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(19, value19)
         case .restoration(let value20):
             writer.put(20, value20)
+        case .widget(let value21):
+            writer.put(21, value21)
         }
     }
 
@@ -142,6 +146,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .backup(try reader.take())
         case 20:
             self = .restoration(try reader.take())
+        case 21:
+            self = .widget(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -190,6 +196,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             needed = 4
         case .restoration(_):
             needed = 4
+        case .widget(_):
+            needed = 5
         }
         return needed
     }
@@ -720,6 +728,74 @@ package struct CannedReply: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// The live chat and the web form of a site. See `v1.Widget` for the fields.
+package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var queue: QueueID
+    /// Origins in lower case, sorted and unique.
+    package var sites: [String]
+    package var colour: String
+    package var greeting: String
+    package var privacyLink: String
+    /// The signing key, encrypted with a key that the nodes hold. Empty if there is none.
+    package var signingKey: [UInt8]
+    package var keyMadeAt: Timestamp
+
+    package init(
+        name: String = "",
+        queue: QueueID,
+        sites: [String] = [],
+        colour: String = "",
+        greeting: String = "",
+        privacyLink: String = "",
+        signingKey: [UInt8] = [],
+        keyMadeAt: Timestamp = .zero
+    ) {
+        self.name = name
+        self.queue = queue
+        self.sites = sites
+        self.colour = colour
+        self.greeting = greeting
+        self.privacyLink = privacyLink
+        self.signingKey = signingKey
+        self.keyMadeAt = keyMadeAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.keyMadeAt)
+        writer.plain(7, self.signingKey)
+        writer.plain(6, self.privacyLink)
+        writer.plain(5, self.greeting)
+        writer.plain(4, self.colour)
+        writer.repeated(3, self.sites)
+        writer.plain(2, self.queue)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.queue = try reader.plain(2)
+        self.sites = try reader.repeated(3)
+        self.colour = try reader.plain(4)
+        self.greeting = try reader.plain(5)
+        self.privacyLink = try reader.plain(6)
+        self.signingKey = try reader.plain(7)
+        self.keyMadeAt = try reader.plain(8)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.sites.hasSameBytes(as: right.sites) else { return false }
+        guard left.colour.hasSameBytes(as: right.colour) else { return false }
+        guard left.greeting.hasSameBytes(as: right.greeting) else { return false }
+        guard left.privacyLink.hasSameBytes(as: right.privacyLink) else { return false }
+        guard left.signingKey == right.signingKey else { return false }
+        guard left.keyMadeAt == right.keyMadeAt else { return false }
+        return true
+    }
+}
+
 /// An account in the directory: a staff member, an AI agent, an admin, an intake channel or a
 /// requester.
 package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
@@ -1078,6 +1154,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case provider = 18
         case backup = 19
         case restoration = 20
+        case widget = 21
 
         package var label: String {
             switch self {
@@ -1092,6 +1169,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .provider: "provider"
             case .backup: "backup"
             case .restoration: "restoration"
+            case .widget: "widget"
             }
         }
 
@@ -1101,6 +1179,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .provider: 3
             case .backup: 4
             case .restoration: 4
+            case .widget: 5
             default: .first
             }
         }

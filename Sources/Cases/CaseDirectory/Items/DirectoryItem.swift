@@ -59,6 +59,8 @@ enum DirectoryEdit {
         case .removeMailbox(let address): self = .remove(MailboxRecord.self, address)
         case .putProvider(let provider): self = .put(provider)
         case .putReply(let reply): self = .put(reply)
+        case .putWidget(let widget): self = .put(widget)
+        case .removeWidget(let name): self = .remove(WidgetRecord.self, name)
         default: return nil
         }
     }
@@ -81,6 +83,7 @@ extension SystemRecord {
         case .mailbox(let mailbox): mailbox
         case .provider(let provider): provider
         case .reply(let reply): reply
+        case .widget(let widget): widget
         default: nil
         }
     }

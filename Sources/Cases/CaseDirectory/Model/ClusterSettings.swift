@@ -108,6 +108,14 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var mailForms: [String] = []
     /// How many years a closed case is kept before it is erased. 0 keeps cases forever.
     package private(set) var eraseAfterYears: UInt32 = 0
+    /// The maximum number of visitors' new cases from one network address, in 10 minutes, per node.
+    package private(set) var visitorCases: Int64 = 10
+    /// The maximum number of unsigned visitors' new cases in one widget, in an hour, per node.
+    package private(set) var widgetCases: Int64 = 300
+    /// The maximum number of lines in one chat, in a minute, per node.
+    package private(set) var visitorLines: Int64 = 30
+    /// The maximum size of a visitor's message in bytes.
+    package private(set) var visitorLineBytes: Int64 = 4_096
 
     /// Creates the default settings.
     package init() {}
@@ -143,6 +151,7 @@ package struct ClusterSettings: Hashable, Sendable {
     package static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
     package static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
     private static let rateBounds: ClosedRange<Int64> = 1...1_000_000
+    package static let lineBounds: ClosedRange<Int64> = 100...65_536
     package static let feedBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
 
     private static let rows: [Row] = [
@@ -226,6 +235,47 @@ package struct ClusterSettings: Hashable, Sendable {
             since: 5,
             { $0.trustedProxies.joined(separator: " ") },
             { assign(words($1) { AddressRange($0) != nil }, to: &$0.trustedProxies) }
+        ),
+        row(
+            "visitor-cases",
+            "a number from 1 to 1000000",
+            "10",
+            "New cases by chat or web form that one network address may begin on a node in 10 minutes.",
+            since: 5,
+            { String($0.visitorCases) },
+            { assign(rate($1), to: &$0.visitorCases) }
+        ),
+        row(
+            "widget-cases",
+            "a number from 1 to 1000000",
+            "300",
+            "New cases that one widget takes on a node in an hour; signed-in visitors don't count.",
+            since: 5,
+            { String($0.widgetCases) },
+            { assign(rate($1), to: &$0.widgetCases) }
+        ),
+        row(
+            "visitor-lines",
+            "a number from 1 to 1000000",
+            "30",
+            "Messages that a visitor may send in one chat on a node in a minute.",
+            since: 5,
+            { String($0.visitorLines) },
+            { assign(rate($1), to: &$0.visitorLines) }
+        ),
+        row(
+            "visitor-line-bytes",
+            "a number from 100 to 65536",
+            "4096",
+            "The size of a visitor's message in a chat or web form, in bytes, at most.",
+            since: 5,
+            { String($0.visitorLineBytes) },
+            {
+                assign(
+                    Int64($1).flatMap { lineBounds.contains($0) ? $0 : nil },
+                    to: &$0.visitorLineBytes
+                )
+            }
         ),
         row(
             "mail-relay",

@@ -32,6 +32,7 @@ package struct SystemState: Sendable, Equatable {
     var mailboxTable = Table<TextKey, MailboxRecord>()
     var providerTable = Table<TextKey, MailProviderRecord>()
     var replyTable = Table<TextKey, CannedReply>()
+    var widgetTable = Table<TextKey, WidgetRecord>()
     var results = ResultMemory()
     /// The ids of removed principals.
     var formerNames = Table<TextKey, PrincipalID>()

@@ -127,6 +127,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isTitleInternal: Bool
         internal var hasChatEnded: Bool
         internal var isSample: Bool
+        internal var visitor: Visitor?
 
         internal init(
             id: CaseID,
@@ -200,7 +201,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             publicAfter: UInt64 = 0,
             isTitleInternal: Bool = false,
             hasChatEnded: Bool = false,
-            isSample: Bool = false
+            isSample: Bool = false,
+            visitor: Visitor? = nil
         ) {
             self.id = id
             self.version = version
@@ -274,9 +276,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isTitleInternal = isTitleInternal
             self.hasChatEnded = hasChatEnded
             self.isSample = isSample
+            self.visitor = visitor
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
             writer.plain(71, self.hasChatEnded)
             writer.plain(70, self.isTitleInternal)
@@ -424,6 +428,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isTitleInternal = try reader.plain(70)
             self.hasChatEnded = try reader.plain(71)
             self.isSample = try reader.plain(80)
+            self.visitor = try reader.optional(90)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -499,6 +504,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isTitleInternal == right.isTitleInternal else { return false }
             guard left.hasChatEnded == right.hasChatEnded else { return false }
             guard left.isSample == right.isSample else { return false }
+            guard left.visitor == right.visitor else { return false }
             return true
         }
 
@@ -511,6 +517,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
             if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
+            if self.visitor != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -899,6 +906,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isSample }
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
     }
+    /// Set if the case began in a widget's chat or web form.
+    package var visitor: Visitor? {
+        get { box.value.visitor }
+        _modify { Box.makeUnique(&box); yield &box.value.visitor }
+    }
 
     package init(
         id: CaseID,
@@ -972,9 +984,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         publicAfter: UInt64 = 0,
         isTitleInternal: Bool = false,
         hasChatEnded: Bool = false,
-        isSample: Bool = false
+        isSample: Bool = false,
+        visitor: Visitor? = nil
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1009,7 +1022,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             reopenCount: reopenCount,
             firstResponseAt: firstResponseAt,
             entryCount: entryCount,
-            survey: survey
+            survey: survey,
+            visitor: visitor
         )
     }
 }

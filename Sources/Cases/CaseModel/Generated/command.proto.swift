@@ -147,6 +147,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var claim: ContactClaim?
         internal var files: [Attachment]
         internal var setsPending: Bool
+        internal var titleFromLine: String
 
         internal init(
             actor: Actor,
@@ -164,7 +165,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             clusterVersion: ClusterVersion = .first,
             claim: ContactClaim? = nil,
             files: [Attachment] = [],
-            setsPending: Bool = false
+            setsPending: Bool = false,
+            titleFromLine: String = ""
         ) {
             self.actor = actor
             self.target = target
@@ -182,9 +184,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.claim = claim
             self.files = files
             self.setsPending = setsPending
+            self.titleFromLine = titleFromLine
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(90, self.titleFromLine)
             writer.plain(65, self.setsPending)
             writer.repeated(15, self.files)
             writer.optional(14, self.claim)
@@ -220,6 +224,28 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.claim = try reader.optional(14)
             self.files = try reader.repeated(15)
             self.setsPending = try reader.plain(65)
+            self.titleFromLine = try reader.plain(90)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.actor == right.actor else { return false }
+            guard left.target == right.target else { return false }
+            guard left.action == right.action else { return false }
+            guard left.expectedVersion == right.expectedVersion else { return false }
+            guard left.salt == right.salt else { return false }
+            guard left.reopenWindow == right.reopenWindow else { return false }
+            guard left.retention == right.retention else { return false }
+            guard left.queuesWhereCommentPends == right.queuesWhereCommentPends else { return false }
+            guard left.escalationQueue == right.escalationQueue else { return false }
+            guard left.mail == right.mail else { return false }
+            guard left.assignment == right.assignment else { return false }
+            guard left.copies == right.copies else { return false }
+            guard left.clusterVersion == right.clusterVersion else { return false }
+            guard left.claim == right.claim else { return false }
+            guard left.files == right.files else { return false }
+            guard left.setsPending == right.setsPending else { return false }
+            guard left.titleFromLine.hasSameBytes(as: right.titleFromLine) else { return false }
+            return true
         }
 
         internal var versionNeeded: ClusterVersion {
@@ -229,6 +255,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             if self.claim != nil { needed = max(needed, 3) }
             if !self.files.isEmpty { needed = max(needed, 3) }
             if !self.setsPending.isProtoDefault { needed = max(needed, 5) }
+            if !self.titleFromLine.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -319,6 +346,12 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.setsPending }
         _modify { Box.makeUnique(&box); yield &box.value.setsPending }
     }
+    /// The title that a visitor's line gives a case that awaits one. Empty if the line is only a
+    /// greeting. The node decides that, because it takes Unicode tables.
+    package var titleFromLine: String {
+        get { box.value.titleFromLine }
+        _modify { Box.makeUnique(&box); yield &box.value.titleFromLine }
+    }
 
     package init(
         actor: Actor,
@@ -336,9 +369,10 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         clusterVersion: ClusterVersion = .first,
         claim: ContactClaim? = nil,
         files: [Attachment] = [],
-        setsPending: Bool = false
+        setsPending: Bool = false,
+        titleFromLine: String = ""
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1211,6 +1245,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var senders: [Sender]
         internal var sendsMessage: Bool
         internal var isSample: Bool
+        internal var visitor: Visitor?
 
         internal init(
             title: String = "",
@@ -1228,7 +1263,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             acknowledgement: String = "",
             senders: [Sender] = [],
             sendsMessage: Bool = false,
-            isSample: Bool = false
+            isSample: Bool = false,
+            visitor: Visitor? = nil
         ) {
             self.title = title
             self.requester = requester
@@ -1246,9 +1282,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.senders = senders
             self.sendsMessage = sendsMessage
             self.isSample = isSample
+            self.visitor = visitor
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
             writer.plain(15, self.sendsMessage)
             writer.repeated(14, self.senders)
@@ -1284,6 +1322,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.senders = try reader.repeated(14)
             self.sendsMessage = try reader.plain(15)
             self.isSample = try reader.plain(80)
+            self.visitor = try reader.optional(90)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1303,6 +1342,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.senders == right.senders else { return false }
             guard left.sendsMessage == right.sendsMessage else { return false }
             guard left.isSample == right.isSample else { return false }
+            guard left.visitor == right.visitor else { return false }
             return true
         }
 
@@ -1313,6 +1353,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.senders.isEmpty { needed = max(needed, 2) }
             if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
+            if self.visitor != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -1397,6 +1438,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isSample }
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
     }
+    /// See `CaseRecord.visitor`. Only the service for visitors sets it.
+    package var visitor: Visitor? {
+        get { box.value.visitor }
+        _modify { Box.makeUnique(&box); yield &box.value.visitor }
+    }
 
     package init(
         title: String = "",
@@ -1414,9 +1460,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         acknowledgement: String = "",
         senders: [Sender] = [],
         sendsMessage: Bool = false,
-        isSample: Bool = false
+        isSample: Bool = false,
+        visitor: Visitor? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1437,7 +1484,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             queue: queue,
             priority: priority,
             links: links,
-            asOwner: asOwner
+            asOwner: asOwner,
+            visitor: visitor
         )
     }
 }

@@ -117,6 +117,8 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         needed = max(needed, self.action.versionNeeded)
+        if let item = self.before { needed = max(needed, item.versionNeeded) }
+        needed = max(needed, self.after.versionNeeded)
         return needed
     }
 }
@@ -238,6 +240,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var alsoFor: [QueueFacts]
         internal var movedBy: PrincipalID?
         internal var needsHelpSince: Timestamp?
+        internal var isLiveChat: Bool
 
         internal init(
             status: CaseStatus,
@@ -255,7 +258,8 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             escalationTarget: EscalationTarget? = nil,
             alsoFor: [QueueFacts] = [],
             movedBy: PrincipalID? = nil,
-            needsHelpSince: Timestamp? = nil
+            needsHelpSince: Timestamp? = nil,
+            isLiveChat: Bool = false
         ) {
             self.status = status
             self.owner = owner
@@ -273,9 +277,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.alsoFor = alsoFor
             self.movedBy = movedBy
             self.needsHelpSince = needsHelpSince
+            self.isLiveChat = isLiveChat
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(90, self.isLiveChat)
             writer.optional(16, self.needsHelpSince)
             writer.optional(15, self.movedBy)
             writer.repeated(14, self.alsoFor)
@@ -311,6 +317,13 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.alsoFor = try reader.repeated(14)
             self.movedBy = try reader.optional(15)
             self.needsHelpSince = try reader.optional(16)
+            self.isLiveChat = try reader.plain(90)
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if !self.isLiveChat.isProtoDefault { needed = max(needed, 5) }
+            return needed
         }
     }
 
@@ -394,6 +407,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.needsHelpSince }
         _modify { Box.makeUnique(&box); yield &box.value.needsHelpSince }
     }
+    /// True while the case is a live chat, so that its visitor's token opens it.
+    package var isLiveChat: Bool {
+        get { box.value.isLiveChat }
+        _modify { Box.makeUnique(&box); yield &box.value.isLiveChat }
+    }
 
     package init(
         status: CaseStatus,
@@ -411,9 +429,10 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         escalationTarget: EscalationTarget? = nil,
         alsoFor: [QueueFacts] = [],
         movedBy: PrincipalID? = nil,
-        needsHelpSince: Timestamp? = nil
+        needsHelpSince: Timestamp? = nil,
+        isLiveChat: Bool = false
     ) {
-        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince))
+        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -421,6 +440,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A command's author, origin and salt. This data can identify a customer, so the audit entry

@@ -516,6 +516,8 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         needed = max(needed, self.action.versionNeeded)
+        if let item = self.before { needed = max(needed, item.versionNeeded) }
+        needed = max(needed, self.after.versionNeeded)
         return needed
     }
 }

@@ -65,6 +65,23 @@ extension CaseClient.Directory {
         try await put(DirectoryMethods.putReply, condition, options) { $0.reply = reply }
     }
 
+    /// Adds or replaces a widget. It keeps its signing key.
+    @discardableResult
+    public func put(
+        _ widget: Widget,
+        if condition: DirectoryCondition = .always,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> UInt64 {
+        try await put(DirectoryMethods.putWidget, condition, options) { $0.widget = widget }
+    }
+
+    /// All widgets, sorted by name.
+    public func widgets(
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> [Widget] {
+        try await pages(DirectoryMethods.listWidgets, \.widgets, \.name, options)
+    }
+
     /// All saved replies, sorted by name.
     public func replies(
         options: CaseCallOptions = CaseCallOptions()

@@ -176,6 +176,33 @@ extension CaseClient {
             try await client.command(DirectoryMethods.issueToken, .with { $0.principal = principal; $0.lifetime = lifetime; $0.signsInOnce = signsInOnce }, options)
         }
 
+        /// Removes a widget, which ends the tokens of its visitors. Their cases stay.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func removeWidget(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.removeWidget, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Gives a widget a new signing key, and returns it this once. The former key stops working; chats
+        /// that began with it go on. Requires an admin.
+        /// - Parameters:
+        ///   - widget: The widget's name. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The secret with which the site signs its JWTs. The bytes of this text are the HMAC key.
+        @discardableResult
+        public func newSigningKey(
+            for widget: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> String {
+            try await client.write(DirectoryMethods.newSigningKey, .with { $0.widget = widget }, options).key
+        }
+
         /// Returns each agent's case load and the waiting cases. All staff and admins may call this.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
@@ -886,6 +913,71 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) {
             _ = try await client.command(IntakeMethods.removeSamples, .init(), options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Visitors`.
+    public var visitors: Visitors { Visitors(client: self) }
+
+    /// Begins and continues a visitor's conversation. Only `Send` needs a token. All calls need cluster
+    /// version 5, because widgets do.
+    ///
+    /// A call above a limit is refused with `visitor-limit`. The error's field names the setting
+    /// (`visitor-cases`, `widget-cases` or `visitor-lines`), and `retry_after_ms` says when the limit
+    /// lifts. A repeated call is counted once.
+    public struct Visitors: Sendable {
+        let client: CaseClient
+
+        /// Returns the public facts of a widget. Refused as `not-found` for an unknown name.
+        /// - Parameters:
+        ///   - widget: The widget's name. Required.
+        ///   - options: The deadline and token of this call.
+        public func describe(
+            widget: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> WidgetFacts {
+            try await client.read(VisitorsMethods.describe, .with { $0.widget = widget }, options)
+        }
+
+        /// Returns the colour of each widget's button, so that one script can draw any of them.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: Sorted by name; at most 50.
+        public func buttons(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [WidgetButton] {
+            try await client.read(VisitorsMethods.buttons, .init(), options).buttons
+        }
+
+        /// Creates a case from a visitor's first message, and returns access to it. The same request
+        /// returns the same case again. Refused as `key-reused` if the key began a case with another
+        /// message, and as `not-found` if the access to that case has ended.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func begin(
+            _ request: BeginRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> VisitorReceipt {
+            try await client.write(VisitorsMethods.begin, request, options)
+        }
+
+        /// Adds a line to the chat of the call's token. If that case is closed, the line goes to its
+        /// follow-up, which the first such line creates. Refused as `not-found` once the access has ended.
+        /// - Parameters:
+        ///   - text: The line, at most `WidgetFacts.line_bytes_max` bytes. Required unless there are files.
+        ///   - files: The tokens that Cases.Upload returned for the chat's case.
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func send(
+            _ text: String,
+            files: [String] = [],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> VisitorReceipt {
+            try await client.command(VisitorsMethods.send, .with { $0.text = text; $0.files = files }, options)
         }
     }
 }

@@ -218,6 +218,14 @@ extension DirectoryChange {
     }
 }
 
+extension Widget {
+    /// The time at which the signing key was made, or 0 if there is none. Output only.
+    public var keyMadeAt: Date? {
+        get { Date?(milliseconds: keyMadeAtMs) }
+        set { keyMadeAtMs = newValue.milliseconds }
+    }
+}
+
 extension BoardLine {
     /// The time at which the first of these cases began waiting.
     public var oldestAt: Date? {
@@ -349,5 +357,13 @@ extension RefusedMail {
     public var at: Date {
         get { Date(milliseconds: atMs) }
         set { atMs = newValue.milliseconds }
+    }
+}
+
+extension WidgetFacts {
+    /// The next opening time while the queue is closed, otherwise 0.
+    public var opensAt: Date? {
+        get { Date?(milliseconds: opensAtMs) }
+        set { opensAtMs = newValue.milliseconds }
     }
 }

@@ -40,6 +40,7 @@ extension Case {
         self.senders = value.senders
         self.review = value.review
         self.isSample = value.isSample
+        self.visitor = value.visitor
     }
 }
 

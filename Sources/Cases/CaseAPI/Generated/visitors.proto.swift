@@ -1,0 +1,286 @@
+// Written by Protocol/generate from casecluster/v1/visitors.proto. Do not edit.
+
+import Primitives
+
+/// Names a widget.
+public struct DescribeWidgetRequest: Hashable, Sendable, CallMessage {
+    /// The widget's name. Required.
+    public var widget: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.widget)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widget = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget"] }
+}
+
+/// The facts about a widget that anybody may know.
+public struct WidgetFacts: Hashable, Sendable, CallMessage {
+    /// The widget's name.
+    public var name: String = ""
+    /// The name by which customers know the company. May be empty.
+    public var company: String = ""
+    /// The brand colour as `#rrggbb`, in lower case.
+    public var colour: String = ""
+    /// The text above the conversation. Empty selects a default in the visitor's language.
+    public var greeting: String = ""
+    /// The privacy policy, an `http` or `https` URL. May be empty.
+    public var privacyLink: String = ""
+    /// The sites that may show the widget. Each is a valid source of `frame-ancestors`, such as
+    /// `https://shop.example.com` or `https://*.example.com`.
+    public var sites: [String] = []
+    /// True if the queue is open, and an available agent has capacity.
+    public var repliesNow: Bool = false
+    /// The next opening time while the queue is closed, otherwise 0.
+    package var opensAtMs: Int64 = 0
+    /// The queue's email address, to show with a refusal. Empty if it has none.
+    public var email: String = ""
+    /// The size limit of one message, in bytes of UTF-8.
+    public var lineBytesMax: UInt32 = 0
+    /// True if the help desk can send email, so that a visitor's address is of use.
+    public var sendsEmail: Bool = false
+    /// The code of the company's language, such as "sv".
+    public var language: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(12, self.language)
+        writer.plain(11, self.sendsEmail)
+        writer.plain(10, self.lineBytesMax)
+        writer.plain(9, self.email)
+        writer.plain(8, self.opensAtMs)
+        writer.plain(7, self.repliesNow)
+        writer.repeated(6, self.sites)
+        writer.plain(5, self.privacyLink)
+        writer.plain(4, self.greeting)
+        writer.plain(3, self.colour)
+        writer.plain(2, self.company)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.company = try reader.plain(2)
+        self.colour = try reader.plain(3)
+        self.greeting = try reader.plain(4)
+        self.privacyLink = try reader.plain(5)
+        self.sites = try reader.repeated(6)
+        self.repliesNow = try reader.plain(7)
+        self.opensAtMs = try reader.plain(8)
+        self.email = try reader.plain(9)
+        self.lineBytesMax = try reader.plain(10)
+        self.sendsEmail = try reader.plain(11)
+        self.language = try reader.plain(12)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 3: "colour", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language"] }
+}
+
+/// No options.
+public struct WidgetButtonsRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The buttons of all widgets.
+public struct WidgetButtons: Hashable, Sendable, CallMessage {
+    /// Sorted by name; at most 50.
+    public var buttons: [WidgetButton] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.buttons)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.buttons = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "buttons"] }
+}
+
+/// The look of one widget's button.
+public struct WidgetButton: Hashable, Sendable, CallMessage {
+    /// The widget's name. It is no secret: the site's pages have it.
+    public var name: String = ""
+    /// The brand colour as `#rrggbb`.
+    public var colour: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.colour)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.colour = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "colour"] }
+}
+
+/// A visitor's first message.
+public struct BeginRequest: Hashable, Sendable, CallMessage {
+    /// The widget's name. Required.
+    public var widget: String = ""
+    /// A secret of 128 random bits or more, as 32 to 128 ASCII characters. It opens the chat as its
+    /// token does, and only its digest is stored. Required.
+    public var key: String = ""
+    /// The message, at most `WidgetFacts.line_bytes_max` bytes. Required unless there are files.
+    public var text: String = ""
+    /// The name that the visitor typed, at most 320 bytes. May be empty.
+    public var name: String = ""
+    /// The email address that the visitor typed. It is only where replies go: it proves nothing, and
+    /// opens nothing. Required for a form.
+    public var address: String = ""
+    /// A JWT from the site for a signed-in user: HS256 with the widget's signing key, and the claims
+    /// `sub`, `email`, `name` and `exp`. It replaces `name` and `address`, and the case is that
+    /// customer's. A JWT that does not verify is refused as `invalid-request`, field `identity`.
+    public var identity: String = ""
+    /// If true, the message comes from the web form: an ordinary case that is answered by email. The
+    /// response then has no token.
+    public var form: Bool = false
+    /// The case's title, at most 320 bytes. If empty, the title comes from the text.
+    public var subject: String = ""
+    /// The tokens of uploaded files; see `PrepareUploads`.
+    public var files: [String] = []
+    /// The language in which the visitor reads the page, such as "sv". Emails to the visitor use it.
+    /// May be empty.
+    public var language: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.language)
+        writer.repeated(9, self.files)
+        writer.plain(8, self.subject)
+        writer.plain(7, self.form)
+        writer.plain(6, self.identity)
+        writer.plain(5, self.address)
+        writer.plain(4, self.name)
+        writer.plain(3, self.text)
+        writer.plain(2, self.key)
+        writer.plain(1, self.widget)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widget = try reader.plain(1)
+        self.key = try reader.plain(2)
+        self.text = try reader.plain(3)
+        self.name = try reader.plain(4)
+        self.address = try reader.plain(5)
+        self.identity = try reader.plain(6)
+        self.form = try reader.plain(7)
+        self.subject = try reader.plain(8)
+        self.files = try reader.repeated(9)
+        self.language = try reader.plain(10)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "key", 3: "text", 4: "name", 5: "address", 6: "identity", 7: "form", 8: "subject", 9: "files", 10: "language"] }
+}
+
+/// Permission to upload the files of a first message.
+public struct UploadPermit: Hashable, Sendable, CallMessage {
+    /// A token for Cases.Upload alone, valid for 10 minutes.
+    public var token: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.token)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.token = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token"] }
+}
+
+/// A later line of a chat.
+public struct SendLineRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The line, at most `WidgetFacts.line_bytes_max` bytes. Required unless there are files.
+    public var text: String = ""
+    /// The tokens that Cases.Upload returned for the chat's case.
+    public var files: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.files)
+        writer.plain(2, self.text)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.files = try reader.repeated(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "text", 3: "files"] }
+}
+
+/// The place of a visitor's message.
+public struct VisitorReceipt: Hashable, Sendable, CallMessage {
+    /// The case that has the message.
+    package var caseIDText: String = ""
+    /// The case's version that the message made. Its entry has the same.
+    public var version: UInt64 = 0
+    /// The visitor's token for that case. Empty for a form, and from `Send` unless the line went to a
+    /// follow-up.
+    ///
+    /// It serves for `Send`, Directory.Me, and Cases.Get, History, Watch, Upload, GetFile, MarkSeen,
+    /// Typing and Execute. It ends when somebody else from outside writes on the case, such as by
+    /// email; when the case changes its customer; when the widget is removed; and after 90 days. Calls
+    /// then fail with `not-found` or `unauthenticated`.
+    public var token: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.token)
+        writer.plain(2, self.version)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.token = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token"] }
+
+    /// The case that has the message.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
+}
+
+/// The methods of `casecluster.v1.Visitors`.
+package enum VisitorsMethods {
+    package static let describe = ProtocolMethod<DescribeWidgetRequest, WidgetFacts>(path: "/casecluster.v1.Visitors/Describe")
+    package static let buttons = ProtocolMethod<WidgetButtonsRequest, WidgetButtons>(path: "/casecluster.v1.Visitors/Buttons")
+    package static let begin = ProtocolMethod<BeginRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Begin")
+    package static let prepareUploads = ProtocolMethod<BeginRequest, UploadPermit>(path: "/casecluster.v1.Visitors/PrepareUploads")
+    package static let send = ProtocolMethod<SendLineRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Send")
+}

@@ -1,0 +1,37 @@
+import CaseAPI
+
+// The calls that are more than one request and its response. Generated/Calls.swift has the others.
+extension CaseClient.Visitors {
+    /// Creates a case from a visitor's first message and its files. The request is checked and
+    /// counted before any file is sent.
+    ///
+    /// - Parameters:
+    ///   - request: the message, without `files`.
+    ///   - files: each file's name and contents; at most 25 MiB in all.
+    ///   - options: deadline of each call.
+    /// - Returns: the case, and for a chat the visitor's token.
+    /// - Throws: as ``begin(_:options:)`` does, and `attachmentCapacityExceeded`.
+    public func begin(
+        _ request: BeginRequest,
+        attaching files: [(name: String, content: [UInt8])],
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> VisitorReceipt {
+        var request = request
+        if !files.isEmpty {
+            var uploading = options
+            uploading.token = try await client.read(
+                VisitorsMethods.prepareUploads,
+                request,
+                options
+            )
+            .token
+            uploading.idempotencyKey = BeginRequest.createKey
+            for (name, content) in files {
+                request.files.append(
+                    try await client.cases.upload(content, named: name, options: uploading)
+                )
+            }
+        }
+        return try await begin(request, options: options)
+    }
+}

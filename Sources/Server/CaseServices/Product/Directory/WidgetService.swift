@@ -1,0 +1,67 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Primitives
+import RPC
+
+/// Implements the calls of `casecluster.v1.Directory` that manage widgets.
+struct WidgetService: Sendable {
+    /// RFC 7518, 3.2: a key for HS256 has at least the size of the hash.
+    private static let signingKeyBytes = 32
+
+    let directory: DirectoryService
+
+    private var context: ServiceContext { directory.context }
+
+    func register(in router: inout RPCRouter) {
+        directory.put(&router, DirectoryMethods.putWidget, "widget", \.widget) {
+            .putWidget(
+                WidgetRecord(
+                    name: $0.name,
+                    queue: QueueID($0.queue),
+                    sites: $0.sites,
+                    colour: $0.colour,
+                    greeting: $0.greeting,
+                    privacyLink: $0.privacyLink
+                )
+            )
+        }
+        directory.remove(&router, DirectoryMethods.removeWidget) { .removeWidget($0) }
+        directory.list(&router, DirectoryMethods.listWidgets, WidgetRecord.self, into: \.widgets)
+        context.serveAdmin(&router, DirectoryMethods.newSigningKey, since: 5, newSigningKey)
+    }
+
+    @Sendable private func newSigningKey(
+        _ request: NewSigningKeyRequest,
+        _ actor: Actor
+    ) async throws -> NewSigningKeyResponse {
+        let state = context.system.machine.state
+        guard var widget = state.widget(try named(request.widget, "widget")) else {
+            throw WireError(SystemRefusal.notFound(field: "widget", id: request.widget))
+        }
+        let key = Hex.encode(ServiceContext.randomBytes(Self.signingKeyBytes))
+        (widget.signingKey, widget.keyMadeAt) = (
+            try context.secretKeys.seal(key), context.clock.now()
+        )
+        _ = try await withCheckedThrowingContinuation { continuation in
+            // The condition keeps this copy of the widget from undoing another admin's change.
+            context.proposeSystem(
+                .putWidget(widget),
+                by: actor,
+                scope: nil,
+                condition: .directoryVersion(state.directoryVersion)
+            ) { continuation.resume(with: $0) }
+        }
+        return .with { $0.key = key }
+    }
+}
+
+extension WidgetRecord: PublishedItem {
+    func message(under version: ClusterVersion) -> Widget {
+        .with {
+            ($0.name, $0.queue, $0.sites, $0.colour) = (name, queue.rawValue, sites, colour)
+            ($0.greeting, $0.privacyLink) = (greeting, privacyLink)
+            $0.keyMadeAtMs = keyMadeAt.rawValue
+        }
+    }
+}
