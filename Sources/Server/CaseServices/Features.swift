@@ -59,7 +59,10 @@ package final class Features: Sendable {
         ListService(cases: cases).register(in: &router)
         StatisticsService(context: context).register(in: &router)
 
-        watch = WatchService(context: context)
+        let chats = ChatHints(context: context)
+        chats.register(in: &router, cases)
+
+        watch = WatchService(context: context, chats: chats)
         watch.register(in: &router)
 
         let directory = DirectoryService(context: context, assignments: assignments)

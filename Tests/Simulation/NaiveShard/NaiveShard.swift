@@ -183,6 +183,16 @@ struct NaiveShard {
             guard known < limit else { return swept(0, false) }
             automatic[address] = (hour, known + 1)
             return swept(1, false)
+        case .markSeen(let id, let number):
+            guard let record = self[id],
+                let seen = record.seen(
+                    through: number,
+                    service: service.queues[record.queue],
+                    at: now
+                )
+            else { return swept(0, false) }
+            amend(id) { _ in seen }
+            return swept(1, false)
         case .refuseMail(let key, _): return swept(refused.insert(key).inserted ? 1 : 0, false)
         }
     }
@@ -210,6 +220,7 @@ struct NaiveShard {
                 case .close: .closeByTimer(asOf: asOf)
                 case .remind: .remind
                 case .noReply: .noAnswer
+                case .emailReplies: .emailReplies
                 case .decline: .decline(reason: "")
                 case .answer: .serviceLevel(.answer)
                 case .solution: .serviceLevel(.solution)
@@ -335,6 +346,9 @@ struct NaiveShard {
             {
                 command.mail = MailFacts(domain: domain, incarnation: epoch.incarnation)
             }
+            if action == .emailReplies, let domain = record.chat?.mailDomain, !domain.isEmpty {
+                command.mail = MailFacts(domain: domain, incarnation: epoch.incarnation)
+            }
             if case .accepted = carryOut(command) { count += 1 }
         }
         return count
@@ -363,7 +377,8 @@ struct NaiveShard {
                     since: now,
                     tries: 0,
                     isAwaited: copy == 0
-                        && (command.actor.role.isStaff || command.action == .noAnswer),
+                        && (command.actor.role.isStaff
+                            || [.noAnswer, .emailReplies].contains(command.action)),
                     problem: ""
                 )
             }

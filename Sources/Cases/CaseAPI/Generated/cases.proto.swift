@@ -834,6 +834,45 @@ public struct GetRequest: Hashable, Sendable, CallMessage {
     }
 }
 
+/// A visitor's report of what the chat has shown.
+public struct MarkSeenRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    package var caseIDText: String = ""
+    /// The number of the last history entry that was shown.
+    public var through: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.through)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.through = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "through"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
+}
+
+/// The empty response to a report about a chat.
+public struct ChatResponse: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
 /// The filter and sort order of a case list.
 public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
@@ -1726,10 +1765,14 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
     /// True if the watch comes from the agents' web UI. An agent counts as absent one minute after
     /// closing their last tab of that UI.
     public var desk: Bool = false
+    /// If true, the watch also gets the hints of live chats. A visitor counts as there while they have
+    /// such a watch, and as having left ten seconds after the last one ends.
+    public var hints: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(95, self.hints)
         writer.plain(6, self.desk)
         writer.plain(5, self.gatherMs)
         writer.optional(4, self.list)
@@ -1745,9 +1788,10 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
         self.list = try reader.optional(4)
         self.gatherMs = try reader.plain(5)
         self.desk = try reader.plain(6)
+        self.hints = try reader.plain(95)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "from_start", 3: "case_id", 4: "list", 5: "gather_ms", 6: "desk"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "from_start", 3: "case_id", 4: "list", 5: "gather_ms", 6: "desk", 95: "hints"] }
 
     /// Watches only this case. If empty, watches all cases that the caller may see.
     public var caseID: CaseID? {
@@ -1774,10 +1818,14 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var needsYourHelp: Bool = false
         internal var before: WatchPlace?
         internal var problems: [Problem] = []
+        internal var hint: ChatHint?
+        internal var actorName: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(96, self.actorName)
+            writer.optional(95, self.hint)
             writer.repeated(20, self.problems)
             writer.plain(14, self.needsYourHelp)
             writer.optional(13, self.before)
@@ -1811,6 +1859,8 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
             self.before = try reader.optional(13)
             self.needsYourHelp = try reader.plain(14)
             self.problems = try reader.allKnown(20)
+            self.hint = try reader.known(95)
+            self.actorName = try reader.plain(96)
         }
     }
 
@@ -1895,6 +1945,17 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.problems }
         _modify { Box.makeUnique(&box); yield &box.value.problems }
     }
+    /// Set if the event is a hint and carries no change. Only the case, and for staff's typing `actor`
+    /// and `actor_name`, are then set.
+    public var hint: ChatHint? {
+        get { box.value.hint }
+        _modify { Box.makeUnique(&box); yield &box.value.hint }
+    }
+    /// The name under which customers know the member of staff who is typing.
+    public var actorName: String {
+        get { box.value.actorName }
+        _modify { Box.makeUnique(&box); yield &box.value.actorName }
+    }
 
     public init(
     ) {
@@ -1907,7 +1968,7 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems", 95: "hint", 96: "actor_name"] }
 
     /// The case.
     public var caseID: CaseID? {
@@ -2295,6 +2356,8 @@ package enum CasesMethods {
     package static let figures = ProtocolMethod<FiguresRequest, FiguresResponse>(path: "/casecluster.v1.Cases/Figures")
     package static let history = ProtocolMethod<HistoryRequest, HistoryResponse>(path: "/casecluster.v1.Cases/History")
     package static let look = ProtocolMethod<GetRequest, LookersResponse>(path: "/casecluster.v1.Cases/Look")
+    package static let markSeen = ProtocolMethod<MarkSeenRequest, ChatResponse>(path: "/casecluster.v1.Cases/MarkSeen")
+    package static let typing = ProtocolMethod<GetRequest, ChatResponse>(path: "/casecluster.v1.Cases/Typing")
     package static let verify = ProtocolMethod<VerifyRequest, VerifyResponse>(path: "/casecluster.v1.Cases/Verify")
     package static let getRaw = ProtocolMethod<GetRawRequest, GetRawResponse>(path: "/casecluster.v1.Cases/GetRaw")
     package static let upload = ProtocolMethod<UploadRequest, UploadResponse>(path: "/casecluster.v1.Cases/Upload")

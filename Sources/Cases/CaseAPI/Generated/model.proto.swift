@@ -206,6 +206,52 @@ public enum SenderKind: UInt8, ProtoEnumeration {
     }
 }
 
+/// Tells what has become of a reply in a live chat.
+public enum ReplyState: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The visitor has not seen the reply yet. It leaves by email after `chat-email-delay`.
+    case sent = 1
+    /// The visitor has seen the reply.
+    case seen = 2
+    /// The reply was not seen, and went into an email.
+    case emailed = 3
+    /// The reply was not seen, and there is no address. It is emailed when one is added.
+    case noAddress = 4
+
+    public var label: String {
+        switch self {
+        case .sent: "sent"
+        case .seen: "seen"
+        case .emailed: "emailed"
+        case .noAddress: "no-address"
+        }
+    }
+}
+
+/// News of a live chat that is no change of its case. Hints are not stored, and may be lost.
+public enum ChatHint: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The other side is typing. Show it for five seconds, or until their next line.
+    case typing = 1
+    /// The visitor has closed the page. Staff only.
+    case left = 2
+    /// The visitor has opened the chat, for the first time or again. Staff only.
+    case back = 3
+    /// The visitor has seen more replies. Staff only.
+    case seen = 4
+
+    public var label: String {
+        switch self {
+        case .typing: "typing"
+        case .left: "left"
+        case .back: "back"
+        case .seen: "seen"
+        }
+    }
+}
+
 /// The reason why supervisors are alerted about a case.
 public enum HelpReason: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
@@ -249,7 +295,9 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// Content was erased.
     case erased = 9
     /// The delivery outcome of a mail. `from` identifies the mailed entry, and `to` is the recipient.
-    /// The text is the failure reason, or empty on success. Staff only.
+    /// The text is the failure reason, or empty on success. If `field` is `emailed` or `no-address`, the
+    /// entry instead records the email with a chat's unseen replies, or that none could be sent.
+    /// Staff only.
     case delivery = 10
     /// An AI agent's draft of an answer. Staff only.
     case draft = 15
@@ -698,10 +746,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var ownerName: String = ""
         internal var isSample: Bool = false
         internal var visitor: Visitor?
+        internal var chat: LiveChat?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
             writer.plain(71, self.ownerName)
@@ -809,6 +859,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.ownerName = try reader.plain(71)
             self.isSample = try reader.plain(80)
             self.visitor = try reader.optional(90)
+            self.chat = try reader.optional(95)
         }
     }
 
@@ -1095,6 +1146,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.visitor }
         _modify { Box.makeUnique(&box); yield &box.value.visitor }
     }
+    /// Set if the case began in a widget's chat.
+    public var chat: LiveChat? {
+        get { box.value.chat }
+        _modify { Box.makeUnique(&box); yield &box.value.chat }
+    }
 
     public init(
     ) {
@@ -1107,7 +1163,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1121,6 +1177,38 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { statusIfKnown ?? (closedAtMs == 0 ? .open : .closed) }
         set { statusIfKnown = newValue }
     }
+}
+
+/// The state of a widget's chat.
+public struct LiveChat: Hashable, Sendable, CallMessage {
+    /// The widget's name.
+    public var widget: String = ""
+    /// True while replies go to the widget. False once an email or a message from the customer's page
+    /// has joined the case, or its customer has changed.
+    public var isLive: Bool = false
+    /// The visitor has seen all history entries up to this number.
+    public var seenThrough: UInt64 = 0
+    /// True if the visitor has closed the page, as far as the node has heard. Returned only by Get.
+    /// Staff only.
+    public var hasLeft: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.hasLeft)
+        writer.plain(3, self.seenThrough)
+        writer.plain(2, self.isLive)
+        writer.plain(1, self.widget)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widget = try reader.plain(1)
+        self.isLive = try reader.plain(2)
+        self.seenThrough = try reader.plain(3)
+        self.hasLeft = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "is_live", 3: "seen_through", 4: "has_left"] }
 }
 
 /// An automatic alert that asks supervisors to help with a case.
@@ -1327,10 +1415,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var chat: [ChatLine] = []
         internal var html: String = ""
         internal var arrivedAtMs: Int64 = 0
+        internal var replyState: ReplyState?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(95, self.replyState)
             writer.plain(28, self.arrivedAtMs)
             writer.plain(27, self.html)
             writer.repeated(26, self.chat)
@@ -1374,6 +1464,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.chat = try reader.repeated(26)
             self.html = try reader.plain(27)
             self.arrivedAtMs = try reader.plain(28)
+            self.replyState = try reader.known(95)
         }
     }
 
@@ -1484,6 +1575,11 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.arrivedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.arrivedAtMs }
     }
+    /// Set for a staff reply in a live chat. It changes without a new version of the case. Staff only.
+    public var replyState: ReplyState? {
+        get { box.value.replyState }
+        _modify { Box.makeUnique(&box); yield &box.value.replyState }
+    }
 
     public init(
     ) {
@@ -1496,7 +1592,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state"] }
 }
 
 /// A line of a chat.

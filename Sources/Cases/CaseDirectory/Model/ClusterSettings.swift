@@ -47,6 +47,8 @@ package enum NightSchedule: Hashable, Sendable, CustomStringConvertible {
 package struct ClusterSettings: Hashable, Sendable {
     /// How long the customer can reopen a resolved case before it closes.
     package private(set) var reopenWindow = TimeSpan.days(7)
+    /// How long a chat's replies wait for the visitor to see them before they leave by email.
+    package private(set) var chatEmailDelay = TimeSpan.seconds(120)
     /// The schedule of the nightly job that archives closed cases.
     package private(set) var night = NightSchedule.daily(minute: 120)
     /// The cluster's time zone, by its name in the zone database.
@@ -149,6 +151,7 @@ package struct ClusterSettings: Hashable, Sendable {
         "smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing"
     private static let yearBounds: ClosedRange<UInt32> = 1...100
     package static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
+    package static let chatDelayBounds = TimeSpan.seconds(1)...TimeSpan.seconds(3_600)
     package static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
     private static let rateBounds: ClosedRange<Int64> = 1...1_000_000
     package static let lineBounds: ClosedRange<Int64> = 100...65_536
@@ -350,6 +353,15 @@ package struct ClusterSettings: Hashable, Sendable {
             since: 5,
             { $0.showsChecklist ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.showsChecklist) }
+        ),
+        row(
+            "chat-email-delay",
+            "a duration from 1s to 1h",
+            "2m",
+            "How long after the last reply in a chat the replies that the visitor has not seen leave as one email.",
+            since: 5,
+            { $0.chatEmailDelay.description },
+            { assign(span($1, in: chatDelayBounds), to: &$0.chatEmailDelay) }
         ),
         row(
             "mail-rate",

@@ -30,7 +30,7 @@ extension AuditEntry {
 
 extension CaseOutline {
     /// Summarizes a case for an audit entry. The summary omits the requester.
-    init(_ record: borrowing CaseRecord) {
+    package init(_ record: borrowing CaseRecord) {
         self.init(
             status: record.status,
             owner: record.owner,

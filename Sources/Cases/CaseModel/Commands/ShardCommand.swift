@@ -46,7 +46,7 @@ extension ShardCommand {
         case .raiseVersion(let version): version
         // Nodes propose these commands only after the cluster has reached `versionNeeded`.
         // Receiving one therefore proves that the cluster has that version.
-        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail:
+        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail, .markSeen:
             versionNeeded
         default: nil
         }

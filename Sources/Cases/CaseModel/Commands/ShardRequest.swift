@@ -103,6 +103,11 @@ extension ShardRequest<Grant> {
         Self(.putChunk(file: file, number: number, bytes: bytes, upload: upload))
     }
 
+    /// Records what a chat's visitor has seen. Denied if no reply is newly seen.
+    package static func markSeen(_ id: CaseID, through number: UInt64) -> Self {
+        Self(.markSeen(id, through: number))
+    }
+
     private init(_ command: ShardCommand) {
         self.init(counting: command) { $0.count == 1 ? .granted : .denied }
     }

@@ -140,6 +140,8 @@ extension CaseEvent {
 
     /// The text and metadata of the mail that this event sends, or nil if it sends none.
     package var outgoingMail: (text: String, mail: Interaction)? {
+        // The text of this email is in the replies before it.
+        if case .repliesUnseen(_, let mail?) = self { return ("", mail) }
         if case .noteAdded(let text, let mail?) = self, !mail.sentTo.isEmpty { return (text, mail) }
         guard case .commentAdded(let message, false) = self, let mail = message.interaction,
             !mail.sentTo.isEmpty
@@ -157,15 +159,15 @@ extension CaseRecord {
         return ContactURI.mail(address) != nil ? address : nil
     }
 
-    /// Whether a reply can reach the customer, by mail or on a page that they sign in to. False for
-    /// a caller or chat visitor without a known mail address. True for a requester with only a
+    /// Whether a reply can reach the customer: by mail, in a live chat or on their page. False for
+    /// a caller or former visitor without a known mail address. True for a requester with only a
     /// name, because the case's creator is assumed to know how to reach them.
     package var reachesCustomer: Bool {
         let principal = requester.principal.rawValue.utf8
         let isStranger =
             principal.starts(with: "tel:".utf8) || principal.starts(with: "visitor:".utf8)
             || !requester.phone.isEmpty && principal.starts(with: "unverified:".utf8)
-        return !isStranger || mailAddress != nil
+        return !isStranger || mailAddress != nil || isLiveChat
     }
 
     /// The `channelInfo` key for the first mail's Reply-To address, if it differs from the

@@ -9,7 +9,7 @@ extension CaseRecord {
     mutating func setNoReplyTimes(_ service: QueueService?) {
         guard let noReply, status != .deleted else { return }
         let isAsked = pendingReason == .requester
-        guard !isAsked || undelivered == 0 else {
+        guard !isAsked || !isReplyUnderway else {
             dueAt = nil
             self.noReply?.remindAt = nil
             return

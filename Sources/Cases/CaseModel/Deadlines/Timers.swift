@@ -26,13 +26,15 @@ package struct CaseTimer: Hashable, Sendable {
         case noReply = 10
         /// Ends the period in which a move to another queue can be undone.
         case settle = 11
+        /// Emails the replies that a chat's visitor has not seen.
+        case emailReplies = 12
 
         /// True if the due time depends on the queue's settings, which may change before the timer
         /// fires.
         package var isByQueue: Bool {
             switch self {
             case .answer, .solution, .remind, .noReply: true
-            case .close, .resume, .decline, .urgent, .erase, .forget, .settle: false
+            case .close, .resume, .decline, .urgent, .erase, .forget, .settle, .emailReplies: false
             }
         }
     }
@@ -60,11 +62,19 @@ package struct CaseTimer: Hashable, Sendable {
         case .forget, .settle: nil
         case .remind: .remind
         case .noReply: .noAnswer
+        case .emailReplies: .emailReplies
         }
     }
 }
 
 extension CaseRecord {
+    /// Returns the settings for an email that a timer's action sends. Nil if the message that it
+    /// follows was written while the cluster sent no email, or was not itself an email.
+    package func mailFacts(for kind: CaseTimer.Kind, incarnation: UInt64) -> MailFacts? {
+        let domain = (kind == .emailReplies ? chat?.mailDomain : noReply?.mailDomain) ?? ""
+        return domain.isEmpty ? nil : MailFacts(domain: domain, incarnation: incarnation)
+    }
+
     /// All timers of the case, computed from its fields. No other code decides when a timer is due.
     package var timers: [CaseTimer] {
         if status == .deleted {
@@ -86,7 +96,7 @@ extension CaseRecord {
         let times = [
             (dueAt, kind), (answerClock?.nextAt, .answer), (solutionClock?.nextAt, .solution),
             (isUrgent ? queuedAt : nil, .urgent), (noReply?.remindAt, .remind),
-            (moved?.standsAt, .settle),
+            (moved?.standsAt, .settle), (chat?.emailAt, .emailReplies),
         ]
         return times.compactMap { at, kind in at.map { CaseTimer(at: $0, kind: kind) } }
     }

@@ -128,6 +128,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var hasChatEnded: Bool
         internal var isSample: Bool
         internal var visitor: Visitor?
+        internal var chat: LiveChatRecord?
 
         internal init(
             id: CaseID,
@@ -202,7 +203,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isTitleInternal: Bool = false,
             hasChatEnded: Bool = false,
             isSample: Bool = false,
-            visitor: Visitor? = nil
+            visitor: Visitor? = nil,
+            chat: LiveChatRecord? = nil
         ) {
             self.id = id
             self.version = version
@@ -277,9 +279,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.hasChatEnded = hasChatEnded
             self.isSample = isSample
             self.visitor = visitor
+            self.chat = chat
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
             writer.plain(71, self.hasChatEnded)
@@ -429,6 +433,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.hasChatEnded = try reader.plain(71)
             self.isSample = try reader.plain(80)
             self.visitor = try reader.optional(90)
+            self.chat = try reader.optional(95)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -505,6 +510,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.hasChatEnded == right.hasChatEnded else { return false }
             guard left.isSample == right.isSample else { return false }
             guard left.visitor == right.visitor else { return false }
+            guard left.chat == right.chat else { return false }
             return true
         }
 
@@ -518,6 +524,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
             if self.visitor != nil { needed = max(needed, 5) }
+            if self.chat != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -911,6 +918,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.visitor }
         _modify { Box.makeUnique(&box); yield &box.value.visitor }
     }
+    /// Set if the case began in a widget's chat.
+    package var chat: LiveChatRecord? {
+        get { box.value.chat }
+        _modify { Box.makeUnique(&box); yield &box.value.chat }
+    }
 
     package init(
         id: CaseID,
@@ -985,9 +997,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isTitleInternal: Bool = false,
         hasChatEnded: Bool = false,
         isSample: Bool = false,
-        visitor: Visitor? = nil
+        visitor: Visitor? = nil,
+        chat: LiveChatRecord? = nil
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1023,7 +1036,100 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             firstResponseAt: firstResponseAt,
             entryCount: entryCount,
             survey: survey,
-            visitor: visitor
+            visitor: visitor,
+            chat: chat
+        )
+    }
+}
+
+/// The state of a widget's chat. A reply waits here until the visitor sees it, or until its timer
+/// sends it by email. All numbers are those of history entries.
+package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
+    /// The widget's name.
+    package var widget: String
+    /// True once the conversation has left the widget: an email or a message from the customer's page
+    /// has joined the case, or its customer has changed. The visitor's token then opens nothing.
+    package var isOver: Bool
+    /// The visitor has seen all entries up to this one.
+    package var seenThrough: UInt64
+    /// The replies up to this one have been seen or emailed.
+    package var emailedThrough: UInt64
+    /// The timer found no address for the unseen replies up to this one.
+    package var missedThrough: UInt64
+    /// The latest reply in the chat, or 0.
+    package var lastReply: UInt64
+    /// The time at which the unseen replies leave by email. Nil if none waits.
+    package var emailAt: Timestamp?
+    /// See `ChatReply.mailDomain`.
+    package var mailDomain: String
+    /// See `ChatReply.setsPending`.
+    package var setsPending: Bool
+
+    package init(
+        widget: String = "",
+        isOver: Bool = false,
+        seenThrough: UInt64 = 0,
+        emailedThrough: UInt64 = 0,
+        missedThrough: UInt64 = 0,
+        lastReply: UInt64 = 0,
+        emailAt: Timestamp? = nil,
+        mailDomain: String = "",
+        setsPending: Bool = false
+    ) {
+        self.widget = widget
+        self.isOver = isOver
+        self.seenThrough = seenThrough
+        self.emailedThrough = emailedThrough
+        self.missedThrough = missedThrough
+        self.lastReply = lastReply
+        self.emailAt = emailAt
+        self.mailDomain = mailDomain
+        self.setsPending = setsPending
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.setsPending)
+        writer.plain(8, self.mailDomain)
+        writer.optional(7, self.emailAt)
+        writer.plain(6, self.lastReply)
+        writer.plain(5, self.missedThrough)
+        writer.plain(4, self.emailedThrough)
+        writer.plain(3, self.seenThrough)
+        writer.plain(2, self.isOver)
+        writer.plain(1, self.widget)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widget = try reader.plain(1)
+        self.isOver = try reader.plain(2)
+        self.seenThrough = try reader.plain(3)
+        self.emailedThrough = try reader.plain(4)
+        self.missedThrough = try reader.plain(5)
+        self.lastReply = try reader.plain(6)
+        self.emailAt = try reader.optional(7)
+        self.mailDomain = try reader.plain(8)
+        self.setsPending = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.widget.hasSameBytes(as: right.widget) else { return false }
+        guard left.isOver == right.isOver else { return false }
+        guard left.seenThrough == right.seenThrough else { return false }
+        guard left.emailedThrough == right.emailedThrough else { return false }
+        guard left.missedThrough == right.missedThrough else { return false }
+        guard left.lastReply == right.lastReply else { return false }
+        guard left.emailAt == right.emailAt else { return false }
+        guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
+        guard left.setsPending == right.setsPending else { return false }
+        return true
+    }
+
+    /// A copy of the fields that the customer may read.
+    package var customerFields: Self {
+        Self(
+            widget: widget,
+            isOver: isOver,
+            seenThrough: seenThrough
         )
     }
 }

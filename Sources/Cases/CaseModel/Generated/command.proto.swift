@@ -59,6 +59,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case split = 50
     case review = 51
     case forward = 52
+    case emailReplies = 53
 
     package var label: String {
         switch self {
@@ -114,6 +115,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .split: "split"
         case .review: "review"
         case .forward: "forward"
+        case .emailReplies: "email-replies"
         }
     }
 
@@ -123,6 +125,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .split: 2
         case .review: 2
         case .forward: 3
+        case .emailReplies: 5
         default: .first
         }
     }
@@ -148,6 +151,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var files: [Attachment]
         internal var setsPending: Bool
         internal var titleFromLine: String
+        internal var chat: ChatFacts?
 
         internal init(
             actor: Actor,
@@ -166,7 +170,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             claim: ContactClaim? = nil,
             files: [Attachment] = [],
             setsPending: Bool = false,
-            titleFromLine: String = ""
+            titleFromLine: String = "",
+            chat: ChatFacts? = nil
         ) {
             self.actor = actor
             self.target = target
@@ -185,9 +190,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.files = files
             self.setsPending = setsPending
             self.titleFromLine = titleFromLine
+            self.chat = chat
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(95, self.chat)
             writer.plain(90, self.titleFromLine)
             writer.plain(65, self.setsPending)
             writer.repeated(15, self.files)
@@ -225,6 +232,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.files = try reader.repeated(15)
             self.setsPending = try reader.plain(65)
             self.titleFromLine = try reader.plain(90)
+            self.chat = try reader.optional(95)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -245,17 +253,20 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.files == right.files else { return false }
             guard left.setsPending == right.setsPending else { return false }
             guard left.titleFromLine.hasSameBytes(as: right.titleFromLine) else { return false }
+            guard left.chat == right.chat else { return false }
             return true
         }
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
+            needed = max(needed, self.actor.versionNeeded)
             needed = max(needed, self.action.versionNeeded)
             needed = max(needed, self.copies.versionNeeded)
             if self.claim != nil { needed = max(needed, 3) }
             if !self.files.isEmpty { needed = max(needed, 3) }
             if !self.setsPending.isProtoDefault { needed = max(needed, 5) }
             if !self.titleFromLine.isProtoDefault { needed = max(needed, 5) }
+            if self.chat != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -352,6 +363,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.titleFromLine }
         _modify { Box.makeUnique(&box); yield &box.value.titleFromLine }
     }
+    /// Set for staff's commands. It matters only if the case is a live chat.
+    package var chat: ChatFacts? {
+        get { box.value.chat }
+        _modify { Box.makeUnique(&box); yield &box.value.chat }
+    }
 
     package init(
         actor: Actor,
@@ -370,9 +386,10 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         claim: ContactClaim? = nil,
         files: [Attachment] = [],
         setsPending: Bool = false,
-        titleFromLine: String = ""
+        titleFromLine: String = "",
+        chat: ChatFacts? = nil
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -381,6 +398,71 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     package var versionNeeded: ClusterVersion { box.value.versionNeeded }
+}
+
+/// A node's data for a reply in a live chat.
+package struct ChatFacts: Hashable, Sendable, ProtoMessage {
+    /// The setting `chat-email-delay`.
+    package var emailDelay: TimeSpan
+    /// True if the node has heard that the visitor has left.
+    package var hasLeft: Bool
+
+    package init(
+        emailDelay: TimeSpan = .seconds(120),
+        hasLeft: Bool = false
+    ) {
+        self.emailDelay = emailDelay
+        self.hasLeft = hasLeft
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.hasLeft)
+        writer.plain(1, self.emailDelay)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.emailDelay = try reader.plain(1)
+        self.hasLeft = try reader.plain(2)
+    }
+}
+
+/// Marks a reply that went to a live chat, and says what happens unless the visitor sees it.
+package struct ChatReply: Hashable, Sendable, ProtoMessage {
+    /// The time at which the reply leaves by email. A later reply postpones it.
+    package var emailAt: Timestamp
+    /// The Message-ID domain for that email. Empty if the cluster sends no email.
+    package var mailDomain: String
+    /// True if the case then becomes pending, as after a reply by email.
+    package var setsPending: Bool
+
+    package init(
+        emailAt: Timestamp,
+        mailDomain: String = "",
+        setsPending: Bool = false
+    ) {
+        self.emailAt = emailAt
+        self.mailDomain = mailDomain
+        self.setsPending = setsPending
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.setsPending)
+        writer.plain(2, self.mailDomain)
+        writer.plain(1, self.emailAt)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.emailAt = try reader.plain(1)
+        self.mailDomain = try reader.plain(2)
+        self.setsPending = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.emailAt == right.emailAt else { return false }
+        guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
+        guard left.setsPending == right.setsPending else { return false }
+        return true
+    }
 }
 
 /// The deduplication key and content hash of an incoming mail, chat or call. The principal in the
@@ -523,6 +605,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case review(Review)
     /// Mails a message of the case to a third party.
     case forward(to: String, text: String, entry: UInt64)
+    /// The coordinator sends the replies that a chat's visitor has not seen, as one email.
+    case emailReplies
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -578,6 +662,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .split: 50
         case .review: 51
         case .forward: 52
+        case .emailReplies: 53
         }
     }
 
@@ -764,6 +849,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(52, since: end)
+        case .emailReplies:
+            let end = writer.count
+            writer.nest(53, since: end)
         }
     }
 
@@ -985,6 +1073,11 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .forward(to: try reader.plain(1), text: try reader.plain(2), entry: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
+        case 53:
+            let outer = try reader.enter()
+            self = .emailReplies
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -1141,6 +1234,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             needed = 2
         case .forward(_, _, _):
             needed = 3
+        case .emailReplies:
+            needed = 5
         }
         return needed
     }
@@ -1166,6 +1261,8 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     /// The source of the command, for the audit trail: a network address, or the channel and key of an
     /// incoming contact.
     package var origin: String
+    /// True for a requester who holds the token of a live chat, which is `only_case`.
+    package var isVisitor: Bool
 
     package init(
         id: PrincipalID,
@@ -1176,7 +1273,8 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         aliases: [PrincipalID] = [],
         onlyCase: CaseID? = nil,
         directoryVersion: UInt64 = 0,
-        origin: String = ""
+        origin: String = "",
+        isVisitor: Bool = false
     ) {
         self.id = id
         self.role = role
@@ -1187,9 +1285,11 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         self.onlyCase = onlyCase
         self.directoryVersion = directoryVersion
         self.origin = origin
+        self.isVisitor = isVisitor
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(95, self.isVisitor)
         writer.plain(9, self.origin)
         writer.plain(8, self.directoryVersion)
         writer.optional(7, self.onlyCase)
@@ -1211,6 +1311,7 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         self.onlyCase = try reader.optional(7)
         self.directoryVersion = try reader.plain(8)
         self.origin = try reader.plain(9)
+        self.isVisitor = try reader.plain(95)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1223,7 +1324,14 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         guard left.onlyCase == right.onlyCase else { return false }
         guard left.directoryVersion == right.directoryVersion else { return false }
         guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        guard left.isVisitor == right.isVisitor else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.isVisitor.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -1246,6 +1354,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var sendsMessage: Bool
         internal var isSample: Bool
         internal var visitor: Visitor?
+        internal var chatWidget: String
 
         internal init(
             title: String = "",
@@ -1264,7 +1373,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             senders: [Sender] = [],
             sendsMessage: Bool = false,
             isSample: Bool = false,
-            visitor: Visitor? = nil
+            visitor: Visitor? = nil,
+            chatWidget: String = ""
         ) {
             self.title = title
             self.requester = requester
@@ -1283,9 +1393,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.sendsMessage = sendsMessage
             self.isSample = isSample
             self.visitor = visitor
+            self.chatWidget = chatWidget
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(95, self.chatWidget)
             writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
             writer.plain(15, self.sendsMessage)
@@ -1323,6 +1435,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.sendsMessage = try reader.plain(15)
             self.isSample = try reader.plain(80)
             self.visitor = try reader.optional(90)
+            self.chatWidget = try reader.plain(95)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1343,6 +1456,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.sendsMessage == right.sendsMessage else { return false }
             guard left.isSample == right.isSample else { return false }
             guard left.visitor == right.visitor else { return false }
+            guard left.chatWidget.hasSameBytes(as: right.chatWidget) else { return false }
             return true
         }
 
@@ -1354,6 +1468,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
             if self.visitor != nil { needed = max(needed, 5) }
+            if !self.chatWidget.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -1443,6 +1558,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.visitor }
         _modify { Box.makeUnique(&box); yield &box.value.visitor }
     }
+    /// The widget's name if the case is a live chat, else empty. See `CaseRecord.chat`.
+    package var chatWidget: String {
+        get { box.value.chatWidget }
+        _modify { Box.makeUnique(&box); yield &box.value.chatWidget }
+    }
 
     package init(
         title: String = "",
@@ -1461,9 +1581,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         senders: [Sender] = [],
         sendsMessage: Bool = false,
         isSample: Bool = false,
-        visitor: Visitor? = nil
+        visitor: Visitor? = nil,
+        chatWidget: String = ""
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1551,48 +1672,93 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
 }
 
 /// A message on a case. It is public unless it is stored as a note.
-package struct CaseMessage: Hashable, Sendable, ProtoMessage {
+package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var text: String
+        internal var interaction: Interaction?
+        internal var from: String
+        internal var chat: ChatReply?
+
+        internal init(
+            text: String = "",
+            interaction: Interaction? = nil,
+            from: String = "",
+            chat: ChatReply? = nil
+        ) {
+            self.text = text
+            self.interaction = interaction
+            self.from = from
+            self.chat = chat
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(95, self.chat)
+            writer.plain(3, self.from)
+            writer.optional(2, self.interaction)
+            writer.plain(1, self.text)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.text = try reader.plain(1)
+            self.interaction = try reader.optional(2)
+            self.from = try reader.plain(3)
+            self.chat = try reader.optional(95)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.text.hasSameBytes(as: right.text) else { return false }
+            guard left.interaction == right.interaction else { return false }
+            guard left.from.hasSameBytes(as: right.from) else { return false }
+            guard left.chat == right.chat else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
+            if self.chat != nil { needed = max(needed, 5) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The text, at most `CaseLimits.textBytesMax` bytes.
-    package var text: String
+    package var text: String {
+        get { box.value.text }
+        _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
     /// The mail, chat or call that carried the message, if any.
-    package var interaction: Interaction?
+    package var interaction: Interaction? {
+        get { box.value.interaction }
+        _modify { Box.makeUnique(&box); yield &box.value.interaction }
+    }
     /// The author's address, if the actor is not the author.
-    package var from: String
+    package var from: String {
+        get { box.value.from }
+        _modify { Box.makeUnique(&box); yield &box.value.from }
+    }
+    /// Set by the shard on a staff reply in a live chat.
+    package var chat: ChatReply? {
+        get { box.value.chat }
+        _modify { Box.makeUnique(&box); yield &box.value.chat }
+    }
 
     package init(
         text: String = "",
         interaction: Interaction? = nil,
-        from: String = ""
+        from: String = "",
+        chat: ChatReply? = nil
     ) {
-        self.text = text
-        self.interaction = interaction
-        self.from = from
+        box = Box(Fields(text: text, interaction: interaction, from: from, chat: chat))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.from)
-        writer.optional(2, self.interaction)
-        writer.plain(1, self.text)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.text = try reader.plain(1)
-        self.interaction = try reader.optional(2)
-        self.from = try reader.plain(3)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.text.hasSameBytes(as: right.text) else { return false }
-        guard left.interaction == right.interaction else { return false }
-        guard left.from.hasSameBytes(as: right.from) else { return false }
-        return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if let item = self.interaction { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// One communication event: an e-mail, a chat, a call.

@@ -537,6 +537,9 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case senderMarked(Sender)
     /// A reviewer rated the conversation.
     case reviewed(Review)
+    /// The chat replies after entry `after` were not seen in time. They leave as one email, or as
+    /// none if `mail` is nil because there is no address.
+    case repliesUnseen(after: UInt64, mail: Interaction?)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -567,6 +570,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .helped: 24
         case .senderMarked: 25
         case .reviewed: 26
+        case .repliesUnseen: 27
         }
     }
 
@@ -675,6 +679,11 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.put(25, value25)
         case .reviewed(let value26):
             writer.put(26, value26)
+        case .repliesUnseen(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(27, since: end)
         }
     }
 
@@ -786,6 +795,11 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             self = .senderMarked(try reader.take())
         case 26:
             self = .reviewed(try reader.take())
+        case 27:
+            let outer = try reader.enter()
+            self = .repliesUnseen(after: try reader.plain(1), mail: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -817,6 +831,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.calledForHelp(let left23), .calledForHelp(let right23)): return left23 == right23
         case (.senderMarked(let left25), .senderMarked(let right25)): return left25 == right25
         case (.reviewed(let left26), .reviewed(let right26)): return left26 == right26
+        case (.repliesUnseen(let left1, let left2), .repliesUnseen(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
         }
     }
@@ -876,6 +891,9 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             needed = 2
         case .reviewed(_):
             needed = 2
+        case .repliesUnseen(_, let value2):
+            needed = 5
+            if let item = value2 { needed = max(needed, item.versionNeeded) }
         }
         return needed
     }

@@ -130,6 +130,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Like `sweep_after_restore`, but also skips the closings and reminders of a queue whose
     /// mailboxes have not been read since those fell due, for three days at most.
     case sweepReadMail(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp, reads: [MailboxRead])
+    /// Records that a chat's visitor has seen the entries up to `through`. This is no change of the
+    /// case: it gets no new version and no history entry. Returns 1 if a reply is newly seen.
+    case markSeen(CaseID, through: UInt64)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -157,6 +160,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .erasePage: 21
         case .sweepAfterRestore: 22
         case .sweepReadMail: 23
+        case .markSeen: 24
         }
     }
 
@@ -293,6 +297,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(23, since: end)
+        case .markSeen(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(24, since: end)
         }
     }
 
@@ -407,6 +416,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .sweepReadMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4), reads: try reader.repeated(5))
             try reader.leave(outer)
             try reader.advance()
+        case 24:
+            let outer = try reader.enter()
+            self = .markSeen(try reader.plain(1), through: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -437,6 +451,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.sweepAfterRestore(let left1, let left2, let left3, let left4), .sweepAfterRestore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.sweepReadMail(let left1, let left2, let left3, let left4, let left5), .sweepReadMail(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
+        case (.markSeen(let left1, let left2), .markSeen(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
         }
     }
@@ -490,6 +505,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .sweepAfterRestore(_, _, _, _):
             needed = 4
         case .sweepReadMail(_, _, _, _, _):
+            needed = 5
+        case .markSeen(_, _):
             needed = 5
         }
         return needed

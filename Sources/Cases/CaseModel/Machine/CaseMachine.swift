@@ -60,7 +60,7 @@ package enum CaseMachine {
             let row = try row(for: context)
             try ContentCheck.contents(of: command.action, in: record, at: at)
             for rule in row.guards { try context.check(rule) }
-            let events = try context.mailed(try context.events(of: row))
+            let events = try context.sent(try context.events(of: row))
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
             try command.checkBlindCopies(of: events)
@@ -227,7 +227,9 @@ package enum CaseMachine {
             }
             throw refusal(action, to: actor)
         }
-        if actor.role.isStaff || actor.role == .system,
+        // The lines of a chat cross all the time, so none makes the agent's next one stale.
+        let isChatLine = action == .comment && record.isLiveChat
+        if actor.role.isStaff || actor.role == .system, !isChatLine,
             let expected = context.command.expectedVersion,
             !(record.changeVersion...record.version).contains(expected)
         {

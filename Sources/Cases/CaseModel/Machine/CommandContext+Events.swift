@@ -35,34 +35,6 @@ extension CommandContext {
         return events
     }
 
-    /// Attaches outgoing mail metadata to each public message in `events`. Refuses a staff message
-    /// that cannot reach the customer.
-    func mailed(_ events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
-        guard actor.role.isStaff || actor.role == .system else { return events }
-        guard
-            record.reachesCustomer || actor.role == .system
-                || !events.contains(where: \.isPublicText)
-        else { throw .noWay(action: command.action.name) }
-        guard let mail = command.mail, let address = record.mailAddress else { return events }
-        // Automatic and AI replies go only to the customer.
-        let copies =
-            actor.role.isPerson
-            ? try command.copies.recipients(besides: address, inherited: record.copies) : []
-        var number = record.entryCount
-        return events.map { event in
-            number += 1
-            guard case .commentAdded(var message, false) = event else { return event }
-            message.interaction = mail.interaction(
-                to: address,
-                copies: copies,
-                of: record.id,
-                entry: number,
-                at: at
-            )
-            return .commentAdded(message, byThirdParty: false)
-        }
-    }
-
     /// Resolves a transition's destination to a status for this case.
     private func destination(_ destination: Transition.Destination) -> CaseStatus {
         switch destination {
@@ -175,6 +147,8 @@ extension CommandContext {
             )
             mail.info = [NamedValue(Interaction.forwards, "\(entry)")]
             return [.noteAdded(text: text, interaction: mail)]
+        case .emailReplies:
+            return [repliesUnseen]
         case .markSender(let sender):
             return [.senderMarked(sender)]
         case .review(let review):

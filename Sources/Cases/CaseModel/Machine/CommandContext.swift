@@ -11,12 +11,17 @@ struct CommandContext {
 
     var actor: Actor { command.actor }
 
+    /// Whether neither the reply nor the queue asks to keep the case open.
+    var asksForPending: Bool {
+        command.setsPending && facts.service[record.queue]?.keepsOpen != true
+            || command.queuesWhereCommentPends.contains(record.queue)
+    }
+
     func holds(_ condition: Transition.Condition?) -> Bool {
         switch condition {
         case nil: true
-        case .replySetsPending:
-            command.setsPending && facts.service[record.queue]?.keepsOpen != true
-                || command.queuesWhereCommentPends.contains(record.queue)
+        case .replySetsPending: asksForPending && (!repliesInChat || command.chat?.hasLeft == true)
+        case .replyAwaitsPending: record.chat?.setsPending == true && record.waitsSince == nil
         case .answerIsMissing:
             if case .deliveryFailed(let report) = command.action {
                 record.misses(report)
@@ -74,6 +79,8 @@ struct CommandContext {
             let isAsBefore = update.requesterAddress?.hasSameBytes(as: record.requester.address)
             guard isAsBefore != true else { return }
             try ContentCheck.own(update.requesterAddress, of: actor)
+        case .addressAndNameOnly:
+            try checkVisitorsUpdate()
         case .contactStays:
             guard case .update(let update) = command.action, actor.role == .aiAgent else { return }
             for (field, value) in [
@@ -177,6 +184,7 @@ struct CommandContext {
                 throw .notDue(dueAt: record.closedAt ?? .distantFuture)
             }
             try demand(boundary, by: at)
+        case (_, .emailReplies): try demand(record.chat?.emailAt, by: at)
         case (_, .remind): try demand(record.noReply?.remindAt, by: at)
         case (_, .noAnswer): try demand(record.noReply == nil ? nil : record.dueAt, by: at)
         case (_, .resume): try demand(record.noReply == nil ? record.dueAt : nil, by: at)

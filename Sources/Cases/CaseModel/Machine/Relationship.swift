@@ -38,10 +38,13 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     package static let mover = Relationship(rawValue: 1 << 12)
     /// A reviewer of the case's team.
     package static let reviewer = Relationship(rawValue: 1 << 13)
+    /// The holder of a live chat's token. They also have the rights of `link`.
+    package static let visitor = Relationship(rawValue: 1 << 14)
 
     /// Returns every relationship that the actor could have to a case.
     static func possible(for actor: Actor) -> Relationship {
         switch actor.role {
+        case .requester where actor.isVisitor: [.link, .visitor]
         case .requester: actor.isByLink ? .link : .requester
         case .agent: [.teamAgent, .owner, .mover]
         case .supervisor: [.supervisor, .owner, .mover]

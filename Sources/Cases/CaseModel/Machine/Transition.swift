@@ -71,8 +71,11 @@ package struct Transition: Hashable, Sendable {
     /// A condition that decides which transition applies when an action has several.
     package enum Condition: Hashable, Sendable {
         /// Neither the reply nor the queue asks to keep the case open. Below cluster version 5, the
-        /// queue must ask for pending.
+        /// queue must ask for pending. In a live chat, the visitor must also have left.
         case replySetsPending
+        /// The last chat reply would have made the case pending if the visitor had not seemed to be
+        /// there, and the visitor has not written since.
+        case replyAwaitsPending
         /// A mail could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing
         /// The customer was told that the case will be resolved unless they reply. Never holds
@@ -124,6 +127,8 @@ package struct Transition: Hashable, Sendable {
         /// A requester may change only the title and contact details, and may set only a verified
         /// address.
         case ownDetailsOnly
+        /// A visitor who is not signed in may give a name, and any address for replies.
+        case addressAndNameOnly
         /// An AI agent may not change the customer's name, address or phone number, because a
         /// message could trick it into doing so.
         case contactStays

@@ -132,6 +132,8 @@ extension CaseMachine {
     /// the case reopens for its owner. These transitions trust a reported bounce, so mail intake
     /// must first verify that it is about a mail that we sent.
     private static let delivery: [Transition] = [
+        Row([.open], .emailReplies, by: .system, to: .status(.pending), when: .replyAwaitsPending, guards: [.due], since: 5),
+        Row(beforeClosed + ended, .emailReplies, by: .system, to: .same, guards: [.due], since: 5),
         Row(beforeClosed + ended, .delivered, by: .system, to: .same),
         Row([.assigned, .parked, .pending, .resolved], .deliveryFailed, by: [.system, .correspondent], to: .work, when: .answerIsMissing, guards: [.carries(.reason)]),
         Row(beforeClosed + ended, .deliveryFailed, by: [.system, .intake], to: .same, guards: [.carries(.reason)]),
@@ -156,5 +158,6 @@ extension CaseMachine {
         Row(ended, .link, by: [.system, .intake], to: .same, guards: [.linkFromFollowUp]),
         Row([.new, .escalated, .assigned, .open, .resolved], .update, by: .requester, to: .same, guards: [.ownDetailsOnly]),
         Row([.parked, .pending], .update, by: .requester, to: .work, guards: [.ownDetailsOnly]),
+        Row(beforeClosed, .update, by: .visitor, to: .same, guards: [.addressAndNameOnly], since: 5),
     ]
 }

@@ -12,7 +12,8 @@ extension CaseMachine {
     /// Supervisors see all cases, and are the only users who see deleted or erased ones. The system
     /// and intake also see all cases, but only to make decisions.
     package static func maySee(_ actor: Actor, _ record: CaseRecord) -> Bool {
-        maySee(
+        guard !actor.isVisitor || record.isLiveChat else { return false }
+        return maySee(
             actor,
             record.id,
             status: record.status,

@@ -26,8 +26,9 @@ extension CaseRecord {
     ) -> CaseRecord {
         assert(!events.isEmpty, "an accepted command changes something")
         var next = self
-        for event in events {
+        for (number, event) in zip((entryCount + 1)..., events) {
             next.apply(event, by: actor, action: action, at: at)
+            next.applyToChat(event, number: number, by: actor, at: at)
             if rules >= 5 { next.applySinceVersion5(event, by: actor, at: at) }
         }
         if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
@@ -184,7 +185,7 @@ extension CaseRecord {
             draftEntry = entryCount + 1
         case .interactionAttached(let contact, _):
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
-        case .noteAdded:
+        case .noteAdded, .repliesUnseen:
             break
         }
     }
@@ -247,7 +248,7 @@ extension CaseRecord {
         } else if action == .remind {
             noReply?.isReminded = true
         }
-        guard role.isStaff || action == .noAnswer else { return }
+        guard role.isStaff || action == .noAnswer, message.chat == nil else { return }
         if message.interaction?.sentTo.isEmpty ?? true {
             lastWordAt = at
         } else {
@@ -277,11 +278,11 @@ extension CaseRecord {
 
     /// Sets when a resolved case closes automatically. The customer's time to reopen the case
     /// starts when the last message reaches them, so the case has no close time while a mail is
-    /// undelivered.
-    private mutating func setCloseTime() {
+    /// undelivered or a chat reply is unseen.
+    mutating func setCloseTime() {
         guard statusOutsideTrash == .resolved, let resolvedAt, let reopenWindow else { return }
         let end = max(resolvedAt, lastWordAt ?? resolvedAt) + reopenWindow
-        dueAt = undelivered > 0 ? nil : max(end, closesNotBefore ?? end)
+        dueAt = isReplyUnderway ? nil : max(end, closesNotBefore ?? end)
     }
 
     private mutating func begin(_ new: NewCase) {
@@ -403,6 +404,7 @@ extension CaseRecord {
         title = ""
         requester = Requester(principal: PrincipalID(""))
         channelInfo = []
+        chat = nil
         tags = []
         fields = []
         links = []
@@ -445,7 +447,7 @@ extension CaseRecord {
         assert(status == .escalated ? escalation != nil : true, "by whom, why and to whom")
         assert((status == .pending) == (pendingReason != nil), "pending says for what")
         assert((status == .parked) == (parkedReason != nil), "parked says why")
-        assert(status == .resolved ? (dueAt == nil) == (undelivered > 0) : true, "a resolve closes")
+        assert(status == .resolved ? (dueAt == nil) == isReplyUnderway : true, "a resolve closes")
         assert(draftEntry == 0 || status.isLive, "after the end nobody answers")
         assert(alsoFor.isEmpty || status == .new, "others may take what nobody has begun")
         assert(
@@ -469,7 +471,7 @@ extension ActionName {
     var isMark: Bool {
         switch self {
         case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
-            .helped, .followQueue, .review:
+            .helped, .followQueue, .review, .emailReplies:
             true
         default: false
         }

@@ -12,7 +12,8 @@ extension CaseEvent {
     package func redactedForRequester() -> CaseEvent? {
         switch self {
         case .noteAdded, .drafted, .escalated, .parked, .declined, .assignedFrom, .tagChanged,
-            .deliveryEnded, .serviceLevel, .calledForHelp, .helped, .senderMarked, .reviewed:
+            .deliveryEnded, .serviceLevel, .calledForHelp, .helped, .senderMarked, .reviewed,
+            .repliesUnseen:
             return nil
         case .queueChanged(let from, let to) where from == to.id:
             return nil  // Only the team changed.
@@ -99,6 +100,7 @@ extension CaseRecord {
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
         if publicAfter > 0 { shown.channelInfo = [] }
         shown.title = publicTitle
+        shown.chat = chat?.customerFields
         // The customer may know that it is their turn, but not who else the case waits for.
         if pendingReason == .requester { shown.pendingReason = .requester }
         // Customers see `dueAt` only on a resolved case, where it is the deadline for reopening the

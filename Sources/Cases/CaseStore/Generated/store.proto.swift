@@ -175,6 +175,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
+            if let item = self.scope { needed = max(needed, item.versionNeeded) }
             needed = max(needed, self.sort.versionNeeded)
             return needed
         }

@@ -209,7 +209,7 @@ extension ShardWriter {
         if command.mail != nil || step.record.isSample {
             let isAwaited =
                 command.actor.role.isStaff && step.audit.action != .forward
-                || step.audit.action == .noAnswer
+                || step.audit.action == .noAnswer || step.audit.action == .emailReplies
             try sendMails(of: step, isAwaited: isAwaited, after: count)
         }
         memory.state.recount(from: stored?.record.status, to: step.record.status)

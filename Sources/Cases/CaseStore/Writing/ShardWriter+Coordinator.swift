@@ -79,6 +79,8 @@ extension ShardWriter {
         case .allowAutomatic(let address, let limit):
             return try allowAutomatic(address, perHour: limit)
         case .refuseMail(let key, let mail): return try refuse(mail, under: key)
+        case .markSeen(let id, let number):
+            return try answer(count: try markSeen(id, through: number) ? 1 : 0, more: false)
         case .raiseVersion:
             return try answer(count: 0, more: false)
         case .onCase, .claim, .recordClaim:
@@ -130,7 +132,11 @@ extension ShardWriter {
                 count += 1
                 continue
             }
-            if try executeAsSystem(action, on: id, mail: mail(of: record), &changes) {
+            let mail = record.mailFacts(
+                for: timer.kind,
+                incarnation: memory.state.epoch.incarnation
+            )
+            if try executeAsSystem(action, on: id, mail: mail, &changes) {
                 count += 1
                 try callForHelp(id, for: timer.kind, &changes)
             } else if isClosed(record.queue) {
@@ -155,11 +161,15 @@ extension ShardWriter {
         return .swept(count: count, more: more, nextDueAt: next)
     }
 
-    /// Returns the mail settings for an automatic message to a customer who has not answered a
-    /// question. Returns nil if the question was not sent by mail.
-    private func mail(of record: CaseRecord) -> MailFacts? {
-        guard let domain = record.noReply?.mailDomain, !domain.isEmpty else { return nil }
-        return MailFacts(domain: domain, incarnation: memory.state.epoch.incarnation)
+    /// Records what a chat's visitor has seen. Returns true if a reply is newly seen.
+    private func markSeen(_ id: CaseID, through number: UInt64) throws(StoreError) -> Bool {
+        guard let record = try load(id)?.record else { return false }
+        let (service, time) = (memory.state.service[record.queue], memory.state.shardTime)
+        guard let seen = record.seen(through: number, service: service, at: time) else {
+            return false
+        }
+        try amend(id) { _ in seen }
+        return true
     }
 
     /// Recomputes a case's deadlines, because its queue's service targets may have changed since

@@ -22,10 +22,12 @@ package struct AppliedResult: Hashable, Sendable {
     package var outcome: Outcome
     /// The items that the entry added to the feed, in order.
     package var changes: [FeedItem]
+    /// The shard's earliest timer, if the entry may have set one without adding to the feed.
+    var nextDueAt: Timestamp?
 
     /// The due time of the earliest timer that this entry set. The coordinator must be notified if
     /// this timer is due before every timer that it already knows about.
-    package var dueAt: Timestamp? { changes.compactMap(\.dueAt).min() }
+    package var dueAt: Timestamp? { nextDueAt ?? changes.compactMap(\.dueAt).min() }
 }
 
 /// Applies entries on the writer connection, inside the caller's open transaction.
@@ -165,6 +167,7 @@ final class ShardWriter {
             try writeCases()
             let answer = try coordinate(stamped.command, &result.changes)
             result.outcome = .answered(answer, remembered: false)
+            if case .markSeen = stamped.command { result.nextDueAt = try timers.first() }
         }
         try trimFeed()
         return result

@@ -408,6 +408,31 @@ extension CaseClient {
             try await client.read(CasesMethods.look, .with { $0.caseID = caseID }, options).names
         }
 
+        /// As a chat's visitor, reports the last history entry that was shown. Replies that were seen are
+        /// not emailed. The case gets no new version, and the call is safe to repeat.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - through: The number of the last history entry that was shown.
+        ///   - options: The deadline and token of this call.
+        public func markSeen(
+            _ caseID: CaseID,
+            through: UInt64,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(CasesMethods.markSeen, .with { $0.caseID = caseID; $0.through = through }, options)
+        }
+
+        /// Tells the other side of a live chat that the caller is typing. Repeat it every three seconds.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - options: The deadline and token of this call.
+        public func typing(
+            in caseID: CaseID,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.read(CasesMethods.typing, .with { $0.caseID = caseID }, options)
+        }
+
         /// Recomputes a case's audit chain from its entries.
         /// - Parameters:
         ///   - caseID: The 13-character case ID. Required.

@@ -41,6 +41,15 @@ extension Case {
         self.review = value.review
         self.isSample = value.isSample
         self.visitor = value.visitor
+        if let item = value.chat { self.chat = .init(item) }
+    }
+}
+
+extension LiveChat {
+    init(_ value: LiveChatRecord) {
+        self.init()
+        self.widget = value.widget
+        self.seenThrough = value.seenThrough
     }
 }
 

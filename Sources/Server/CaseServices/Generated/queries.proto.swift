@@ -31,7 +31,8 @@ enum ShardQuestion {
         19: ReadStatistics.self,
         20: GetFile.self,
         21: ReadSecretKeys.self,
-        22: CountHeld.self
+        22: CountHeld.self,
+        95: PassHint.self
     ]
 }
 
@@ -57,6 +58,7 @@ extension ReadStatistics { static let fieldNumber: UInt64 = 19 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
+extension PassHint { static let fieldNumber: UInt64 = 95 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -121,6 +123,12 @@ package struct GetCase: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        return needed
+    }
 }
 
 package struct GetHistory: Hashable, Sendable, ProtoMessage {
@@ -148,6 +156,12 @@ package struct GetHistory: Hashable, Sendable, ProtoMessage {
         self.caller = try reader.plain(1)
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        return needed
     }
 }
 
@@ -177,6 +191,12 @@ package struct VerifyCase: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        return needed
+    }
 }
 
 package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
@@ -204,6 +224,12 @@ package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
         self.caller = try reader.plain(1)
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        return needed
     }
 }
 
@@ -279,6 +305,12 @@ package struct ReadServed: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.caller = try reader.plain(1)
         self.customers = try reader.repeated(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        return needed
     }
 }
 
@@ -541,6 +573,7 @@ package struct ReadOutboundMessage: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         if self.viewer != nil { needed = max(needed, 5) }
+        if let item = self.viewer { needed = max(needed, item.versionNeeded) }
         return needed
     }
 }
@@ -564,6 +597,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var history: [ForwardedMessage]
         internal var by: PrincipalID
         internal var answered: ForwardedMessage?
+        internal var replies: [ForwardedMessage]
 
         internal init(
             record: CaseRecord,
@@ -581,7 +615,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             subject: String = "",
             history: [ForwardedMessage] = [],
             by: PrincipalID = PrincipalID(""),
-            answered: ForwardedMessage? = nil
+            answered: ForwardedMessage? = nil,
+            replies: [ForwardedMessage] = []
         ) {
             self.record = record
             self.text = text
@@ -599,9 +634,11 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.history = history
             self.by = by
             self.answered = answered
+            self.replies = replies
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(95, self.replies)
             writer.optional(56, self.answered)
             writer.plain(55, self.by)
             writer.repeated(14, self.history)
@@ -637,6 +674,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.history = try reader.repeated(14)
             self.by = try reader.plain(55)
             self.answered = try reader.optional(56)
+            self.replies = try reader.repeated(95)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -656,6 +694,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             guard left.history == right.history else { return false }
             guard left.by == right.by else { return false }
             guard left.answered == right.answered else { return false }
+            guard left.replies == right.replies else { return false }
             return true
         }
 
@@ -750,6 +789,11 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.answered }
         _modify { Box.makeUnique(&box); yield &box.value.answered }
     }
+    /// The chat replies that this email carries instead of `text`, oldest first.
+    package var replies: [ForwardedMessage] {
+        get { box.value.replies }
+        _modify { Box.makeUnique(&box); yield &box.value.replies }
+    }
 
     package init(
         record: CaseRecord,
@@ -767,9 +811,10 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         subject: String = "",
         history: [ForwardedMessage] = [],
         by: PrincipalID = PrincipalID(""),
-        answered: ForwardedMessage? = nil
+        answered: ForwardedMessage? = nil,
+        replies: [ForwardedMessage] = []
     ) {
-        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered))
+        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -976,6 +1021,12 @@ package struct GetFile: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        return needed
+    }
 }
 
 /// Requests the keys that a node uses to encrypt mailbox credentials. The node responds without
@@ -1093,6 +1144,48 @@ package struct CountHeld: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         if !self.now.isProtoDefault { needed = max(needed, 4) }
+        return needed
+    }
+}
+
+/// Gives a node a hint for its watches of a live chat. The node responds without reading a store.
+package struct PassHint: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    /// Determines who may get the hint.
+    package var outline: CaseOutline
+    package var hint: ChatHint
+    /// The member of staff who is typing. Nil for a hint about the visitor.
+    package var by: PrincipalID?
+
+    package init(
+        id: CaseID,
+        outline: CaseOutline,
+        hint: ChatHint,
+        by: PrincipalID? = nil
+    ) {
+        self.id = id
+        self.outline = outline
+        self.hint = hint
+        self.by = by
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.by)
+        writer.plain(3, self.hint)
+        writer.plain(2, self.outline)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.outline = try reader.plain(2)
+        self.hint = try reader.plain(3)
+        self.by = try reader.optional(4)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.outline.versionNeeded)
         return needed
     }
 }

@@ -129,6 +129,15 @@ extension SettingsData {
                 hint: t("Until then, a reply from the customer reopens the case.")
             ),
             setting(
+                "chat-email-delay",
+                t("Email unseen chat replies after"),
+                DurationControl(
+                    units: [.minutes, .seconds],
+                    range: ClusterSettings.chatDelayBounds
+                ),
+                hint: t("Replies that the visitor has not seen by then are sent as one email.")
+            ),
+            setting(
                 "night",
                 t("Archive closed cases every night at"),
                 TimeOfDay(),

@@ -88,6 +88,10 @@ extension ServiceContext {
             ReadSecretKeys.write(secretKeys.all, to: &writer)
             return reply(.success(writer.bytes))
         }
+        if let hint = query.query as? PassHint {
+            hints.receive(hint)
+            return reply(.success([]))
+        }
         guard Int(shard.rawValue) < shards.count else {
             return reply(.failure(.notLeader(leader: nil)))
         }

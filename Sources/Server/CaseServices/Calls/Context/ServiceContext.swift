@@ -30,6 +30,7 @@ package final class ServiceContext: Sendable {
     let rates = CallRates()
     /// The memory for customers' requests while they arrive: a quarter of that for all connections.
     let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
+    let hints = HintBoard()
     let nodeProblems = NodeProblems()
     let seal: TokenSeal
     let secretKeys: SecretKeys
@@ -138,6 +139,12 @@ package final class ServiceContext: Sendable {
             mail: version.state.mailFacts,
             clusterVersion: version.state.clusterVersion
         )
+        if let target, actor.role.isStaff, version.state.clusterVersion >= 5 {
+            command.chat = ChatFacts(
+                emailDelay: version.state.settings.chatEmailDelay,
+                hasLeft: hints.hasLeft(target)
+            )
+        }
         switch action {
         case .escalate(_, .queue(let queue), _):
             command.escalationQueue = version.state.queueFacts(queue)

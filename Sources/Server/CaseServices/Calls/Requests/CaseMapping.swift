@@ -8,6 +8,7 @@ extension Case {
         // Remove staff-only fields here too, in case the caller has not done so.
         self.init(forStaff ? record : record.redactedForRequester())
         waitsForCustomer = record.status == .pending && record.pendingReason == .requester
+        chat?.isLive = record.isLiveChat
         guard forStaff else {
             queuedAtMs = 0
             return

@@ -116,6 +116,8 @@ extension CaseEntry {
         case .reviewed(let review):
             set(.review, text: review.remarks, field: "mark", to: "\(review.mark)")
         case .helped: set(.status, field: "helped")
+        case .repliesUnseen(_, let mail):
+            set(.delivery, field: mail == nil ? "no-address" : "emailed", to: mail?.sentTo ?? "")
         case .deliveryEnded(let report):
             set(
                 .delivery,

@@ -22,10 +22,13 @@ protocol CaseRead: ShardQuery where Answer: CallMessage {
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> Answer
     /// Adds directory data, which shards do not have, to the response.
     static func finish(_ answer: inout Answer, _ state: SystemState)
+    /// Adds what this node has heard of a live chat to the response for staff.
+    static func add(_ hints: HintBoard, to answer: inout Answer)
 }
 
 extension CaseRead {
     static func finish(_ answer: inout Answer, _ state: SystemState) {}
+    static func add(_ hints: HintBoard, to answer: inout Answer) {}
 }
 
 /// All single-case queries that clients can call.
@@ -89,6 +92,11 @@ extension GetCase: CaseRead {
 }
 
 extension GetCase {
+    static func add(_ hints: HintBoard, to answer: inout Case) {
+        guard answer.chat?.isLive == true, let id = CaseID(answer.idText) else { return }
+        answer.chat?.hasLeft = hints.hasLeft(id)
+    }
+
     static func finish(_ answer: inout Case, _ state: SystemState) {
         if state.mailFacts == nil, !answer.isSample {
             (answer.answersTo, answer.copies) = ("", [])
@@ -161,6 +169,9 @@ extension GetHistory: CaseRead {
             for event in found {
                 var (entry, bytes) = try entry(event, of: record.id, in: shard)
                 if event.number <= record.publicAfter { entry.staffOnly = true }
+                if includesStaff, event.chatReply != nil {
+                    entry.replyState = record.chat?.state(ofReply: event.number)
+                }
                 guard page.take(bytes) else {
                     response.more = true
                     break

@@ -82,6 +82,9 @@ struct CasesService: Sendable {
                     "is an address of the centre: transfer the case"
                 )
             }
+            if actor.isVisitor, case .update(let update) = action {
+                try requireOutside([update.requesterAddress ?? ""], "update.requester_address")
+            }
             if case .markSender(let sender) = action { try check(sender) }
             if case .assignToMe(let take)? = request.action, !take.from.isEmpty {
                 guard take.from.utf8.count <= SystemLimits.idBytesMax else {
@@ -205,6 +208,7 @@ struct CasesService: Sendable {
                     reply.answer(result, metadata: guidance) { response in
                         var response = response
                         Query.finish(&response, context.system.machine.state)
+                        if actor.role != .requester { Query.add(context.hints, to: &response) }
                         return response
                     }
                 }

@@ -32,15 +32,24 @@ final class WatchService: ShardListener {
     private let isRecheckScheduled = Mutex(false)
     private let elsewhere: RemoteFeeds
     private let feeds: FeedWindows
+    private let chats: ChatHints
+    /// The chat of each stream that a visitor has opened, keyed by stream ID.
+    private let visitors = Mutex<[UInt64: CaseID]>([:])
 
-    init(context: ServiceContext) {
+    init(context: ServiceContext, chats: ChatHints) {
         self.context = context
+        self.chats = chats
         elsewhere = RemoteFeeds(context: context)
         feeds = FeedWindows(shardCount: context.shards.count)
     }
 
     func register(in router: inout RPCRouter) {
         router.serverStream(CasesMethods.watch.path) { [self] call in start(call) }
+        context.hints.listen { [weak self] hint in
+            guard let self else { return }
+            for stream in streams.withLock({ Array($0.values) }) { stream.pass(hint) }
+            chats.receive(hint)
+        }
     }
 
     func feedRewritten(_ shard: ShardID) { feeds.forget(Int(shard.rawValue)) }
@@ -78,7 +87,8 @@ final class WatchService: ShardListener {
             only: try only(request.caseIDText),
             list: try request.list.map { filter throws(WireError) in try list(filter, actor) },
             gatherMilliseconds: Int64(request.gatherMs),
-            isDesk: request.desk && (actor.role == .agent || actor.role == .supervisor)
+            isDesk: request.desk && (actor.role == .agent || actor.role == .supervisor),
+            wantsHints: request.hints
         )
         guard request.resumeToken.isEmpty || !request.fromStart else {
             throw WireError.invalid("from_start", "requires an empty resume_token")
@@ -110,6 +120,7 @@ final class WatchService: ShardListener {
         if let person = desks.withLock({ $0.removeValue(forKey: id) }) {
             context.presence.closed(person)
         }
+        if let chat = visitors.withLock({ $0.removeValue(forKey: id) }) { chats.watchEnded(chat) }
         slots.withLock { $0.end(id) }
     }
 
@@ -180,6 +191,10 @@ final class WatchService: ShardListener {
         if filter.isDesk {
             desks.withLock { $0[id] = actor.id }
             context.presence.opened(actor.id)
+        }
+        if filter.wantsHints, actor.isVisitor, let chat = actor.onlyCase {
+            chats.watchBegan(chat)
+            visitors.withLock { $0[id] = chat }
         }
         call.context.onCancel { [self] in
             forget(id)

@@ -18,6 +18,8 @@ struct WatchFilter {
     let gatherMilliseconds: Int64
     /// True if the stream updates the web UI of an agent or supervisor.
     let isDesk: Bool
+    /// True if the stream also carries the hints of live chats.
+    let wantsHints: Bool
 
     /// Decides how to report a change to `actor`. Returns `.gone` if the case no longer matches the
     /// watch's filter, or if the actor may no longer see it.
@@ -142,6 +144,26 @@ final class WatchStream: Sendable {
             self.state.withLock { $0.isGathering = false }
             self.pump()
         }
+    }
+
+    /// Sends a chat's hint if it is for this caller. A slow reader goes without.
+    func pass(_ hint: PassHint) {
+        guard filter.wantsHints, filter.only ?? hint.id == hint.id, call.writer.isWritable else {
+            return
+        }
+        do throws(WireError) {
+            guard hint.isFor(try context.authenticate(call.context)) else { return }
+        } catch {
+            return finish(RPCStatus(error))
+        }
+        send(
+            .with {
+                ($0.caseIDText, $0.hint) = (hint.id.description, hint.hint)
+                guard let staff = hint.by else { return }
+                $0.actor = staff.rawValue
+                $0.actorName = context.system.machine.state.publicName(of: staff)
+            }
+        )
     }
 
     private func finish(_ status: RPCStatus) {

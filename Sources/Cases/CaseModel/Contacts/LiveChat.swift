@@ -1,0 +1,133 @@
+import Primitives
+
+// A chat is a case whose lines are ordinary comments. A reply writes no delivery, but sets a timer.
+// When that fires, all replies that the visitor has not seen leave as one email.
+
+extension LiveChatRecord {
+    /// True if a reply has neither been seen nor gone into an email.
+    var hasUnseenReply: Bool { lastReply > settledThrough }
+
+    /// The replies up to this entry need no email.
+    var settledThrough: UInt64 { max(seenThrough, emailedThrough) }
+
+    /// Returns what has become of the chat reply with this entry number.
+    package func state(ofReply number: UInt64) -> ReplyState {
+        if number <= seenThrough { return .seen }
+        if number <= emailedThrough { return .emailed }
+        return number <= missedThrough ? .noAddress : .sent
+    }
+}
+
+extension CaseRecord {
+    /// True while a visitor's token opens the case, and replies go to the widget.
+    package var isLiveChat: Bool { chat?.isOver == false }
+
+    /// True if the customer is a chat's visitor whom no site has vouched for. Their address was
+    /// only typed, and may be anybody's.
+    package var hasUnsignedVisitor: Bool {
+        chat != nil && requester.principal.rawValue.utf8.starts(with: "visitor:".utf8)
+    }
+
+    /// True while a reply has not reached the customer, by email or in the chat. The customer's
+    /// time to respond does not run meanwhile.
+    var isReplyUnderway: Bool { undelivered > 0 || chat?.emailAt != nil }
+
+    /// Returns the case after its visitor has seen the entries up to `number`. This is no command,
+    /// so the version stays. Returns nil unless a reply is newly seen.
+    package func seen(through number: UInt64, service: QueueService?, at: Timestamp) -> CaseRecord?
+    {
+        guard var chat, isLiveChat, status != .deleted,
+            min(number, chat.lastReply) > chat.seenThrough
+        else { return nil }
+        var record = self
+        let wasWaiting = chat.hasUnseenReply
+        chat.seenThrough = min(number, entryCount)
+        if wasWaiting, !chat.hasUnseenReply { (chat.emailAt, record.lastWordAt) = (nil, at) }
+        record.chat = chat
+        record.setCloseTime()
+        record.setNoReplyTimes(service)
+        return record
+    }
+
+    /// Applies an event's effects on the chat. `number` is the event's entry number.
+    mutating func applyToChat(_ event: CaseEvent, number: UInt64, by actor: Actor, at: Timestamp) {
+        if case .created(let new) = event, !new.chatWidget.isEmpty {
+            chat = LiveChatRecord(widget: new.chatWidget)
+        }
+        guard var chat else { return }
+        switch event {
+        case .commentAdded(let message, byThirdParty: false):
+            if let reply = message.chat {
+                (chat.lastReply, chat.emailAt) = (number, reply.emailAt)
+                (chat.mailDomain, chat.setsPending) = (reply.mailDomain, reply.setsPending)
+            }
+            // A visitor who has typed Ann's address must not read what Ann writes.
+            if actor.role == .requester, !actor.isVisitor { chat.isOver = true }
+        case .commentAdded(_, byThirdParty: true):
+            // Staff's next reply may answer this email, for example from the customer's other
+            // address.
+            if actor.isCorrespondent, chat.emailedThrough > 0 { chat.isOver = true }
+        case .repliesUnseen(_, let mail):
+            chat.emailAt = nil
+            if mail == nil {
+                (chat.missedThrough, lastWordAt) = (chat.lastReply, at)
+            } else {
+                chat.emailedThrough = chat.lastReply
+                undelivered += 1
+            }
+        case .fieldChanged(FieldName.requester, _, _):
+            // The replies to the former customer are not the new one's to read.
+            (chat.isOver, chat.emailAt) = (true, nil)
+            (chat.missedThrough, chat.lastReply) = (max(chat.missedThrough, chat.lastReply), 0)
+        case .fieldChanged(FieldName.requesterAddress, _, _):
+            if chat.hasUnseenReply, mailAddress != nil { chat.emailAt = chat.emailAt ?? at }
+        default: break
+        }
+        self.chat = chat
+    }
+}
+
+extension CommandContext {
+    /// True if the command's public message goes to the widget. Only an email can carry a reply
+    /// with Cc or Bcc, and automatic reminders are for a visitor who has gone.
+    var repliesInChat: Bool {
+        guard record.isLiveChat, actor.role.isStaff else { return false }
+        let hasCopies = !command.copies.added.isEmpty || !command.copies.blind.isEmpty
+        return !hasCopies || command.mail == nil || record.mailAddress == nil
+    }
+
+    /// The mark of a reply that goes to the widget.
+    var chatReply: ChatReply {
+        let isOwners = actor.role.isPerson && (record.owner ?? actor.id) == actor.id
+        return ChatReply(
+            emailAt: at + (command.chat ?? ChatFacts()).emailDelay,
+            mailDomain: command.mail?.domain ?? "",
+            setsPending: isOwners && asksForPending
+        )
+    }
+
+    /// The event with which the timer ends the wait of the unseen replies.
+    var repliesUnseen: CaseEvent {
+        let mail = record.mailAddress.flatMap {
+            command.mail?.interaction(to: $0, of: record.id, entry: record.entryCount + 1, at: at)
+        }
+        return .repliesUnseen(after: record.chat?.settledThrough ?? 0, mail: mail)
+    }
+
+    /// Lets a visitor change nothing but their name and the address that replies go to.
+    func checkVisitorsUpdate() throws(CaseRefusal) {
+        guard case .update(let update) = command.action else { return }
+        let allowed = FieldUpdate(
+            requesterName: update.requesterName,
+            requesterAddress: update.requesterAddress
+        )
+        guard update == allowed, record.hasUnsignedVisitor else {
+            throw .invalid(
+                field: "update",
+                reason: "a visitor who is not signed in can give a name and an address, no more"
+            )
+        }
+        guard let address = update.requesterAddress, ContactURI.mail(address) == nil else { return }
+        throw .invalid(field: FieldName.requesterAddress, reason: "not a mail address")
+    }
+}

@@ -1,0 +1,49 @@
+import CaseModel
+import CaseStore
+import Primitives
+import Synchronization
+
+/// Receives the hints of live chats on one node, and remembers which visitors have left.
+///
+/// The memory is lost at a restart. The timer of the next reply then finds out that the visitor
+/// has gone.
+final class HintBoard: Sendable {
+    /// The number of visitors who have left that are remembered at least. Twice as many are the
+    /// most.
+    static let leftMax = 10_000
+
+    /// The chats whose visitors have left, in two generations: the older one is dropped as a whole.
+    private let left = Mutex<(newer: Set<CaseID>, older: Set<CaseID>)>(([], []))
+    private let listener = Mutex<(@Sendable (PassHint) -> Void)?>(nil)
+
+    /// Sets the function that gets every hint, on any thread.
+    func listen(_ body: @escaping @Sendable (PassHint) -> Void) { listener.withLock { $0 = body } }
+
+    func hasLeft(_ id: CaseID) -> Bool {
+        left.withLock { $0.newer.contains(id) || $0.older.contains(id) }
+    }
+
+    func receive(_ hint: PassHint) {
+        left.withLock { left in
+            if hint.hint == .left {
+                if left.newer.count >= Self.leftMax { left = ([], left.newer) }
+                left.newer.insert(hint.id)
+            } else if hint.by == nil {
+                left.newer.remove(hint.id)
+                left.older.remove(hint.id)
+            }
+        }
+        listener.withLock { $0 }?(hint)
+    }
+}
+
+extension PassHint: ShardQuery {
+    /// Never runs: `ServiceContext.answer` gives the hint to the `HintBoard`.
+    func read(_ shard: ShardReader) throws -> [UInt64] { [] }
+
+    /// Whether a watch of `actor` gets this hint. Each side hears only of the other.
+    func isFor(_ actor: Actor) -> Bool {
+        (by == nil ? actor.role != .requester : actor.isVisitor)
+            && outline.isVisible(to: actor, as: id)
+    }
+}
