@@ -55,14 +55,14 @@ extension CaseRecord {
             chat = LiveChatRecord(widget: new.chatWidget)
         }
         guard var chat else { return }
+        // A visitor who has typed Ann's address must not read what Ann writes.
+        if entryCount > 0, actor.role == .requester, !actor.isVisitor { chat.isOver = true }
         switch event {
         case .commentAdded(let message, byThirdParty: false):
             if let reply = message.chat {
                 (chat.lastReply, chat.emailAt) = (number, reply.emailAt)
                 (chat.mailDomain, chat.setsPending) = (reply.mailDomain, reply.setsPending)
             }
-            // A visitor who has typed Ann's address must not read what Ann writes.
-            if actor.role == .requester, !actor.isVisitor { chat.isOver = true }
         case .commentAdded(_, byThirdParty: true):
             // Staff's next reply may answer this email, for example from the customer's other
             // address.

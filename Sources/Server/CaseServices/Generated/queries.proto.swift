@@ -789,7 +789,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.answered }
         _modify { Box.makeUnique(&box); yield &box.value.answered }
     }
-    /// The chat replies that this email carries instead of `text`, oldest first.
+    /// The files of the chat replies that `text` gathers, by entry.
     package var replies: [ForwardedMessage] {
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }

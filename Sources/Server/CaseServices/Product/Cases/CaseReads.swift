@@ -169,7 +169,7 @@ extension GetHistory: CaseRead {
             for event in found {
                 var (entry, bytes) = try entry(event, of: record.id, in: shard)
                 if event.number <= record.publicAfter { entry.staffOnly = true }
-                if includesStaff, event.chatReply != nil {
+                if includesStaff, event.isChatReply {
                     entry.replyState = record.chat?.state(ofReply: event.number)
                 }
                 guard page.take(bytes) else {

@@ -142,7 +142,9 @@ final class ChatHints: Sendable {
     }
 
     private func pass(_ hint: ChatHint, of record: CaseRecord, by staff: PrincipalID? = nil) {
-        let passed = PassHint(id: record.id, outline: CaseOutline(record), hint: hint, by: staff)
+        var outline = CaseOutline(record)
+        outline.requester = record.requester.principal
+        let passed = PassHint(id: record.id, outline: outline, hint: hint, by: staff)
         let (route, question) = (context.shards[0], passed.question)
         for peer in context.system.machine.state.members.map(\.member.id)
         where peer != context.node && context.isAlive(peer) {

@@ -92,7 +92,11 @@ extension ReadLatestMail: ShardQuery {
                 after: record.entryCount - min(record.entryCount, Self.entriesMax),
                 limit: Int(Self.entriesMax),
                 includeStaff: true
-            ).filter { !$0.isStaffOnly && $0.number > record.publicAfter }
+            ).filter { entry in
+                guard entry.number > record.publicAfter else { return false }
+                if case .repliesUnseen = entry.event { return true }
+                return !entry.isStaffOnly
+            }
             for mail in entries.lazy.compactMap({ $0.event.outgoingMail?.mail })
             where mail.sentAt >= max(since, latest?.sentAt ?? .zero) && isFor(mail) {
                 latest = mail

@@ -476,6 +476,7 @@ struct IntakeJob: Sendable {
         if senderRole == .customer {
             var sender = senderActor
             if begun != nil { sender.id = record.requester.principal }
+            if record.visitor != nil { sender.aliases = [record.requester.principal] }
             return (sender, .comment(message), .commented)
         }
         message.from = contact.writtenFrom

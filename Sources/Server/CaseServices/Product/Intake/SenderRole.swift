@@ -53,6 +53,12 @@ enum SenderRole: Equatable {
             self = .customer
         } else if contact.isOwnWord, names.contains(record.requester.principal) {
             self = .customer
+        } else if contact.isOwnWord, contact.channel == .email, record.visitor != nil,
+            let typed = ContactURI.mail(record.requester.address),
+            typed == ContactURI.mail(contact.writtenFrom)
+        {
+            // Our emails to a visitor go to the address that they typed.
+            self = .customer
         } else {
             // Trust a chat visitor's address only if it is verified, because visitors can type any
             // address.

@@ -70,6 +70,8 @@ struct EmailComposer {
                 SentMail(messageID: $0)?.isSigned == true
             }
         }
+        // The visitor chose the name as well as the address.
+        if record.hasUnsignedVisitor { email.recipient.name = "" }
         var layout = EmailLayout(
             company: names.company,
             languageCode: t.code,
@@ -104,6 +106,11 @@ struct EmailComposer {
     /// The subject without a prefix of ours.
     private var topic: String {
         guard message.subject.isEmpty else { return message.subject }
+        // A chat's title is the visitor's words, and the address may be a stranger's.
+        if record.chat != nil, message.forwarded == nil {
+            return names.company.isEmpty
+                ? t("Your chat with us") : t("Your chat with \(names.company)")
+        }
         return record.isTitleInternal ? t("Case \(record.id.description)") : record.title
     }
 

@@ -224,20 +224,19 @@ final class MailSender: ShardListener, MailTransport {
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
             return Self.closed(reason)
         }
-        let forwarded = outbound.forwarded ?? ForwardedMessage()
-        let bytes = (outbound.mail.attachments + forwarded.files).reduce(0) { $0 + $1.byteCount }
+        let own = ForwardedMessage(entry: delivery.entry, files: outbound.mail.attachments)
+        let parts = [own] + outbound.replies + [outbound.forwarded].compactMap(\.self)
+        let bytes = parts.flatMap(\.files).reduce(0) { $0 + $1.byteCount }
         let others = fileBytesInFlight.add(bytes, ordering: .relaxed).oldValue
         defer { fileBytesInFlight.subtract(bytes, ordering: .relaxed) }
         guard bytes == 0 || others == 0 || others + bytes <= CaseLimits.fileBytesMax else {
             return (.postponed("other large mails are being sent", pause: .seconds(2)), false)
         }
-        for (entry, files) in [
-            (delivery.entry, outbound.mail.attachments), (forwarded.entry, forwarded.files),
-        ] {
+        for part in parts {
             mail.files += try await context.contents(
-                files,
+                part.files,
                 of: delivery.caseID,
-                entry: entry,
+                entry: part.entry,
                 in: shard
             )
         }

@@ -10,7 +10,9 @@ extension ShardReader {
     /// replied. These entries are stored without text unless the queue defines its own. Returns nil
     /// for any other entry.
     func usualText(of entry: HistoryEntry, in id: CaseID) throws -> AutomaticText? {
-        guard entry.role == .system, let (text, _) = entry.event.outgoingMail, text.isEmpty else {
+        guard entry.role == .system, case .commentAdded = entry.event,
+            entry.event.outgoingMail?.text.isEmpty == true
+        else {
             return nil
         }
         return try resolves(entry, in: id) ? .farewell : .reminder

@@ -119,14 +119,6 @@ extension ReadOutboundMessage {
 }
 
 extension HistoryEntry {
-    /// The message, if the entry is a reply that went to a live chat.
-    var chatReply: CaseMessage? {
-        guard case .commentAdded(let message, false) = event, message.chat != nil else {
-            return nil
-        }
-        return message
-    }
-
     fileprivate func isCopied(to address: String) -> Bool {
         event.interaction?.copies.contains { $0.lowercased() == address.lowercased() } == true
     }

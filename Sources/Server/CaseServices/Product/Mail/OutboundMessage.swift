@@ -69,6 +69,10 @@ extension ReadOutboundMessage: ShardQuery {
             subject: try subject(of: record, shard),
             by: found.by
         )
+        if case .repliesUnseen(let after, _) = found.event {
+            try addReplies(after: after, to: &outbound, shard)
+            return outbound
+        }
         if copy > 0 { outbound.history = try history(for: outbound.recipient, of: record, shard) }
         // An acknowledgement repeats nothing, because the sender's address may be forged.
         if outbound.isAnswer, outbound.forwarded == nil, outbound.history.isEmpty {
