@@ -1,6 +1,9 @@
 /// The limits of the coordinator's planners. Delays are counted in timer ticks, so that clock jumps
 /// do not affect retries.
 package enum PlannerLimits {
+    /// The part of an agent's maximum that only live chats may fill, in a team with a widget.
+    /// Otherwise a backlog of email would leave no capacity for a visitor.
+    static let casesKeptForChats = 2
     /// The maximum tick interval in milliseconds. Work must start within 1 s of being due, and ten
     /// ticks per second allow up to ten attempts in that time.
     package static let tickMillisecondsMax: Int64 = 100

@@ -26,7 +26,8 @@ struct DispatchView {
             needsHelp: record.needsHelpSince != nil,
             isRinging: record.isRinging,
             escalationTarget: record.escalation?.target,
-            declinedBy: record.declinedBy
+            declinedBy: record.declinedBy,
+            ringsUntil: record.ringsUntil
         )
         cases[item.id] = [.new, .escalated, .assigned, .open].contains(item.status) ? item : nil
         let agent = audit.action == .decline ? audit.before?.owner : nil

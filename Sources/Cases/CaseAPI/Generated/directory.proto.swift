@@ -42,6 +42,8 @@ public enum Obstacle: UInt8, ProtoEnumeration {
     /// Every eligible agent recently declined the cases, or assigning the cases to them failed. The
     /// cases are offered again after a minute.
     case declined = 6
+    /// The available agents keep their remaining capacity for live chats.
+    case keptForChat = 7
 
     public var label: String {
         switch self {
@@ -51,6 +53,7 @@ public enum Obstacle: UInt8, ProtoEnumeration {
         case .full: "full"
         case .offers: "offers"
         case .declined: "declined"
+        case .keptForChat: "kept-for-chat"
         }
     }
 }

@@ -8,25 +8,35 @@ struct DispatchAgent: Sendable {
     let facts: AgentFacts
     let skills: [String]
     let maximum: Int
+    /// The load up to which the agent is given cases other than live chats.
+    let maximumWithoutChats: Int
 
-    init?(_ entry: DirectoryEntry, _ state: SystemState) {
+    private init?(_ entry: DirectoryEntry, _ state: SystemState, _ teamsWithWidgets: [TeamID]) {
         guard let facts = state.agentFacts(entry.id) else { return nil }
         id = entry.id
         self.facts = facts
         skills = entry.skills
         maximum = Int(entry.maximum)
+        let answersChats =
+            facts.role == .agent && teamsWithWidgets.contains(where: facts.teams.contains)
+        maximumWithoutChats =
+            answersChats ? max(1, maximum - PlannerLimits.casesKeptForChats) : maximum
     }
 
     /// Returns all agents who have set their presence to available.
     static func willing(_ state: SystemState) -> [DispatchAgent] {
-        state.presences.filter { $0.presence == .available }
-            .compactMap { state.principal($0.principal) }
-            .compactMap { DispatchAgent($0, state) }
+        all(state.presences.filter { $0.presence == .available }.map(\.principal), state)
+    }
+
+    /// Returns those of `ids` who may own cases.
+    static func all(_ ids: [PrincipalID], _ state: SystemState) -> [DispatchAgent] {
+        let teams = state.widgets.compactMap { state.queue($0.queue)?.team }
+        return ids.compactMap { state.principal($0) }.compactMap { DispatchAgent($0, state, teams) }
     }
 }
 
-/// The sort key of a waiting case. Cases are ordered by priority, then by `CaseRecord.turn` (which
-/// favours returned and escalated cases, for example), then by waiting time.
+/// The sort key of a waiting case. Live chats come first. Then cases are ordered by priority, by
+/// `CaseRecord.turn` (which favours returned and escalated cases, for example), and by waiting time.
 struct WaitingCase: Hashable, Comparable, Sendable {
     let id: CaseID
     let queuedAt: Timestamp
@@ -40,7 +50,8 @@ struct WaitingCase: Hashable, Comparable, Sendable {
             returnedFrom: item.returnedFrom,
             needsHelp: item.needsHelp
         )
-        urgency = UInt16(item.priority.rawValue) << 8 | UInt16(turn)
+        let chat: UInt16 = item.ringsUntil == nil ? 0 : 1 << 15
+        urgency = chat | UInt16(item.priority.rawValue) << 8 | UInt16(turn)
     }
 
     static func < (left: WaitingCase, right: WaitingCase) -> Bool {
@@ -61,8 +72,17 @@ struct DispatchLane: Hashable, Comparable, Sendable {
     /// The team whose agents are eligible. Empty if the cases are for supervisors.
     let team: TextKey
     private let need: Need
+    /// True for live chats, which may use an agent's whole capacity.
+    let isChat: Bool
+
+    /// Creates the lane in which a new chat would wait.
+    init(chatIn queue: WorkQueue) {
+        (self.queue, team) = (TextKey(queue.id.rawValue), TextKey(queue.team.rawValue))
+        (need, isChat) = (.anybody, true)
+    }
 
     init(_ item: DispatchCase) {
+        isChat = item.ringsUntil != nil
         queue = TextKey(item.queue.rawValue)
         // A case that was returned because its AI agent stopped responding must go to a human.
         let isForPeople = item.returnedFrom == .aiAgent
@@ -76,7 +96,13 @@ struct DispatchLane: Hashable, Comparable, Sendable {
     }
 
     static func < (left: DispatchLane, right: DispatchLane) -> Bool {
-        (left.queue, left.team, left.need.rawValue) < (right.queue, right.team, right.need.rawValue)
+        (left.queue, left.team, left.isChat ? 1 : 0, left.need.rawValue)
+            < (right.queue, right.team, right.isChat ? 1 : 0, right.need.rawValue)
+    }
+
+    /// The load up to which the agent is given this lane's cases.
+    func maximum(of agent: DispatchAgent) -> Int {
+        isChat ? agent.maximum : agent.maximumWithoutChats
     }
 
     /// Returns whether the agent may take this group of waiting cases. Supervisors get only cases
@@ -128,8 +154,10 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         guard !skilled.isEmpty else { return .skills }
         let present = skilled.filter { isAvailable($0.id) }
         guard !present.isEmpty else { return .absent }
-        let free = present.filter { load($0.id) < Int($0.maximum) }
-        guard !free.isEmpty else { return .full }
+        guard present.contains(where: { load($0.id) < Int($0.maximum) }) else { return .full }
+        let free = DispatchAgent.all(present.map(\.id), state)
+            .filter { load($0.id) < maximum(of: $0) }
+        guard !free.isEmpty else { return .keptForChat }
         let idle = free.filter { !hasOffer($0.id) }
         guard !idle.isEmpty else { return .offers }
         return idle.allSatisfy { hasDeclinedAll($0.id) } ? .declined : nil

@@ -37,17 +37,34 @@ extension Dispatcher {
                     isAvailable: { presence.state(of: $0, state, at: now) == .available },
                     load: load,
                     hasOffer: hasOffer
-                ) { agent in line.allSatisfy { hasDeclined(agent, $0.id) } }
+                ) { agent in line.allSatisfy { hasDeclined(agent, $0.id) } },
+                chats: lane.isChat ? UInt32(clamping: line.count) : 0
             )
-            // Show a queue's new and escalated cases as one group. They are tracked separately only
-            // because AI agents may not take escalated cases.
+            // Show a queue's waiting cases as one group. They are tracked separately only
+            // because AI agents may not take escalated cases, and chats have capacity of their own.
             if let last = board.lanes.last, (last.queue, last.team) == (found.queue, found.team) {
                 board.lanes[board.lanes.count - 1].waiting += found.waiting
+                board.lanes[board.lanes.count - 1].chats += found.chats
                 board.lanes[board.lanes.count - 1].oldest = min(last.oldest, oldest)
             } else {
                 board.lanes.append(found)
             }
         }
         return board
+    }
+}
+
+extension DispatchBoard {
+    /// Returns whether a new chat in `queue` would ring at a person at once: the available agents
+    /// have more capacity than the chats that wait already will take.
+    package func hasCapacity(forChatIn queue: WorkQueue, _ state: SystemState) -> Bool {
+        let lane = DispatchLane(chatIn: queue)
+        let free = agents.filter { $0.presence == .available && $0.inHand < $0.maximum }
+        let fitting = Set(
+            DispatchAgent.all(free.map(\.id), state).filter { lane.fits($0, state) }.map(\.id)
+        )
+        let capacity = free.filter { fitting.contains($0.id) }
+            .reduce(0) { $0 + Int($1.maximum - $1.inHand) }
+        return capacity > lanes.filter { $0.team == queue.team }.reduce(0) { $0 + Int($1.chats) }
     }
 }

@@ -5,7 +5,7 @@ import Primitives
 /// Chooses the agent for each waiting case.
 extension Dispatcher {
     /// Offers each waiting case, in order, to the least loaded eligible agent. An agent gets one
-    /// offer at a time, and none while a call or chat is ringing.
+    /// offer at a time, and none while a chat is ringing.
     mutating func offers() -> [CoordinatorEffect] {
         guard knowsAll, !agents.isEmpty, waiting.count > 0 else { return [] }
         var free = agents.map { (agent: $0, load: load(of: $0.id)) }.filter {
@@ -67,7 +67,9 @@ extension Dispatcher {
         _ lane: DispatchLane,
         _ free: [(agent: DispatchAgent, load: Int)]
     ) -> (DispatchCase, Int)? {
-        let fitting = free.indices.filter { lane.fits(free[$0].agent, state) }
+        let fitting = free.indices.filter {
+            free[$0].load < lane.maximum(of: free[$0].agent) && lane.fits(free[$0].agent, state)
+        }
         guard !fitting.isEmpty, let line = waiting[lane] else { return nil }
         let ripeBefore = lane.ripeBefore(now, state)
         let ripe = line.lazy.filter { [shards] in

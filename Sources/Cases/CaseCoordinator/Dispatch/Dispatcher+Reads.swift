@@ -51,7 +51,7 @@ extension Dispatcher {
         for item in page.cases {
             note(item)
             if let agent = item.missedBy, state.presence(of: agent) == .available {
-                // An agent who misses a ringing call is offered no more cases. Their status is also
+                // An agent who misses a ringing chat is offered no more cases. Their status is also
                 // set to "away", so that this is visible.
                 agents.removeAll { $0.id == agent }
                 missed[agent] = ticks + PlannerLimits.timeoutTicks
@@ -86,7 +86,22 @@ extension Dispatcher {
     }
 
     private mutating func note(_ item: DispatchCase) {
+        var item = item
+        if item.ringsUntil ?? now <= now { item.ringsUntil = nil }
         set(item.isInHand || item.waits ? item : nil, item.id)
+    }
+
+    /// Moves the chats whose time to ring is over to their place among the other cases.
+    mutating func expireChats() {
+        for lane in waiting.sortedKeys where lane.isChat {
+            for waits in waiting[lane] ?? [] {
+                guard var item = cases[waits.id], item.ringsUntil ?? now <= now else { continue }
+                dequeue(item)
+                item.ringsUntil = nil
+                cases[item.id] = item
+                enqueue(item)
+            }
+        }
     }
 
     mutating func set(_ new: DispatchCase?, _ id: CaseID) {

@@ -5,8 +5,8 @@ import Primitives
 /// Assigns waiting cases to agents and tracks how many cases each agent has.
 ///
 /// While the dispatcher runs, an agent at the case limit gets no further case by offer,
-/// self-assignment or transfer. Cases are offered by priority, then escalated before new, then by
-/// waiting time.
+/// self-assignment or transfer. Live chats are offered first. Cases are then ordered by priority,
+/// escalated before new, and by waiting time.
 ///
 /// The case counts are read from the shards and kept only in memory. Every assignment that is
 /// subject to the limit first needs a reservation from the dispatcher. Shards refuse commands whose
@@ -63,7 +63,7 @@ struct Dispatcher: Sendable {
     var directoryVersion: UInt64?
     /// Tracks which staff members are currently present.
     var presence: PresenceBook
-    /// Agents who did not answer a call or chat. They are offered no cases until the stored tick,
+    /// Agents who did not answer a chat. They are offered no cases until the stored tick,
     /// or until the directory has recorded them as unavailable.
     var missed: [PrincipalID: UInt64] = [:]
     /// The principals who may own cases, cached for `board`. `version` is the directory version at
@@ -126,6 +126,7 @@ struct Dispatcher: Sendable {
             }
             agents = DispatchAgent.willing(state).filter { missed[$0.id] == nil }
         }
+        expireChats()
         for number in holds.sortedKeys {
             guard let hold = holds[number], hold.shownBy == nil,
                 hold.sinceTick + PlannerLimits.reservationTicksMax <= ticks

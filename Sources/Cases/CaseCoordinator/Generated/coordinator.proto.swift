@@ -304,22 +304,27 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
         package var oldest: Timestamp
         /// The reason why no agent can take the cases. Nil if an agent can.
         package var obstacle: Obstacle?
+        /// The number of live chats among the waiting cases.
+        package var chats: UInt32
 
         package init(
             queue: QueueID,
             team: TeamID? = nil,
             waiting: UInt32 = 0,
             oldest: Timestamp,
-            obstacle: Obstacle? = nil
+            obstacle: Obstacle? = nil,
+            chats: UInt32 = 0
         ) {
             self.queue = queue
             self.team = team
             self.waiting = waiting
             self.oldest = oldest
             self.obstacle = obstacle
+            self.chats = chats
         }
 
         package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(100, self.chats)
             writer.optional(5, self.obstacle)
             writer.plain(4, self.oldest)
             writer.plain(3, self.waiting)
@@ -333,6 +338,13 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
             self.waiting = try reader.plain(3)
             self.oldest = try reader.plain(4)
             self.obstacle = try reader.optional(5)
+            self.chats = try reader.plain(100)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if !self.chats.isProtoDefault { needed = max(needed, 5) }
+            return needed
         }
     }
 
@@ -357,6 +369,12 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.agents = try reader.repeated(1)
         self.lanes = try reader.repeated(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.lanes { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 }
 
@@ -387,6 +405,8 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     /// The agent who did not accept the case in time. Set only when this record reports an expired
     /// offer.
     package var missedBy: PrincipalID?
+    /// The time until which a live chat comes before other cases. See `CaseRecord.ringsUntil`.
+    package var ringsUntil: Timestamp?
 
     package init(
         id: CaseID,
@@ -401,7 +421,8 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         isRinging: Bool = false,
         escalationTarget: EscalationTarget? = nil,
         declinedBy: PrincipalID? = nil,
-        missedBy: PrincipalID? = nil
+        missedBy: PrincipalID? = nil,
+        ringsUntil: Timestamp? = nil
     ) {
         self.id = id
         self.status = status
@@ -416,9 +437,11 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         self.escalationTarget = escalationTarget
         self.declinedBy = declinedBy
         self.missedBy = missedBy
+        self.ringsUntil = ringsUntil
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(100, self.ringsUntil)
         writer.optional(13, self.missedBy)
         writer.optional(12, self.declinedBy)
         writer.optional(11, self.escalationTarget)
@@ -448,6 +471,13 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         self.escalationTarget = try reader.optional(11)
         self.declinedBy = try reader.optional(12)
         self.missedBy = try reader.optional(13)
+        self.ringsUntil = try reader.optional(100)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if self.ringsUntil != nil { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -540,5 +570,11 @@ package struct DispatchPage: Hashable, Sendable, ProtoMessage {
         self.cases = try reader.repeated(1)
         self.next = try reader.plain(2)
         self.isLast = try reader.plain(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.cases { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 }

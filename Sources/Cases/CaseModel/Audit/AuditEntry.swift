@@ -46,7 +46,8 @@ extension CaseOutline {
             escalationTarget: record.escalation?.target,
             alsoFor: record.alsoFor,
             movedBy: record.moved?.by,
-            needsHelpSince: record.needsHelpSince
+            needsHelpSince: record.needsHelpSince,
+            ringsUntil: record.ringsUntil
         )
     }
 }

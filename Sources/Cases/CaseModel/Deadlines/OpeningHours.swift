@@ -29,6 +29,14 @@ extension OpeningHours {
         return .distantFuture
     }
 
+    /// Returns the first instant from `start` on at which the help desk is open. Nil if that is
+    /// years away.
+    package func nextOpening(from start: Timestamp) -> Timestamp? {
+        guard !week.isEmpty else { return start }
+        var steps = Self.stepsMax
+        return next(after: start.rawValue, &steps).map { Timestamp(rawValue: $0.lowerBound) }
+    }
+
     /// Returns `start` plus `span`, skipping closed times. Each 24 hours of `span` advances one
     /// working day. The remainder elapses only during opening hours. The result is always within
     /// opening hours.

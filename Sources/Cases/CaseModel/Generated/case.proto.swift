@@ -129,6 +129,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isSample: Bool
         internal var visitor: Visitor?
         internal var chat: LiveChatRecord?
+        internal var ringsUntil: Timestamp?
 
         internal init(
             id: CaseID,
@@ -204,7 +205,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             hasChatEnded: Bool = false,
             isSample: Bool = false,
             visitor: Visitor? = nil,
-            chat: LiveChatRecord? = nil
+            chat: LiveChatRecord? = nil,
+            ringsUntil: Timestamp? = nil
         ) {
             self.id = id
             self.version = version
@@ -280,9 +282,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isSample = isSample
             self.visitor = visitor
             self.chat = chat
+            self.ringsUntil = ringsUntil
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(100, self.ringsUntil)
             writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
@@ -434,6 +438,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isSample = try reader.plain(80)
             self.visitor = try reader.optional(90)
             self.chat = try reader.optional(95)
+            self.ringsUntil = try reader.optional(100)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -511,6 +516,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isSample == right.isSample else { return false }
             guard left.visitor == right.visitor else { return false }
             guard left.chat == right.chat else { return false }
+            guard left.ringsUntil == right.ringsUntil else { return false }
             return true
         }
 
@@ -525,6 +531,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
             if self.visitor != nil { needed = max(needed, 5) }
             if self.chat != nil { needed = max(needed, 5) }
+            if self.ringsUntil != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -923,6 +930,12 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
+    /// The time until which an offer of this live chat rings, and comes before other cases. Set by the
+    /// first line and by a hand-over, and cleared when work starts.
+    package var ringsUntil: Timestamp? {
+        get { box.value.ringsUntil }
+        _modify { Box.makeUnique(&box); yield &box.value.ringsUntil }
+    }
 
     package init(
         id: CaseID,
@@ -998,9 +1011,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         hasChatEnded: Bool = false,
         isSample: Bool = false,
         visitor: Visitor? = nil,
-        chat: LiveChatRecord? = nil
+        chat: LiveChatRecord? = nil,
+        ringsUntil: Timestamp? = nil
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -241,6 +241,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var movedBy: PrincipalID?
         internal var needsHelpSince: Timestamp?
         internal var isLiveChat: Bool
+        internal var ringsUntil: Timestamp?
 
         internal init(
             status: CaseStatus,
@@ -259,7 +260,8 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             alsoFor: [QueueFacts] = [],
             movedBy: PrincipalID? = nil,
             needsHelpSince: Timestamp? = nil,
-            isLiveChat: Bool = false
+            isLiveChat: Bool = false,
+            ringsUntil: Timestamp? = nil
         ) {
             self.status = status
             self.owner = owner
@@ -278,9 +280,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.movedBy = movedBy
             self.needsHelpSince = needsHelpSince
             self.isLiveChat = isLiveChat
+            self.ringsUntil = ringsUntil
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(100, self.ringsUntil)
             writer.plain(90, self.isLiveChat)
             writer.optional(16, self.needsHelpSince)
             writer.optional(15, self.movedBy)
@@ -318,11 +322,13 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.movedBy = try reader.optional(15)
             self.needsHelpSince = try reader.optional(16)
             self.isLiveChat = try reader.plain(90)
+            self.ringsUntil = try reader.optional(100)
         }
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
             if !self.isLiveChat.isProtoDefault { needed = max(needed, 5) }
+            if self.ringsUntil != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -412,6 +418,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.isLiveChat }
         _modify { Box.makeUnique(&box); yield &box.value.isLiveChat }
     }
+    /// The time until which a live chat comes before other cases. See `CaseRecord.ringsUntil`.
+    package var ringsUntil: Timestamp? {
+        get { box.value.ringsUntil }
+        _modify { Box.makeUnique(&box); yield &box.value.ringsUntil }
+    }
 
     package init(
         status: CaseStatus,
@@ -430,9 +441,10 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         alsoFor: [QueueFacts] = [],
         movedBy: PrincipalID? = nil,
         needsHelpSince: Timestamp? = nil,
-        isLiveChat: Bool = false
+        isLiveChat: Bool = false,
+        ringsUntil: Timestamp? = nil
     ) {
-        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat))
+        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, ringsUntil: ringsUntil))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

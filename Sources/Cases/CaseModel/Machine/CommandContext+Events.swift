@@ -322,12 +322,11 @@ extension CommandContext {
         case (.escalated, .noAnswer):
             let reason = "The customer has not replied to the AI agent."
             events.append(escalation(reason, to: .queue(record.queue)))
-        case (.assigned, _) where record.assignedFrom == nil:
+        case (.assigned, _) where record.assignedFrom == nil || record.chat != nil:
             // Record in `from` the status to return to if the new agent declines. A case taken from
             // another owner returns to `new`.
-            let time = record.rings(under: facts.version) ? command.assignment?.offerTime : nil
             let from = record.status.hasOwner ? CaseStatus.new : record.status
-            events.append(.assignedFrom(from, until: time.map { at + $0 }))
+            events.append(.assignedFrom(record.assignedFrom ?? from, until: offerDeadline))
         case (.parked, .park(let reason, let until)):
             events.append(.parked(reason: reason, until: until))
         case (.pending, .waitForExternal(let party, let reason)):

@@ -129,17 +129,6 @@ extension CaseRecord {
     /// True if people outside the case's team may read it.
     package var isShared: Bool { !alsoFor.isEmpty || moved != nil }
 
-    /// Whether an offer of the case rings, so that the agent must accept it before a deadline. Only
-    /// a chat whose visitor is waiting does. Below version 5, every untouched call or chat did.
-    func rings(under version: ClusterVersion) -> Bool {
-        guard firstWorker == nil else { return false }
-        guard version >= 5 else { return channel == .call || channel == .chat }
-        return channel == .chat && !hasChatEnded && !channelInfo.saysEnded
-    }
-
-    /// True while the case is offered to an agent who must accept it before a deadline.
-    package var isRinging: Bool { status == .assigned && dueAt != nil }
-
     /// The time at which a deleted case is erased permanently.
     package var eraseAt: Timestamp? { deletion.map { $0.at + CaseLimits.trashTime } }
 }

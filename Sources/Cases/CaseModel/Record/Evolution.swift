@@ -41,6 +41,7 @@ extension CaseRecord {
             next.noReply?.mailDomain = String(sent.externalKey.drop { $0 != "@" }.dropFirst())
         }
         next.setCloseTime()
+        next.setRingTime(after: action, at: at)
         next.setNoReplyTimes(service[next.queue])
         if action == .transferToQueue { next.moved = QueueMove(of: self, by: actor.id, at: at) }
         next.setClocks(service[next.queue], at: at)

@@ -76,7 +76,8 @@ extension DispatchCase {
             needsHelp: record.needsHelpSince != nil,
             isRinging: record.isRinging,
             escalationTarget: record.escalation?.target,
-            declinedBy: record.declinedBy
+            declinedBy: record.declinedBy,
+            ringsUntil: record.ringsUntil
         )
     }
 
@@ -98,7 +99,8 @@ extension DispatchCase {
             isRinging: item.after.isRinging,
             escalationTarget: item.after.escalationTarget,
             declinedBy: isBack && !isMissed ? owner : nil,
-            missedBy: isBack && isMissed ? owner : nil
+            missedBy: isBack && isMissed ? owner : nil,
+            ringsUntil: item.after.ringsUntil
         )
     }
 }

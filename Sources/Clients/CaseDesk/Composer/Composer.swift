@@ -98,11 +98,12 @@ struct Composer: Component {
         let pends = content.allQueues.first { $0.name == record.queue }?.commentPends ?? true
         let isTurn = [.new, .escalated, .assigned, .open].contains(record.status)
         let hint = pends && isTurn ? t("Send, and set the case to Pending") : t("Send")
+        let title = isInWidget ? "\(t("Send")) (Enter)" : "\(hint) (Ctrl Enter)"
         var buttons = [
             button(
                 .send,
                 t("Send"),
-                #"class="primary as-reply" data-key="Ctrl Enter" title="\#(hint) (Ctrl Enter)""#
+                #"class="primary as-reply" data-key="Ctrl Enter" title="\#(title)""#
             )
         ]
         if record.actions.contains("propose-solution") {
@@ -114,6 +115,7 @@ struct Composer: Component {
                 """
             buttons.append(button(.resolve, label, attributes))
         }
+        guard !isInWidget else { return "\(buttons)\(chat)" }
         let other: HTML = #"class="bare as-reply" data-command"#
         if pends, isTurn {
             buttons.append(button(.keepOpen, t("Send and keep open"), other))
@@ -125,12 +127,24 @@ struct Composer: Component {
             sent: t("Sent to \(customer)"),
             refused: t("Not sent to \(customer)")
         )
-        return "\(buttons)\(isLiveChat ? nil : delay.html)"
+        return "\(buttons)\(isHandedInChat ? nil : delay.html)"
     }
 
-    /// A visitor who waits in a chat gets each line at once.
-    private var isLiveChat: Bool {
-        record.channel == .chat && !record.channelInfo.saysEnded
+    /// True if a reply is a line in the visitor's widget.
+    private var isInWidget: Bool { record.chat?.isLive == true }
+
+    /// Makes the scripts send each line at once and stay on the case, and holds their words.
+    private var chat: HTML {
+        let whose = record.owner == session.me.name && record.stage != .offered ? "own" : "other"
+        return """
+            <span hidden data-chat="\(whose)" data-refused="\(t("Not sent to \(customer)"))" \
+            data-open="\(t("Open", context: "verb"))" data-unsure="\(t("Check whether your last message was sent."))"></span>
+            """
+    }
+
+    /// A visitor who waits in another system's chat gets each line at once.
+    private var isHandedInChat: Bool {
+        record.channel == .chat && record.chat == nil && !record.channelInfo.saysEnded
             && !opened.entries.contains { $0.interaction.saysEnded }
     }
 

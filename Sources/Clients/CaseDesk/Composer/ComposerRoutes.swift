@@ -16,6 +16,11 @@ extension DeskRoutes {
         form(router, "cases/:case/reply") { session, _, context, values in
             try await reply(session, on: context.parameters.require("case"), values)
         }
+        form(router, "cases/:case/typing") { session, _, context, _ in
+            let caseID = try CaseID(checking: context.parameters.require("case"))
+            try await client.cases.typing(in: caseID, options: .init(token: session.token))
+            return Response(status: .noContent)
+        }
         form(router, "preview") { session, _, _, values in
             guard session.me.role != .requester else { throw HTTPError(.forbidden) }
             guard values["text"].utf8.count <= CaseLimits.textBytesMax else {
@@ -57,7 +62,9 @@ extension DeskRoutes {
                     on: CaseID(checking: caseID),
                     values
                 )
-                return .redirect(to: "/desk/\(view.address)/\(caseID)")
+                // A line of a chat needs no list in its response.
+                let part = values["only"] == "case" ? "?only=case" : ""
+                return .redirect(to: "/desk/\(view.address)/\(caseID)\(part)")
             } catch let error as CaseClientError where Self.isForms(error) {
                 reply.reject(error)
                 status = Self.status(of: error)

@@ -3,7 +3,7 @@
 import { make } from "../Components/strip.js";
 import { composer, isBegun } from "../Frame/drafts.js";
 import { filesOf } from "../Frame/files.js";
-import { say } from "../Frame/regions.js";
+import { chatOf, say } from "../Frame/regions.js";
 
 const previewMilliseconds = 250;
 // The number of characters of a saved reply that its line in the list has.
@@ -156,7 +156,7 @@ const countIncoming = () => document.querySelectorAll("#log > .entry:not(.us, .n
 let incoming;
 document.addEventListener("page:received", () => { incoming = countIncoming(); });
 document.addEventListener("page:updated", () => {
-  if (composer() && isBegun(composer()) && countIncoming() > incoming) say(composer().querySelector("#ways").dataset.news);
+  if (composer() && isBegun(composer()) && !chatOf(document) && countIncoming() > incoming) say(composer().querySelector("#ways").dataset.news);
 });
 
 // This listens on the window, so that it runs after drafts.js has exchanged the tabs' texts.

@@ -1,4 +1,5 @@
-// Holds a reply or a new email back for some seconds, in which the user can undo it. See `SendDelay`.
+// Holds a reply or a new email back for some seconds, in which the user can undo it. See `SendDelay`. The lines of a live
+// chat go the same way without waiting, one after the other.
 //
 // A message is stored like a draft from the click until the server has answered, and its page holds a lock on it. When
 // its time is over, or the user leaves the page, it is released: a mark without content goes to localStorage, which is
@@ -7,7 +8,7 @@
 import { make, showStrip } from "../Components/strip.js";
 import { draftOf, formNamed, keep, putBack, received, renewKey, restored } from "../Frame/drafts.js";
 import { drop, showFiles } from "../Frame/files.js";
-import { opened, parse, refresh, say, show, whileUnderWay } from "../Frame/regions.js";
+import { chatOf, opened, parse, refresh, say, show, whileUnderWay } from "../Frame/regions.js";
 import { collect, gates, isAccepted, isSilence, isWriting, markErrors, refused, untilAnswered, upload } from "../Frame/sending.js";
 import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";
@@ -39,16 +40,48 @@ function post(message, options) {
   return fetch(message.target, { method: "POST", body: new URLSearchParams(message.body), ...options });
 }
 
-// Takes the form's text out of it, and sends it when the time for undo is over.
-function hold(form, button, { delay, ...words }) {
-  const sent = collect(form, button), choice = Promise.withResolvers(), { case: id } = form.dataset;
-  const message = {
-    name: `outbox ${sent.body.get("key")}`, target: sent.target, draft: draftOf(form), words, sent, choose: choice.resolve,
+function messageOf(sent, words, choose) {
+  const { form } = sent, { case: id } = form.dataset;
+  return {
+    name: `outbox ${sent.body.get("key")}`, target: sent.target, draft: draftOf(form), words, sent, choose,
     place: id ? `/desk/${form.elements.view.value}/${id}` : sent.target,
     // A message with files is complete only when they are uploaded.
     body: sent.files.length ? "" : String(sent.body),
   };
-  const earlier = waitFor(message.target);
+}
+
+// Takes a chat's line out of the form, which is ready for the next one at once.
+function sendLine(form, button, words) {
+  const sent = collect(form, button);
+  sent.body.set("only", "case");
+  const message = messageOf(sent, words, () => {}), earlier = waitFor(message.target), line = showPendingLine(sent.body.get("text"));
+  held.add(message);
+  message.done = withLock(message.name, async () => {
+    const refusal = await earlier ? await untilAnswered(() => upload(sent)) : {};
+    if (!refusal && sent.files.length) await save(Object.assign(message, { body: String(sent.body) }));
+    const isSent = refusal ? await giveBack(message, refusal.answer && refusal) : await deliver(message);
+    line.remove();
+    return isSent;
+  });
+  save(message);
+  clear(sent, true);
+  delete form.dataset.underWay;
+  say();
+  form.elements.text.focus();
+}
+
+function showPendingLine(text) {
+  const line = make("li", { className: "entry line us" }, make("p", { className: "text" }, text)), log = document.querySelector(".log");
+  if (!log.querySelector("#pending")) log.prepend(make("ol", { className: "entries", id: "pending" }));
+  log.querySelector("#pending").append(line);
+  log.scrollTop = 0;
+  return line;
+}
+
+// Takes the form's text out of it, and sends it when the time for undo is over.
+function hold(form, button, { delay, ...words }) {
+  const sent = collect(form, button), choice = Promise.withResolvers(), { case: id } = form.dataset;
+  const message = messageOf(sent, words, choice.resolve), earlier = waitFor(message.target);
   for (const other of held) other.choose("send");
   held.add(message);
   // "Send and keep open" says that there is more to do here.
@@ -191,6 +224,9 @@ document.addEventListener("submit", async event => {
   if (form.getAttribute("action") === "/signout" && held.size) {
     event.preventDefault();
     if (await waitFor("/signout")) form.submit();
+  } else if (chatOf(form) && submitter?.value === "send" && form.elements.kind.value === "reply") {
+    event.preventDefault();
+    if (!("underWay" in form.dataset)) sendLine(form, submitter, { ...chatOf(form).dataset });
   } else if (delay && form.elements.kind?.value !== "note") {
     event.preventDefault();
     if (!("underWay" in form.dataset)) hold(form, submitter, delay.dataset);

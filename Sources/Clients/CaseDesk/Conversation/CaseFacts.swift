@@ -28,11 +28,24 @@ struct CaseFacts: Component {
         let copy = t("Copy the case number")
         return """
             <div id="customer"><section><div class="who">\(Frame.face(name, isOurs: false, isLarge: true))<b>\(name)</b></div>
-            <ul class="ways">\(ways)</ul>\(customer)</section>
+            <ul class="ways">\(ways)</ul>\(identity)\(customer)</section>
             <section><h2>\(t("Case"))</h2><dl>\(facts)</dl></section>\(others)
             <small class="row">\(t("Case \(record.id.description)"))<button type="button" class="icon bare with-script" data-copy="\(record.id)" data-copied="\(t("Copied"))"
             data-command aria-label="\(copy)" title="\(copy)">\(Icon.copy.html())</button></small></div>
             """
+    }
+
+    /// Says how far a visitor's name and address can be trusted.
+    private var identity: HTML? {
+        guard let visitor = record.visitor else { return nil }
+        guard visitor.signedAs.isEmpty else {
+            return #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(visitor.signedAs)"))</small>"#
+        }
+        let requester = record.requester
+        guard requester.principal.rawValue.hasPrefix("visitor:"),
+            !requester.name.isEmpty || !requester.address.isEmpty
+        else { return nil }
+        return #"<small class="soon">\#(Icon.warning.html()) \#(t("Unverified: the visitor typed these details."))</small>"#
     }
 
     private var facts: [(String, HTML)] {

@@ -64,11 +64,12 @@ struct CasePane {
             opened.entries.first?.number ?? 1 > 1
             ? #"<li class="entry event"><a class="link" href="?all=1">\#(t("Show earlier messages"))</a></li>"#
             : nil
+        let announces: HTML? = record.chat == nil ? nil : #" aria-live="polite""#
         return """
             <main class="talk">\(header)
             <div class="log" tabindex="0" role="region" aria-label="\(t("Conversation"))">
-            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries, for: session.me.name))\
-            \(SampleNotice(session: session, record: record))</ol></div>\(notice)\(composer)</main>
+            <ol class="entries" id="log"\(announces)>\(cut)\(log.entries(opened.entries, for: session.me.name))\
+            \(SampleNotice(session: session, record: record))</ol></div>\(VisitorStatus(t: t, record: record))\(notice)\(composer)</main>
             <aside class="about" id="about" aria-label="\(t("Customer and case details"))"><a class="button icon bare close" href="#"
             aria-label="\(t("Hide the details"))">\(Icon.close.html())</a>\(facts)</aside>
             """

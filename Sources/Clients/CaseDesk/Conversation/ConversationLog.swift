@@ -58,11 +58,16 @@ struct ConversationLog {
         ) { first, _ in first }
         var lines: [HTML] = []
         var steps: [Step] = []
+        var chat = ChatLines(self)
         for entry in entries {
             let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
             let mark: HTML? = isFirstUnread ? " data-unread" : nil
             let event = EventLine(log: self, entry: entry, transition: transitions[entry.version])
-            if let text = event.html {
+            if chat.contains(entry) {
+                lines += folded(steps) + chat.add(entry)
+                steps = []
+            } else if let text = event.html {
+                lines += chat.end()
                 let step = Step(entry: entry, text: text)
                 // The customer's verdicts are never folded away.
                 if entry.kind == .survey || entry.action == "reject-solution" {
@@ -72,11 +77,12 @@ struct ConversationLog {
                     steps.append(step)
                 }
             } else if let said = said(entry, mark, reports: reports["\(entry.number)"] ?? []) {
-                lines += folded(steps) + [said]
+                lines += chat.end() + folded(steps) + [said]
                 steps = []
                 if isFirstUnread { readUpTo = nil }
             }
         }
+        lines += chat.end()
         return links { $0 != .followedUpBy } + lines + folded(steps) + links { $0 == .followedUpBy }
     }
 

@@ -46,6 +46,7 @@ struct EventLine {
             isAutomatic
                 ? t.markup("Transferred to \(log.queues.title(of: entry.to))")
                 : t.markup("Transferred to \(log.queues.title(of: entry.to)) by \(actor)")
+        case (.delivery, "emailed"): t.markup("Unseen replies emailed to \(entry.to)")
         case (.field, _): fieldChange
         case (.survey, _): t.markup("\(actor) gave a satisfaction rating of \(entry.to) out of 5")
         case (.erased, _):

@@ -188,6 +188,7 @@ struct DashboardPage {
         case .skills: t("No agent has the required skills")
         case .absent: t("No agent is available")
         case .full: t("All agents are at their maximum")
+        case .keptForChat: t("The remaining capacity is kept for chats")
         case .offers: t("Each agent has an offer to accept")
         case .declined: t("Just offered to every free agent")
         case nil: ""

@@ -8,12 +8,14 @@ import { writeTimes } from "./times.js";
 
 const regions = [
   "views", "moves", "title", "log", "customer", "answer", "ways", "me", "board", "readers", "suggestion", "unreached",
-  "people", "ending",
+  "people", "ending", "visitor",
 ];
 
 export const parse = text => new DOMParser().parseFromString(text, "text/html");
 export const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
 export const opened = root => root.querySelector("#moves")?.dataset ?? {};
+// Returns the mark of a composer that writes into a live chat.
+export const chatOf = root => root.querySelector("#ways [data-chat]");
 
 // A page region is not replaced while it contains an element that matches these selectors, because the user is
 // interacting with it. A focused but empty textarea does not count: it has no text to lose, and its focus is restored
@@ -44,6 +46,8 @@ function isInSight() {
 // replaced even if the user is interacting with it.
 export function show(page, sent) {
   const before = opened(document).version, { version } = opened(page), wasInSight = isInSight();
+  // In a chat, the response to a line races with the updates that the stream asks for.
+  if (!sent && chatOf(page) && Number(version) < Number(before)) return;
   cameUnseen = false;
   writeTitle(page.title);
   document.dispatchEvent(new CustomEvent("page:received", { detail: page }));
@@ -89,6 +93,7 @@ function replace(old, fresh, isOwn) {
   const place = old.scrollTop;
   const focused = old.contains(document.activeElement) && document.activeElement;
   for (const { id } of old.querySelectorAll("details[open][id]")) fresh.querySelector(`#${id}`)?.setAttribute("open", "");
+  if (old.ariaLive) return patch(old, fresh);
   old.replaceWith(fresh);
   // Keep the pictures that have loaded, so that an update does not fetch them again.
   for (const image of fresh.querySelectorAll("img[src]")) {
@@ -100,6 +105,18 @@ function replace(old, fresh, isOwn) {
     const value = focused && focused.getAttribute(name);
     if (value) fresh.querySelector(`[${name}="${CSS.escape(value)}"]`)?.focus();
   }
+}
+
+// Updates a list item by item. Unchanged items stay, so a selection survives, and a screen reader reads only the new ones.
+function patch(old, fresh) {
+  const known = new Map([...old.children].map(item => [item.outerHTML, item]));
+  const items = [...fresh.children].map(item => {
+    const same = known.get(item.outerHTML);
+    known.delete(item.outerHTML);
+    return same ?? item;
+  });
+  for (const item of [...old.children]) if (!items.includes(item)) item.remove();
+  for (const [index, item] of items.entries()) if (old.children[index] !== item) old.insertBefore(item, old.children[index] ?? null);
 }
 
 // Updates a form after the case's version changed from `before` to `now`. An untouched form gets the new version. If

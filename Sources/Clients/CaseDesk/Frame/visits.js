@@ -1,6 +1,7 @@
 // Opens cases and lists without loading a new page. A case replaces only its pane, so the list keeps its scroll position.
 //
-// The event `list:shown` on the document tells that another list has replaced the one before.
+// The event `list:shown` on the document tells that another list has replaced the one before, and `case:shown` that
+// another pane has.
 import { showFiles } from "./files.js";
 import { writeTitle } from "../Navigation/alerts.js";
 import { takeStrip } from "../Components/strip.js";
@@ -83,6 +84,7 @@ async function put(page, address) {
   writeTitle(title);
   if (!document.activeElement.matches("input, textarea, dialog *")) focusPane();
   await arrive(main);
+  document.dispatchEvent(new Event("case:shown"));
   main.removeAttribute("aria-busy");
 }
 

@@ -5,12 +5,14 @@ import WebPages
 ///
 /// Each event holds all rings, so a browser that was disconnected keeps none that is over.
 struct LiveRings {
-    /// The most rings on a screen. Those of the newest cases wait until others are over.
-    static let shownMax = 5
+    /// The most rings that a browser gets. It shows the first three that are not read.
+    static let shownMax = 20
 
     private let client: CaseClient
     private let session: Session
     private var rings: [CaseID: Ring] = [:]
+    /// The user's own live chats.
+    private var chats: Set<CaseID> = []
     private var isRead = false
     /// The rings that the browser has, or nil before the first event.
     private var sent: [Ring]?
@@ -18,6 +20,8 @@ struct LiveRings {
     init(_ client: CaseClient, _ session: Session) {
         (self.client, self.session) = (client, session)
     }
+
+    var holdsChat: Bool { !chats.isEmpty }
 
     /// Reads the cases that ring already, unless that is done.
     mutating func begin() async throws {
@@ -35,11 +39,16 @@ struct LiveRings {
 
     /// Takes a case's present state.
     mutating func note(_ record: Case) {
+        chats.remove(record.id)
+        if record.isActiveChat, record.owner == session.me.name { chats.insert(record.id) }
         rings[record.id] = session.ownsCases ? Ring.of(record, session) : nil
     }
 
     /// Ends the ring of a case that the user can no longer see.
-    mutating func forget(_ caseID: CaseID) { rings[caseID] = nil }
+    mutating func forget(_ caseID: CaseID) {
+        rings[caseID] = nil
+        chats.remove(caseID)
+    }
 
     /// Returns the event for the browser, or nil if it has these rings already.
     mutating func event() -> ServerEvent? {
@@ -51,6 +60,8 @@ struct LiveRings {
 }
 
 extension Ring {
-    /// Rings with a tone come first, because they must be answered in time.
-    fileprivate var order: (Int, Int64, CaseID) { (sounds ? 0 : 1, record.createdAtMs, record.id) }
+    /// Rings with a tone come first, because they must be answered in time. New lines come last.
+    fileprivate var order: (Int, Int64, CaseID) {
+        (sounds ? 0 : lineAtMs == nil ? 1 : 2, lineAtMs ?? record.createdAtMs, record.id)
+    }
 }

@@ -12,6 +12,8 @@ struct LiveUpdates: Sendable {
     /// The batching interval in milliseconds. It limits each browser to a few updates per second
     /// under any load.
     static let gatherMilliseconds: UInt32 = 250
+    /// The batching interval while the user holds a live chat, whose lines must appear at once.
+    static let chatGatherMilliseconds: UInt32 = 25
     /// The maximum number of changes sent in one batch. A browser that is further behind reloads
     /// its page instead.
     static let changesMax = 1_000
@@ -42,29 +44,34 @@ struct LiveUpdates: Sendable {
         let client = try connections.take()
         defer { connections.giveBack(client) }
         var cursor = cursor.isEmpty ? cursors.start() : cursor
+        var rings = LiveRings(self.client, session)
         do {
-            while try await !hasEnded(client, session, views, after: cursor, &writer) {
-                cursor = ""
+            while let next = try await watch(client, session, views, after: cursor, &rings, &writer) {
+                cursor = next
+                if next.isEmpty { rings = LiveRings(self.client, session) }
             }
         } catch let error as CaseClientError where error.kind == .watchReplaced {
             try await writer.write(ServerEvent("over").bytes)
         }
     }
 
-    /// Streams case changes to the browser, and returns true when the watch ends. Returns false if
-    /// the browser is too far behind. The caller then starts a new watch, which makes the browser
-    /// reload its page.
-    private func hasEnded(
+    /// Streams case changes to the browser, and returns nil when the watch ends. Returns a cursor if
+    /// a new watch must go on from there, because the batching interval changes. The cursor is empty
+    /// if the browser is too far behind, which makes it reload its page.
+    private func watch(
         _ client: CaseClient,
         _ session: Session,
         _ views: [LiveView],
         after cursor: String,
+        _ rings: inout LiveRings,
         _ writer: inout any ResponseBodyWriter
-    ) async throws -> Bool {
+    ) async throws -> String? {
+        let holdsChat = rings.holdsChat
         let request = WatchRequest.with {
             $0.resumeToken = cursor
-            $0.gatherMs = Self.gatherMilliseconds
+            $0.gatherMs = holdsChat ? Self.chatGatherMilliseconds : Self.gatherMilliseconds
             $0.desk = true
+            $0.hints = session.ownsCases
         }
         var changes = try client.cases.watch(
             request,
@@ -75,12 +82,15 @@ struct LiveUpdates: Sendable {
         var hasMissed = cursor.isEmpty
         var events: [WatchEvent] = []
         var problems: [Problem]?
-        var rings = LiveRings(self.client, session)
         do {
             while let event = try await changes.next() {
+                if let hint = event.hint {
+                    try await writer.write(ServerEvent("hint", "\(hint.label) \(event.caseIDText)").bytes)
+                    continue
+                }
                 guard event.heartbeat else {
                     events.append(event)
-                    if events.count > Self.changesMax { return false }
+                    if events.count > Self.changesMax { return "" }
                     continue
                 }
                 cursors.note(event.resumeToken)
@@ -97,11 +107,12 @@ struct LiveUpdates: Sendable {
                 text.writeImmutableBuffer(ServerEvent(cursor: event.resumeToken).bytes)
                 (events, hasMissed) = ([], false)
                 try await writer.write(text)
+                if rings.holdsChat != holdsChat { return event.resumeToken }
             }
         } catch let error as CaseClientError where error.code == .outOfRange {
-            return false
+            return ""
         }
-        return true
+        return nil
     }
 
     private func render(
@@ -137,8 +148,15 @@ struct LiveUpdates: Sendable {
         }
         for (caseID, why) in alerts(events, session) {
             guard let record = rows.record(caseID) else { continue }
+            let isOffer = record.stage == .offered && record.owner == session.me.name
+            let isLine = record.isActiveChat && record.owner == session.me.name
+            let (why, chat) =
+                isOffer
+                ? (session.t("Chat from \(session.t.customer(of: record))"), "offer")
+                : (why, isLine ? "line" : "")
+            let line = isLine ? record.lastMessage?.text : nil
             let markup: HTML = """
-                <li data-case="\(caseID)"><b>\(why)</b><span>\(record.title)</span></li>
+                <li data-case="\(caseID)" data-chat="\(chat)"><b>\(why)</b><span>\(line ?? record.title)</span></li>
                 """
             text.writeImmutableBuffer(ServerEvent("came", markup).bytes)
         }

@@ -1,4 +1,6 @@
 import CaseClient
+import CaseModel
+import Foundation
 import Translations
 import WebPages
 
@@ -28,6 +30,8 @@ struct Ring: Equatable, Sendable {
     var buttons: [Button] = []
     /// True if a tone repeats while the strip shows.
     var sounds = false
+    /// The time of the chat line that the strip tells of. The browser hides it once that is read.
+    var lineAtMs: Int64?
 
     /// Returns the ring that a case has for the user, if any.
     static func of(_ record: Case, _ session: Session) -> Ring? { chat(record, session) }
@@ -42,7 +46,8 @@ struct Ring: Equatable, Sendable {
     }
 
     private static func chat(_ record: Case, _ session: Session) -> Ring? {
-        guard record.owner == session.me.name, record.stage == .offered else { return nil }
+        guard record.owner == session.me.name else { return nil }
+        guard record.stage == .offered else { return line(record, session) }
         let t = session.t
         return Ring(
             record: record,
@@ -56,10 +61,26 @@ struct Ring: Equatable, Sendable {
         )
     }
 
+    /// Tells an agent who holds several chats that a visitor has written in one of them.
+    private static func line(_ record: Case, _ session: Session) -> Ring? {
+        let now = Int64(session.now.timeIntervalSince1970 * 1_000)
+        guard record.isActiveChat, let last = record.lastMessage, last.customers,
+            last.atMs + CaseLimits.chatIdleTime.milliseconds > now
+        else { return nil }
+        return Ring(
+            record: record,
+            title: session.t.customer(of: record),
+            detail: last.text,
+            buttons: [Button(label: session.t("Open", context: "verb"), effect: .open)],
+            lineAtMs: last.atMs
+        )
+    }
+
     func html(_ client: CaseClient) -> HTML {
         let controls = buttons.enumerated().map { html(of: $1, isFirst: $0 == 0, client) }
+        let line = lineAtMs.map { #" data-line="\#($0)""# as HTML }
         return """
-            <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")>\
+            <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")\(line)>\
             \(Icon.of(record.channel).html())<span><b class="cut">\(title)</b><span class="cut">\(detail)</span></span>\
             <div>\(controls)</div></div>
             """
@@ -80,4 +101,9 @@ struct Ring: Equatable, Sendable {
         case .dismiss(let action): form(action, " data-stays")
         }
     }
+}
+
+extension Case {
+    /// True for a live chat that its owner has yet to finish.
+    var isActiveChat: Bool { chat?.isLive == true && (status == .assigned || status == .open) }
 }

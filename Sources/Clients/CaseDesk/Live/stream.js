@@ -5,7 +5,7 @@
 // can ask the server to follow the lists of all tabs.
 import { tell as alertOf, writeTitle } from "../Navigation/alerts.js";
 import { take as takeRow } from "../Inbox/list.js";
-import { isUnderWay, parse, refresh, whenOver } from "../Frame/regions.js";
+import { isUnderWay, opened, parse, refresh, whenOver } from "../Frame/regions.js";
 import { showRings } from "./rings.js";
 
 const { reader } = document.documentElement.dataset;
@@ -27,12 +27,20 @@ const refreshIfLive = () => document.querySelector("#cases, #log, #board") && re
 function take(kind, data) {
   if (kind === "page") return refreshIfLive();
   if (kind === "problems") return showProblems(data);
+  if (kind === "hint") return takeHint(...data.split(" "));
   if (kind === "rings") return showRings(data);
   // During a page load, remember the latest event per element, to apply it again afterwards. The map key is the
   // element's ID.
   if (isUnderWay()) repeated.set(/ id="([^"]*)"/.exec(data)[1], [kind, data]);
   news.push([kind, data]);
   showNews();
+}
+
+// A hint changes no version. The server renders what all but typing mean.
+function takeHint(hint, id) {
+  if (opened(document).case !== id) return;
+  if (hint === "typing") document.dispatchEvent(new Event("chat:typing"));
+  else refresh("case");
 }
 
 function showNews() {
@@ -51,9 +59,9 @@ const showCount = count => document.getElementById(count.id)?.replaceWith(count)
 function showCase(data) {
   const end = data.indexOf("\n"), row = parseOne(data.slice(end + 1));
   const check = () => {
-    const opened = document.querySelector("#moves")?.dataset ?? {};
-    const isGone = !row.firstElementChild, isNewer = Number(row.dataset.version) > Number(opened.version);
-    if (row.id === `case-${opened.case}` && (isGone || isNewer)) refresh(isGone ? "page" : "case");
+    const shown = opened(document);
+    const isGone = !row.firstElementChild, isNewer = Number(row.dataset.version) > Number(shown.version);
+    if (row.id === `case-${shown.case}` && (isGone || isNewer)) refresh(isGone ? "page" : "case");
   };
   // If a form is being submitted, wait before refreshing. Its response usually contains the updated case already.
   if (document.querySelector("[data-under-way]")) setTimeout(check, 2000);
@@ -88,7 +96,7 @@ function listen(steal) {
     const views = await viewsOfTabs();
     if (isOver) return;
     source = new EventSource(`/events?views=${encodeURIComponent(views.join(" "))}`);
-    for (const kind of ["case", "count", "page", "problems", "rings"]) source.addEventListener(kind, event => tell(kind, event.data));
+    for (const kind of ["case", "count", "page", "problems", "rings", "hint"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
     // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers.
     source.onopen = () => { if (isLost) timer = setTimeout(tell, Math.random() * 5000, "page"); isLost = false; };

@@ -76,7 +76,9 @@ export async function tell(news) {
   markTitle();
   tabs.postMessage(id);
   const isSeen = await isInSight();
-  if (wishes.sound && !(isSeen && document.querySelector("#moves")?.dataset.case === id)) play();
+  // An offer has a tone of its own.
+  const isAudible = news.dataset.chat ? news.dataset.chat === "line" && (wishes.chat || wishes.sound) : wishes.sound;
+  if (isAudible && !(isSeen && document.querySelector("#moves")?.dataset.case === id)) play();
   if (isSeen || !wishes.notification || globalThis.Notification?.permission !== "granted") return;
   const notification = new Notification(why, { body: title, tag: id });
   notification.onclick = () => { focus(); location.assign(`/desk/mine/${id}`); };

@@ -43,7 +43,7 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "Offer cases only to agents with this skill. Repeatable.")
     var skill: [String] = []
 
-    @Option(help: "How long a call or chat rings at one agent, as 30s. Default: 1m.")
+    @Option(help: "How long a chat rings at one agent, as 30s. Default: 1m.")
     var offerTime: String?
 
     @Flag(

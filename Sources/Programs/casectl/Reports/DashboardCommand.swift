@@ -68,7 +68,8 @@ extension BoardLine {
         case .skills: "nobody has the skills"
         case .absent: "nobody is there who takes cases"
         case .full: "all have their maximum"
-        case .offers: "a call or chat rings at each of them"
+        case .keptForChat: "the remaining capacity is kept for chats"
+        case .offers: "a chat rings at each of them"
         case .declined: "just offered to all who are free"
         }
     }

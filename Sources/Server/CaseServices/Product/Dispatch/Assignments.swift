@@ -95,8 +95,10 @@ struct Assignments: Sendable {
     }
 
     /// Fetches the dispatch board: each agent's case count, and the waiting cases.
-    func board(_ reply: @escaping @Sendable (Result<DispatchBoard, WireError>) -> Void) {
-        let deadline = NIODeadline.now() + .milliseconds(Self.timeoutMilliseconds)
+    func board(
+        by deadline: NIODeadline = .now() + .milliseconds(timeoutMilliseconds),
+        _ reply: @escaping @Sendable (Result<DispatchBoard, WireError>) -> Void
+    ) {
         ask(.board, by: deadline, reply)
     }
 

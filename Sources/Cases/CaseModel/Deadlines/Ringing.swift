@@ -1,0 +1,59 @@
+import Primitives
+
+// An offer of a chat rings: the agent must accept it before a deadline, or the next one gets it.
+
+extension CaseLimits {
+    /// How long a live chat rings after its first line or a hand-over. Few visitors wait longer, so
+    /// it is then assigned as an email is.
+    package static let chatRingTime = TimeSpan.seconds(120)
+    /// How long a live chat rings at an agent whom a colleague has chosen. Half of `chatRingTime`
+    /// is then left for the others.
+    package static let chatTransferTime = TimeSpan.seconds(60)
+    /// A live chat without a line for this long has no visitor who waits.
+    package static let chatIdleTime = TimeSpan.seconds(600)
+}
+
+extension CaseRecord {
+    /// True while the case is offered to an agent who must accept it before a deadline.
+    package var isRinging: Bool { status == .assigned && dueAt != nil }
+
+    /// Returns `ringsUntil` for a live chat that waits for an agent after `action`.
+    func ringsUntil(after action: ActionName, at: Timestamp) -> Timestamp? {
+        guard isLiveChat else { return nil }
+        let isLively = (lastMessage?.at ?? createdAt) + CaseLimits.chatIdleTime > at
+        switch action {
+        case .create, .transferToQueue, .transferToAgent, .reassign, .escalate, .release:
+            return isLively ? at + CaseLimits.chatRingTime : ringsUntil
+        default: return ringsUntil
+        }
+    }
+
+    mutating func setRingTime(after action: ActionName, at: Timestamp) {
+        let waits = status == .new || status == .escalated || status == .assigned
+        ringsUntil = waits ? ringsUntil(after: action, at: at) : nil
+    }
+}
+
+extension CommandContext {
+    /// The time by which the agent must accept the case that this command assigns. Nil if the case
+    /// is simply assigned.
+    var offerDeadline: Timestamp? {
+        let offerTime = command.assignment?.offerTime
+        guard record.chat == nil else {
+            guard let end = record.ringsUntil(after: command.action.name, at: at), end > at,
+                let agent = command.action.agent, agent.role.isPerson, agent.id != actor.id
+            else { return nil }
+            // The last agent gets the whole time too, because missing a chat sets them to away.
+            return at + (offerTime ?? CaseLimits.chatTransferTime)
+        }
+        return isVisitorWaitingElsewhere ? offerTime.map { at + $0 } : nil
+    }
+
+    /// True for an untouched chat that another system has handed in, until that reports its end.
+    /// Below version 5, every untouched call or chat counted.
+    private var isVisitorWaitingElsewhere: Bool {
+        guard record.firstWorker == nil else { return false }
+        guard facts.version >= 5 else { return record.channel == .call || record.channel == .chat }
+        return record.channel == .chat && !record.hasChatEnded && !record.channelInfo.saysEnded
+    }
+}

@@ -1,0 +1,62 @@
+// Makes the composer of a live chat work as a chat's does. See `Composer.chat` and `VisitorStatus`.
+import { composer } from "../Frame/drafts.js";
+import { filesOf } from "../Frame/files.js";
+import { chatOf, opened } from "../Frame/regions.js";
+
+// The sender of a typing hint repeats it, and its receiver shows it a little longer.
+const hintMilliseconds = 3000, typingMilliseconds = 5000;
+
+const isLine = field => chatOf(document) && field === composer().elements.text && field.form.elements.kind.value === "reply";
+
+// Enter sends, and Shift Enter breaks the line. The list of saved replies has had the key before.
+document.addEventListener("keydown", event => {
+  const { key, target, shiftKey, ctrlKey, metaKey, altKey } = event;
+  if (key !== "Enter" || shiftKey || ctrlKey || metaKey || altKey || event.isComposing || event.defaultPrevented || !isLine(target)) return;
+  event.preventDefault();
+  if (target.value.trim() || filesOf(target.form).length) target.form.requestSubmit(target.form.querySelector("[value=send]"));
+});
+
+// An internal note gives no hint, because the visitor would wait for it.
+let hinted = {};
+document.addEventListener("input", ({ target }) => {
+  const { case: id } = opened(document), at = performance.now();
+  if (!isLine(target) || !target.value || hinted.id === id && at - hinted.at < hintMilliseconds) return;
+  hinted = { id, at };
+  // A hint may be lost.
+  fetch(`/cases/${id}/typing`, { method: "POST", body: new URLSearchParams() }).catch(() => {});
+});
+document.addEventListener("submit", () => { hinted = {}; }, true);
+
+// The mark is on the pane, because an update replaces the line that shows it.
+let typingTimer;
+const showTyping = isTyping => document.querySelector("main")?.toggleAttribute("data-typing", isTyping);
+document.addEventListener("chat:typing", () => {
+  clearTimeout(typingTimer);
+  showTyping(true);
+  typingTimer = setTimeout(showTyping, typingMilliseconds, false);
+});
+
+const numbers = by => [...document.querySelectorAll("#log > .line")].filter(line => line.dataset.by === by).map(line => Number(line.dataset.number));
+let latest = 0;
+document.addEventListener("page:received", () => { latest = Number([...document.querySelectorAll("#log > .line")].at(-1)?.dataset.number ?? 0); });
+document.addEventListener("page:updated", () => {
+  const countNew = by => numbers(by).filter(number => number > latest).length;
+  if (countNew("")) showTyping(false);
+  // The stream may bring an own line before its response does.
+  for (const line of [...document.querySelectorAll("#pending > .line")].slice(0, countNew(document.documentElement.dataset.reader))) line.remove();
+  takeFocus();
+});
+
+// An agent who opens their chat goes on typing, and those keys must not run commands. The keys that step through the
+// list leave the focus alone.
+let wantsFocus = true;
+document.addEventListener("click", ({ target, isTrusted }) => {
+  wantsFocus = Boolean(target.closest("#rings :is(a, form:not([data-stays])), #do-accept") || isTrusted && target.closest("#cases li"));
+}, true);
+function takeFocus() {
+  if (!wantsFocus || chatOf(document)?.dataset.chat !== "own") return;
+  wantsFocus = false;
+  if (!document.activeElement.matches("input, textarea, dialog *")) composer().elements.text.focus();
+}
+document.addEventListener("case:shown", takeFocus);
+takeFocus();

@@ -1,0 +1,85 @@
+import CaseClient
+import Translations
+import WebPages
+
+/// Draws the lines of a widget's chat compactly: an author's consecutive lines share one header, and
+/// consecutive replies share one note on what has become of them.
+struct ChatLines {
+    /// After a longer pause, a line gets a header with its time again.
+    private static let pauseMillisecondsMax: Int64 = 5 * 60_000
+
+    let log: ConversationLog
+    /// The last line drawn, while nothing else has followed it.
+    private var previous: CaseEntry?
+
+    init(_ log: ConversationLog) { self.log = log }
+
+    private var t: Language { log.t }
+
+    /// Whether the entry was written in the chat, and not in an email that came later.
+    func contains(_ entry: CaseEntry) -> Bool {
+        guard log.record.chat != nil, [.created, .comment].contains(entry.kind) else { return false }
+        if entry.replyState != nil { return true }
+        return entry.role == .requester && entry.fact("channel") != "email"
+            && entry.linkSentTo.isEmpty
+    }
+
+    /// Renders a line, after the note that the replies before it may need.
+    mutating func add(_ entry: CaseEntry) -> [HTML] {
+        let continues = previous.map {
+            $0.actor == entry.actor && entry.atMs - $0.atMs <= Self.pauseMillisecondsMax
+        }
+        // A visitor who has written since has evidently seen the replies.
+        let isEvident = previous?.replyState == .seen && entry.replyState != .sent
+        let note = isEvident || previous?.replyState == entry.replyState ? [] : end()
+        previous = entry
+        let (author, isOurs) = (log.author(entry), entry.role != .requester)
+        let role: HTML? = entry.role == .aiAgent ? "<span>\(t("AI agent"))</span>" : nil
+        let header: HTML =
+            continues == true
+            ? .nothing
+            : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)</header>"
+        let body = MessageBody(t: t, caseID: log.record.id, entry: entry)
+        let line: HTML = """
+            <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.actor : "")">\
+            \(header)\(body.html)</li>
+            """
+        return note + [line]
+    }
+
+    /// Ends a run of lines, and returns the note below its last replies. The note is an item of its
+    /// own, so that a screen reader does not repeat a line when its state changes.
+    mutating func end() -> [HTML] {
+        defer { previous = nil }
+        guard let state = previous?.replyState else { return [] }
+        let (cssClass, icon, words): (String, Icon, String) =
+            switch state {
+            case .sent: ("", .clock, t("Not seen yet"))
+            case .seen: ("fine", .check, t("Seen"))
+            case .emailed: ("", .mail, t("Emailed"))
+            case .noAddress: ("late", .warning, t("Not seen, no address"))
+            }
+        return [
+            #"<li class="entry event receipt"><span class="\#(cssClass)">\#(icon.html()) \#(words)</span></li>"#
+        ]
+    }
+}
+
+/// The line between a live chat and the composer. It tells whether the visitor is typing or has left.
+struct VisitorStatus: Component {
+    let t: Language
+    let record: Case
+
+    var html: HTML {
+        guard let chat = record.chat, chat.isLive else { return #"<p id="visitor" hidden></p>"# }
+        let (name, address) = (t.customer(of: record), record.requester.address)
+        let left =
+            address.isEmpty
+            ? t("\(name) has left, and gave no email address.")
+            : t("\(name) has left. Replies are emailed to \(address).")
+        return """
+            <p id="visitor"><span class="soon" role="status">\(chat.hasLeft ? left : "")</span>\
+            <span class="typing">\(t("\(name) is typing…"))</span></p>
+            """
+    }
+}
