@@ -39,13 +39,15 @@ struct CaseFacts: Component {
     private var identity: HTML? {
         guard let visitor = record.visitor else { return nil }
         guard visitor.signedAs.isEmpty else {
-            return #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(visitor.signedAs)"))</small>"#
+            return
+                #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(visitor.signedAs)"))</small>"#
         }
         let requester = record.requester
         guard requester.principal.rawValue.hasPrefix("visitor:"),
             !requester.name.isEmpty || !requester.address.isEmpty
         else { return nil }
-        return #"<small class="soon">\#(Icon.warning.html()) \#(t("Unverified: the visitor typed these details."))</small>"#
+        return
+            #"<small class="soon">\#(Icon.warning.html()) \#(t("Unverified: the visitor typed these details."))</small>"#
     }
 
     private var facts: [(String, HTML)] {

@@ -18,7 +18,9 @@ struct ChatLines {
 
     /// Whether the entry was written in the chat, and not in an email that came later.
     func contains(_ entry: CaseEntry) -> Bool {
-        guard log.record.chat != nil, [.created, .comment].contains(entry.kind) else { return false }
+        guard log.record.chat != nil, [.created, .comment].contains(entry.kind) else {
+            return false
+        }
         if entry.replyState != nil { return true }
         return entry.role == .requester && entry.fact("channel") != "email"
             && entry.linkSentTo.isEmpty

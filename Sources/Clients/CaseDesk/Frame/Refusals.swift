@@ -68,7 +68,7 @@ extension Language {
             self("There is no room for this attachment right now. Send your message without it.")
         case .keyReused: self("This form was already sent. Reload the page.")
         case .queueClosed: self("That queue is being removed. Choose another one.")
-        case .tooManyCalls: self("Too many requests. Wait a minute and try again.")
+        case .tooManyCalls, .visitorLimit: self("Too many requests. Wait a minute and try again.")
         case .unauthenticated: self("Please sign in again.")
         case .cancelled, .directoryOld, .feedTooOld, .notLeader, .outcomeUnknown, .overloaded,
             .staleEpoch, .starting, .stopping, .watchReplaced:

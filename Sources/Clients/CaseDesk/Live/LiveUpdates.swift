@@ -46,7 +46,8 @@ struct LiveUpdates: Sendable {
         var cursor = cursor.isEmpty ? cursors.start() : cursor
         var rings = LiveRings(self.client, session)
         do {
-            while let next = try await watch(client, session, views, after: cursor, &rings, &writer) {
+            while let next = try await watch(client, session, views, after: cursor, &rings, &writer)
+            {
                 cursor = next
                 if next.isEmpty { rings = LiveRings(self.client, session) }
             }
@@ -85,7 +86,9 @@ struct LiveUpdates: Sendable {
         do {
             while let event = try await changes.next() {
                 if let hint = event.hint {
-                    try await writer.write(ServerEvent("hint", "\(hint.label) \(event.caseIDText)").bytes)
+                    try await writer.write(
+                        ServerEvent("hint", "\(hint.label) \(event.caseIDText)").bytes
+                    )
                     continue
                 }
                 guard event.heartbeat else {

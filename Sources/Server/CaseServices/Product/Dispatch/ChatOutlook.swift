@@ -20,7 +20,9 @@ final class ChatOutlooks: Sendable {
     static let ageMax = Duration.seconds(1)
 
     private let assignments: Assignments
-    private let latest = Mutex<(at: ContinuousClock.Instant, board: Task<DispatchBoard?, Never>)?>(nil)
+    private let latest = Mutex<(at: ContinuousClock.Instant, board: Task<DispatchBoard?, Never>)?>(
+        nil
+    )
 
     init(_ assignments: Assignments) { self.assignments = assignments }
 
