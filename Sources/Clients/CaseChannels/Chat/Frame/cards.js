@@ -1,0 +1,85 @@
+// The questions below the conversation: the email address, whether the solution works, and the rating.
+import { box, complain } from "./composer.js";
+import { insist, makeKey } from "./requests.js";
+import { read } from "./storage.js";
+import { $, appendNote, scrollToEnd, texts } from "./thread.js";
+
+const contact = $("#contact"), address = $("#address"), question = $("#question"), rating = $("#rating");
+// The visitor's own choice to show or hide the question for the address.
+let wantsContact;
+// The cards that were answered since the last state. They stay hidden until the next one.
+const answered = new Set();
+
+export function rejectAddress(text) {
+  $("#address-error").textContent = text;
+  address.setAttribute("aria-invalid", Boolean(text));
+  if (text) address.focus();
+}
+
+// Returns the name and the address for the first line, or null if the address has a mistake.
+export function contactDetails() {
+  if (contact.hidden) return {};
+  rejectAddress(address.validity.typeMismatch ? texts.badAddress : "");
+  return address.validity.typeMismatch ? null : { name: $("#name").value.trim(), address: address.value };
+}
+
+let shown = {};
+// `state` is the stream's latest, if any.
+export function showCards(now = shown) {
+  if (now.state !== shown.state) answered.clear();
+  const { hasChat, state, isSigned, hasReply } = shown = now, may = action => Boolean(state?.actions.includes(action));
+  const lacksAddress = hasChat ? may("comment") && !state.hasAddress && !answered.has(contact) : !isSigned;
+  const asks = hasChat ? !hasReply || Boolean(address.value) : !("repliesNow" in texts) || Boolean(address.value);
+  $("#by-email").hidden = !lacksAddress;
+  for (const [card, isShown] of [
+    [contact, lacksAddress && (wantsContact ?? asks)], [question, may("accept-solution")], [rating, may("submit-survey")],
+  ]) {
+    const hides = !isShown || answered.has(card);
+    if (hides && card.contains(document.activeElement)) box.focus();
+    card.hidden = hides;
+  }
+  $("#by-email").setAttribute("aria-expanded", !contact.hidden);
+}
+
+// Posts a card's fields until the outcome is known. Returns the error, if any.
+async function submit(card, path, button) {
+  if (card.ariaBusy) return;
+  card.ariaBusy = true;
+  const fields = { ...Object.fromEntries(new FormData(card)), key: makeKey() }, before = shown.state;
+  if (button?.name) fields[button.name] = button.value;
+  const result = await insist(path, read("chat")?.token, fields);
+  card.ariaBusy = null;
+  if (result.status === 200 && shown.state === before) answered.add(card);
+  showCards();
+  return result;
+}
+
+$("#by-email").onclick = () => {
+  wantsContact = contact.hidden;
+  showCards();
+  scrollToEnd();
+  if (wantsContact) address.focus();
+};
+
+contact.onsubmit = async event => {
+  event.preventDefault();
+  if (!shown.hasChat) return contactDetails() && box.focus();
+  if (!address.value || address.validity.typeMismatch) return rejectAddress(texts.badAddress);
+  const result = await submit(contact, "address");
+  rejectAddress(result?.error ?? "");
+  if (result?.status === 200) appendNote(texts.willEmail.replace("{}", () => address.value));
+};
+
+question.onsubmit = async event => {
+  event.preventDefault();
+  complain((await submit(question, "answer", event.submitter))?.error);
+};
+
+rating.onsubmit = async event => {
+  event.preventDefault();
+  const result = await submit(rating, "rating");
+  complain(result?.error);
+  if (result?.status !== 200) return;
+  rating.reset();
+  appendNote(texts.thanks);
+};

@@ -1,0 +1,173 @@
+// One visitor's chat: joins the outbox, the stream and the page.
+import { contactDetails, rejectAddress, showCards } from "./cards.js";
+import { complain, giveBack, startComposer } from "./composer.js";
+import { Outbox, unsent } from "./outbox.js";
+import { insist } from "./requests.js";
+import { read, write } from "./storage.js";
+import { Stream } from "./stream.js";
+import { $, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
+
+// A confirmed line that the stream has not brought within this time shows that its connection is dead.
+const echoMsMax = 2000;
+const typingMs = 6000;
+// The chat stops ringing at the desk after this time, and the header then stops promising a reply now.
+const ringMs = 120000;
+// Fewer failed attempts than this are a change of node, which the visitor need not hear of.
+const quietFailuresMax = 4;
+
+export function showAgent(name) {
+  $("h1").textContent = name || texts.company;
+  for (const avatar of [$("header .avatar"), $("#typing .avatar")]) avatar.dataset.initial = initialOf(name || texts.company);
+  document.body.classList.toggle("answered", Boolean(name));
+}
+
+export class Chat {
+  #outbox = new Outbox(this);
+  #stream;
+  // The case's lines so far, and its latest state. There is no state until the stream has caught up.
+  #lines = [];
+  #state;
+  // This tab's lines that the cluster has confirmed and the stream has not brought yet.
+  #confirmed = [];
+  #troubles = new Set();
+  #isOpen = false;
+  #isReporting = false;
+  #isHeldBack = false;
+  #typingTimer;
+
+  // `report` gets the number of unread lines and whether the chat goes on, and `ring` is called for a new reply.
+  constructor(identity, report, ring) {
+    Object.assign(this, { identity, report, ring });
+    startComposer(line => this.#write(line));
+    addEventListener("storage", () => { this.#show(); this.#outbox.send(); });
+    document.addEventListener("visibilitychange", () => this.#show());
+    this.#show();
+    this.#outbox.send();
+  }
+
+  set isOpen(isOpen) {
+    if (isOpen === this.#isOpen) return;
+    this.#isOpen = isOpen;
+    scrollToEnd();
+    this.#show();
+  }
+
+  #write(line) {
+    const details = read("chat") ? {} : contactDetails();
+    if (!details) return false;
+    this.#outbox.add({ ...line, ...details });
+    this.#show();
+    scrollToEnd();
+    return true;
+  }
+
+  // The outbox calls the next six.
+
+  version() { return Math.max(0, ...[...this.#lines.slice(-1), ...this.#confirmed].map(line => line.version)); }
+
+  // Returns undefined while the stream has not caught up.
+  hasArrived(line) { return this.#state && this.#echoes(line); }
+
+  confirmed(line) {
+    this.#confirmed.push(line);
+    setTimeout(() => this.#state && this.#confirmed.includes(line) && this.#stream?.read(), echoMsMax);
+  }
+
+  attempted(result, failures) {
+    this.#setTrouble("outbox", failures > quietFailuresMax);
+    if (result.status === 429) complain(result.error, result.email);
+    else if (result.status === 200 && this.#isHeldBack) complain();
+    if (result.status) this.#isHeldBack = result.status === 429;
+    this.#show();
+  }
+
+  refused(result) {
+    giveBack(this.#outbox.takeBack());
+    this.#show();
+    if (result.field === "address") rejectAddress(result.error);
+    else complain(result.error, result.email);
+  }
+
+  // The token opens the case no more. The next line begins a new chat.
+  ended(chat) {
+    if (read("chat")?.case !== chat.case) return;
+    for (const key of ["chat", "seen", "draft"]) write(key, null);
+    giveBack(this.#outbox.takeBack());
+    this.#show();
+  }
+
+  #echoes(line) { return this.#lines.some(other => other.mine && other.version > line.after && other.text === line.text); }
+
+  #setTrouble(part, hasTrouble) {
+    this.#troubles[hasTrouble ? "add" : "delete"](part);
+    const text = this.#troubles.size ? texts.offline : "";
+    if ($("#trouble").textContent !== text) $("#trouble").textContent = text;
+  }
+
+  #setTyping(isTyping) {
+    clearTimeout(this.#typingTimer);
+    $("#typing").hidden = !isTyping;
+    if (isTyping) this.#typingTimer = setTimeout(() => this.#setTyping(false), typingMs);
+  }
+
+  #take(event) {
+    this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax);
+    if (event.type === "over") return this.ended(this.#stream.chat);
+    if (event.type === "typing") return this.#setTyping(true);
+    if (event.type === "line") {
+      this.#lines.push(event);
+      appendLine(event, this.#stream.chat.token);
+      if (event.number === 1) setTimeout(() => document.body.classList.add("waited"), event.at + ringMs - Date.now());
+      if (!event.mine) {
+        this.#setTyping(false);
+        showAgent(event.name);
+        if (this.#state && this.#stream.isReading && !this.#isVisible) this.ring();
+      }
+    } else if (event.type === "state") {
+      if (event.hasEnded && !this.#state?.hasEnded) appendNote(texts.closed);
+      this.#state = event;
+    } else return;
+    this.#show();
+  }
+
+  get #isVisible() { return this.#isOpen && !document.hidden; }
+
+  // Follows the stored chat, which a first line, a follow-up or another tab may have changed.
+  #follow(chat) {
+    if (chat?.case === this.#stream?.chat.case) return;
+    if (this.#stream && !chat) appendNote(texts.over);
+    this.#stream?.close();
+    [this.#lines, this.#state] = [[], undefined];
+    this.#setTrouble("stream", false);
+    showAgent("");
+    this.#stream = chat && new Stream(chat, event => this.#take(event));
+  }
+
+  #show() {
+    const chat = read("chat"), queued = unsent();
+    this.#follow(chat);
+    const version = this.#lines.at(-1)?.version ?? 0;
+    this.#confirmed = this.#confirmed.filter(line => line.case === chat?.case && line.version > version);
+    // The stream may bring a line before its confirmation comes.
+    showWaiting([...this.#confirmed, ...queued.filter(line => !this.#echoes(line))]);
+    document.body.classList.toggle("begun", Boolean(chat || queued.length || $("#log").firstChild));
+    document.body.classList.toggle("has-chat", Boolean(chat));
+    $("#attach").hidden = !this.#state?.actions.includes("comment");
+    const replies = this.#lines.filter(line => !line.mine), seen = read("seen");
+    const unseen = replies.filter(line => seen?.case !== chat.case || line.number > seen.number);
+    showCards({ hasChat: Boolean(chat), state: this.#state, isSigned: Boolean(this.identity), hasReply: replies.length > 0 });
+    if (unseen.length && this.#isVisible) this.#reportSeen(chat, unseen.at(-1).number);
+    const isActive = queued.length > 0 || (Boolean(chat) && (!this.#state?.hasEnded || unseen.length > 0));
+    this.report(this.#isOpen ? 0 : unseen.length, isActive);
+  }
+
+  // A reply that is not reported as seen leaves by email.
+  async #reportSeen(chat, number) {
+    if (this.#isReporting) return;
+    this.#isReporting = true;
+    await insist("seen", chat.token, { number });
+    this.#isReporting = false;
+    if (read("chat")?.case === chat.case) write("seen", { case: chat.case, number });
+    this.#show();
+  }
+}

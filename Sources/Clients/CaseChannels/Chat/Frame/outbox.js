@@ -1,0 +1,79 @@
+// Sends the visitor's lines, each once and in order.
+//
+// A line is stored before it is sent, and removed only when the cluster has confirmed it or its text is back in the box.
+// Every tab sends the oldest line, under that line's key, so it does not matter which tab is first or is closed.
+import { makeKey, pause, post } from "./requests.js";
+import { keys, read, write } from "./storage.js";
+
+// The cluster remembers a key for a day. An older line is looked for in the conversation before it is sent again.
+const keyMsMax = 12 * 3600000;
+const orderDigits = 15;
+
+export const unsent = () => keys("line ").map(read).filter(Boolean);
+
+export class Outbox {
+  #isSending = false;
+
+  // `owner` has the `identity`, finds old lines, and hears of each outcome.
+  constructor(owner) { this.owner = owner; }
+
+  // `line` has `text` and `files`. A first line may have `name` and `address`.
+  add(line) {
+    // The order must rise also if the clock is set back.
+    const order = Math.max(Date.now(), ...unsent().map(other => other.order + 1)), key = makeKey();
+    const id = `line ${String(order).padStart(orderDigits, "0")} ${key}`;
+    write(id, { ...line, id, order, key });
+    this.send();
+  }
+
+  // Removes all unsent lines, and returns them.
+  takeBack() {
+    const lines = unsent();
+    for (const line of lines) write(line.id, null);
+    return lines;
+  }
+
+  async send() {
+    if (this.#isSending) return;
+    this.#isSending = true;
+    try {
+      let failures = 0;
+      for (let line; (line = unsent()[0]);) {
+        const result = await this.#attempt(line);
+        failures = result.status ? 0 : failures + 1;
+        this.owner.attempted(result, failures);
+        if (!result.status) await pause(failures);
+        if (result.status === 429 && unsent().length) await pause(0, result.waitMs || 5000);
+      }
+    } finally {
+      this.#isSending = false;
+    }
+  }
+
+  async #attempt(line) {
+    const chat = read("chat"), isRepeated = Boolean(line.triedAt);
+    if (chat && Date.now() - line.triedAt > keyMsMax) {
+      const isThere = this.owner.hasArrived(line);
+      if (isThere) write(line.id, null);
+      if (isThere !== false) return { status: isThere ? 200 : 0 };
+    }
+    if (!isRepeated) write(line.id, Object.assign(line, { triedAt: Date.now(), after: this.owner.version() }));
+    const { key, text, name = "", address = "" } = line, { identity } = this.owner;
+    const result = chat
+      ? await post("lines", chat.token, { key, text, identity, files: line.files.map(file => file.token).join(" ") })
+      : await post("begin", "", { key, text, identity, name, address });
+    // Another tab has had the outcome first.
+    if (!read(line.id)) return { status: 200 };
+    if (result.status === 200) {
+      if (result.token) write("chat", { token: result.token, case: result.case });
+      write(line.id, null);
+      this.owner.confirmed({ ...line, version: result.version, case: result.case ?? chat.case });
+    } else if (result.status === 401 && chat) {
+      this.owner.ended(chat);
+    } else if (result.status && (result.status !== 429 || (!chat && !isRepeated))) {
+      // A line that may have arrived keeps its key while a limit holds it back.
+      this.owner.refused(result);
+    }
+    return result;
+  }
+}

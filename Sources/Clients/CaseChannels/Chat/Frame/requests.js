@@ -1,0 +1,47 @@
+// The frame's requests to the node. The token travels in a header, and no cookie does.
+export const base = location.pathname.replace(/\/frame$/, "");
+
+// A request that gets no response within this time is repeated, at another node if there is a load balancer.
+const responseMsMax = 10000;
+const pauseMsMin = 150, pauseMsMax = 2000;
+
+// 128 random bits. `crypto.randomUUID` is missing on a site without TLS.
+export const makeKey = () => [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, "0")).join("");
+
+export function request(path, token, options) {
+  return fetch(`${base}/${path}`, { credentials: "omit", headers: token ? { Authorization: `Bearer ${token}` } : {}, ...options });
+}
+
+// Posts fields or a file. Returns the response's JSON with its `status`, which is 0 if the outcome is unknown.
+export async function post(path, token, body = {}) {
+  const isFile = body instanceof Blob;
+  try {
+    const response = await request(path, token, {
+      method: "POST", body: isFile ? body : new URLSearchParams(body), signal: isFile ? null : AbortSignal.timeout(responseMsMax),
+    });
+    // A proxy's own error page is no JSON, and so counts as unknown too.
+    const result = await response.json();
+    const waitMs = 1000 * response.headers.get("Retry-After");
+    return { ...result, status: response.status < 500 ? response.status : 0, waitMs };
+  } catch {
+    return { status: 0 };
+  }
+}
+
+// Waits before the next attempt, but no longer than until the browser is online again.
+export function pause(failures, ms = Math.min(pauseMsMax, pauseMsMin * 1.5 ** failures) * (.5 + Math.random() / 2)) {
+  return new Promise(resolve => {
+    const end = () => { clearTimeout(timer); removeEventListener("online", end); resolve(); };
+    const timer = setTimeout(end, ms);
+    addEventListener("online", end);
+  });
+}
+
+// Repeats a post until its outcome is known.
+export async function insist(path, token, body) {
+  for (let failures = 0; ; failures++) {
+    const result = await post(path, token, body);
+    if (result.status) return result;
+    await pause(failures);
+  }
+}
