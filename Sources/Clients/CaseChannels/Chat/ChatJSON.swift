@@ -1,0 +1,101 @@
+import CaseClient
+import Foundation
+import Hummingbird
+import NIOCore
+
+/// An event of the frame's stream.
+protocol ChatEvent: Encodable {
+    var type: String { get }
+}
+
+/// An event without content: `typing`, or `ping`, which shows that the connection is alive.
+struct ChatSignal: ChatEvent {
+    let type: String
+}
+
+/// A line of the visitor's or of staff.
+struct ChatLineEvent: ChatEvent {
+    struct File: Encodable {
+        let name: String
+        let bytes: UInt64
+        let isPicture: Bool
+    }
+
+    /// A larger picture is offered as a file, because the frame fetches each picture at once.
+    private static let pictureBytesMax = 5 << 20
+
+    let type = "line"
+    let number: UInt64
+    let version: UInt64
+    /// Milliseconds since 1970.
+    let at: Int64
+    let mine: Bool
+    /// The name of a member of staff. Empty if they have none, since their user name is internal.
+    let name: String
+    let isAI: Bool
+    let text: String
+    /// A formatted reply, as HTML that is safe to embed. Otherwise empty.
+    let html: String
+    let files: [File]
+
+    /// Nil for an entry that is no message.
+    init?(_ entry: CaseEntry) {
+        guard [.created, .comment].contains(entry.kind),
+            !entry.text.isEmpty || !entry.attachments.isEmpty
+        else { return nil }
+        (number, version, at, text) = (entry.number, entry.version, entry.atMs, entry.text)
+        mine = entry.role == .requester || entry.kind == .created
+        (name, html) = mine ? ("", "") : (entry.actorName, entry.html)
+        isAI = entry.role == .aiAgent
+        files = entry.attachments.map {
+            let isPicture = $0.mediaType.hasPrefix("image/") && $0.byteCount <= Self.pictureBytesMax
+            return File(name: $0.fileName, bytes: $0.byteCount, isPicture: isPicture)
+        }
+    }
+}
+
+/// The facts of a case that decide which questions the frame asks.
+struct ChatStateEvent: ChatEvent {
+    let type = "state"
+    let hasEnded: Bool
+    let hasAddress: Bool
+    /// The visitor's possible actions, by their casectl names.
+    let actions: [String]
+
+    init(_ record: Case) {
+        hasEnded = record.status == .closed || record.status == .archived
+        hasAddress = !record.requester.address.isEmpty
+        actions = record.actions
+    }
+}
+
+/// The response to a line. `token` is set if the line began a case.
+struct ChatReceipt: Encodable {
+    let `case`: String
+    let version: UInt64
+    let token: String?
+
+    init(_ receipt: VisitorReceipt) {
+        (self.case, version) = ("\(receipt.caseID)", receipt.version)
+        token = receipt.token.isEmpty ? nil : receipt.token
+    }
+}
+
+extension Encodable {
+    /// Encodes the value as JSON on one line.
+    func json() throws -> ByteBuffer {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .withoutEscapingSlashes
+        return ByteBuffer(bytes: try encoder.encode(self))
+    }
+}
+
+extension Response {
+    init(json value: some Encodable, status: HTTPResponse.Status = .ok) throws {
+        self.init(
+            status: status,
+            headers: [.contentType: "application/json"],
+            body: ResponseBody(byteBuffer: try value.json())
+        )
+    }
+}

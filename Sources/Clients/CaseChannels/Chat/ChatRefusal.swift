@@ -1,0 +1,54 @@
+import CaseClient
+import Hummingbird
+import Translations
+
+/// Tells the frame why a request failed. The status tells it what to do:
+/// - 401: the token has ended; forget the chat.
+/// - 429: keep the line, and send it again after `Retry-After`.
+/// - 503: the outcome is unknown; repeat the request with the same key.
+/// - Any other: the request had no effect; give the text back to the visitor.
+struct ChatRefusal: Encodable {
+    /// A sentence for the visitor.
+    let error: String
+    let field: String
+    /// The queue's email address, as another way to reach the company. May be empty.
+    var email = ""
+
+    init(_ cause: CaseClientError, _ t: Language) {
+        let isAddress = cause.field.hasSuffix("address")
+        field = isAddress ? "address" : cause.field
+        error =
+            switch cause.kind {
+            case .visitorLimit where cause.field == "visitor-lines":
+                t("You are writing faster than we can read. Your message is sent in a moment.")
+            case .visitorLimit where cause.field == "visitor-cases":
+                t("Too many chats were started from your network. Try again in a few minutes.")
+            case .visitorLimit: t("Our chat is very busy right now. Try again later.")
+            case _ where isAddress: t("Enter an email address such as name@example.com.")
+            case _ where cause.field == "identity":
+                t("Your sign-in has expired. Reload the page, or send again to chat as a guest.")
+            case .tooLong, .tooLarge: t("This is too long to send. Please shorten it.")
+            case .attachmentCapacityExceeded:
+                t("There is no room for this attachment right now. Send your message without it.")
+            case .wrongStatus, .alreadyDone: t("The conversation has moved on in the meantime.")
+            case .tooManyCalls: t("Too many requests. Wait a minute and try again.")
+            default: t("That could not be sent. Please try again.")
+            }
+    }
+
+    static func status(of error: CaseClientError, hasToken: Bool) -> HTTPResponse.Status {
+        guard !error.outcomeUnknown else { return .serviceUnavailable }
+        return switch error.code {
+        case .unauthenticated: .unauthorized
+        // A file can be missing too, and that must not end the chat.
+        case .notFound: hasToken && !error.field.hasPrefix("file") ? .unauthorized : .notFound
+        case .permissionDenied: .forbidden
+        case .invalidArgument: .badRequest
+        case .aborted, .failedPrecondition, .alreadyExists: .conflict
+        case .resourceExhausted where [.visitorLimit, .tooManyCalls].contains(error.kind):
+            .tooManyRequests
+        case _ where error.refused || error.kind == .attachmentCapacityExceeded: .conflict
+        default: .serviceUnavailable
+        }
+    }
+}

@@ -1,0 +1,184 @@
+import CaseClient
+import Foundation
+import HTTP1Transport
+import HTTPTypes
+import Hummingbird
+import NIOCore
+import Translations
+import WebPages
+
+/// The holder of a token that opens one case.
+struct ChatVisitor: Sendable {
+    let token: String
+    let caseID: CaseID
+
+    func options(key: String? = nil) -> CaseCallOptions {
+        .forVisitor(token: token, idempotencyKey: key)
+    }
+}
+
+// The requests of the frame's script. Their bodies are forms, and their responses JSON.
+extension ChannelRoutes {
+    /// Fits the longest line that the settings allow, if percent-encoding triples each byte, and a
+    /// JWT.
+    private static let chatFormBytesMax = 224 << 10
+
+    private typealias ChatRoute = @Sendable (Request, Parameters) async throws -> Response
+
+    func addChat(_ router: ChannelRouter) {
+        addChatPages(router)
+        addLines(router)
+        addAnswers(router)
+        addChatFiles(router)
+    }
+
+    private func addLines(_ router: ChannelRouter) {
+        route(router, .post, "begin") { request, path in
+            let form = try await chatForm(request)
+            let first = BeginRequest.with {
+                ($0.widget, $0.key, $0.text) = (path.get("widget") ?? "", form["key"], form["text"])
+                ($0.name, $0.address) = (form["name"], form["address"])
+                ($0.identity, $0.language) = (form["identity"], language(of: request).code)
+            }
+            let receipt = try await client.visitors.begin(first, options: .forVisitor())
+            return try Response(json: ChatReceipt(receipt))
+        }
+        post(router, "lines") { visitor, form in
+            let options = visitor.options(key: form["key"])
+            return ChatReceipt(
+                try await client.visitors.send(form["text"], files: form.files, options: options)
+            )
+        }
+        route(router, .get, "events") { request, _ in try await events(request) }
+        post(router, "typing") { visitor, _ in
+            try await client.cases.typing(in: visitor.caseID, options: visitor.options())
+            return [String: String]()
+        }
+        post(router, "seen") { visitor, form in
+            let (caseID, number) = (visitor.caseID, UInt64(form["number"]) ?? 0)
+            try await client.cases.markSeen(caseID, through: number, options: visitor.options())
+            return [String: String]()
+        }
+    }
+
+    private func addAnswers(_ router: ChannelRouter) {
+        let actions: [String: @Sendable (FormValues) -> CaseOperation] = [
+            "address": { form in .update(.with { $0.requesterAddress = form["address"] }) },
+            "answer": { $0["solved"] == "yes" ? .acceptSolution : .rejectSolution(reason: "") },
+            "rating": { .submitSurvey(rating: UInt8($0["rating"]) ?? 0, text: $0["text"]) },
+        ]
+        for (path, action) in actions {
+            post(router, path) { visitor, form in
+                let options = visitor.options(key: form["key"])
+                try await client.cases.execute(action(form), on: visitor.caseID, options: options)
+                return [String: String]()
+            }
+        }
+    }
+
+    private func addChatFiles(_ router: ChannelRouter) {
+        route(router, .post, "files") { request, _ in
+            let (visitor, name) = (try await visitor(request), try FormValues(query: request)["name"])
+            let token = try await HTTP1Connection.withBody(of: request, upTo: Attachment.bytesMax) {
+                try await client.cases.upload(
+                    $0.readableBytesView,
+                    named: name,
+                    for: visitor.caseID,
+                    options: visitor.options()
+                )
+            }
+            return try Response(json: ["token": token])
+        }
+        route(router, .get, "files/:entry/:index") { request, path in
+            let visitor = try await visitor(request)
+            return try await .attachment(
+                path.require("index", as: UInt32.self),
+                ofEntry: path.require("entry", as: UInt64.self),
+                in: visitor.caseID,
+                from: client,
+                options: visitor.options()
+            )
+        }
+    }
+
+    private func events(_ request: Request) async throws -> Response {
+        let visitor = try await visitor(request)
+        // Only the case shows that the token has ended, and the status must say so.
+        _ = try await client.cases.get(visitor.caseID, options: visitor.options())
+        let after = UInt32(try FormValues(query: request)["after"]) ?? 0
+        var headers: HTTPFields = [.contentType: "text/event-stream"]
+        // Without this, nginx holds the lines back until its buffer is full.
+        if let name = HTTPField.Name("X-Accel-Buffering") { headers[name] = "no" }
+        let body = ResponseBody { [watches] writer in
+            let client = try watches.take()
+            defer { watches.giveBack(client) }
+            var stream = ChatStream(client: client, visitor: visitor, after: UInt64(after))
+            try await request.body.consumeWithCancellationOnInboundClose { _ in
+                try await stream.follow(&writer)
+            }
+            try await writer.finish(nil)
+        }
+        return Response(status: .ok, headers: headers, body: body)
+    }
+
+    // MARK: Common steps
+
+    private func chatForm(_ request: Request) async throws -> FormValues {
+        let body = try await HTTP1Connection.body(of: request, upTo: Self.chatFormBytesMax)
+        return try FormValues(decoding: Array(body.readableBytesView))
+    }
+
+    /// Asks the cluster which case the request's token opens.
+    private func visitor(_ request: Request) async throws -> ChatVisitor {
+        let words = (request.headers[.authorization] ?? "").utf8.split(separator: 32)
+        let token = words.count == 2 ? String(decoding: words[1], as: UTF8.self) : ""
+        let refusal = CaseClientError(code: .unauthenticated, kind: "", message: "no chat's token")
+        guard !token.isEmpty else { throw refusal }
+        return try await HTTP1Connection.identifyVisitor(name: { "\($0.caseID)" }) {
+            let me = try await client.directory.me(options: .forVisitor(token: token))
+            guard !me.onlyCase.isEmpty else { throw refusal }
+            return ChatVisitor(token: token, caseID: try CaseID(checking: me.onlyCase))
+        }
+    }
+
+    private func post(
+        _ router: ChannelRouter,
+        _ path: String,
+        _ body: @escaping @Sendable (ChatVisitor, FormValues) async throws -> some Encodable
+    ) {
+        route(router, .post, path) { request, _ in
+            try Response(json: await body(visitor(request), chatForm(request)))
+        }
+    }
+
+    private func route(
+        _ router: ChannelRouter,
+        _ method: HTTPRequest.Method,
+        _ path: String,
+        _ body: @escaping ChatRoute
+    ) {
+        router.on(RouterPath("chat/:widget/\(path)"), method: method) { request, context in
+            do {
+                return try await body(request, context.parameters)
+            } catch let error as CaseClientError {
+                return try await refuse(request, context.parameters.require("widget"), error)
+            }
+        }
+    }
+
+    private func refuse(
+        _ request: Request,
+        _ widget: String,
+        _ error: CaseClientError
+    ) async throws -> Response {
+        let status = ChatRefusal.status(of: error, hasToken: request.headers[.authorization] != nil)
+        var refusal = ChatRefusal(error, language(of: request))
+        if [.tooManyRequests, .conflict].contains(status) {
+            // The refusal is of use without the address too.
+            refusal.email = (try? await client.visitors.describe(widget: widget).email) ?? ""
+        }
+        var response = try Response(json: refusal, status: status)
+        response.headers[.retryAfter] = error.retryAfter.map { "\($0.components.seconds + 1)" }
+        return response
+    }
+}

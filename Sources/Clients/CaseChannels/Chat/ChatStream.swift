@@ -1,0 +1,64 @@
+import CaseClient
+import Hummingbird
+import NIOCore
+
+/// Sends one chat's lines to its frame: those after a number, and then each new one.
+///
+/// A change of the case only says that there is something to read. The lines always come from the
+/// history, after the last number sent, so none is left out or repeated, whichever node serves.
+struct ChatStream {
+    let client: CaseClient
+    let visitor: ChatVisitor
+    /// The number of the last entry that was read.
+    var after: UInt64
+
+    /// Returns or throws when the watch ends. The frame then connects again, and so learns why.
+    mutating func follow(_ writer: inout any ResponseBodyWriter) async throws {
+        let request = WatchRequest.with { ($0.caseID, $0.hints) = (visitor.caseID, true) }
+        let watch = try client.cases.watch(request, includesHeartbeats: true, token: visitor.token)
+        var status: CaseStatus?
+        // The watch begins with a heartbeat. Reading only after it leaves no gap before the watch.
+        for try await event in watch {
+            if let hint = event.hint {
+                if hint == .typing { try await send([ChatSignal(type: "typing")], &writer) }
+            } else if event.heartbeat, status != nil {
+                try await send([ChatSignal(type: "ping")], &writer)
+            } else {
+                try await sendLines(&writer)
+                // Most changes are lines, which leave the state as it is.
+                guard event.action != "comment" || event.status != status else { continue }
+                let record = try await client.cases.get(visitor.caseID, options: visitor.options())
+                status = record.status
+                try await send([ChatStateEvent(record)], &writer)
+            }
+        }
+    }
+
+    private mutating func sendLines(_ writer: inout any ResponseBodyWriter) async throws {
+        while true {
+            let page = try await client.cases.history(
+                visitor.caseID,
+                after: after,
+                wholeTexts: true,
+                options: visitor.options()
+            )
+            try await send(page.entries.compactMap(ChatLineEvent.init), &writer)
+            after = page.entries.last?.number ?? after
+            guard page.more, !page.entries.isEmpty else { return }
+        }
+    }
+
+    private func send(
+        _ events: [some ChatEvent],
+        _ writer: inout any ResponseBodyWriter
+    ) async throws {
+        guard !events.isEmpty else { return }
+        var bytes = ByteBuffer()
+        for event in events {
+            bytes.writeString("data: ")
+            bytes.writeImmutableBuffer(try event.json())
+            bytes.writeString("\n\n")
+        }
+        try await writer.write(bytes)
+    }
+}

@@ -1,0 +1,41 @@
+import CaseClient
+import Translations
+import WebPages
+
+/// `/widget.js`: the loader, with the colours and the texts of the button.
+///
+/// It is a site's only request before the click, and its URL does not name the widget, so it has
+/// the colours of all widgets.
+struct WidgetScript {
+    private struct Given: Encodable {
+        /// The colours by `key`.
+        let colours: [String: String]
+        let label: String
+        let unread: String
+        let unavailable: String
+    }
+
+    /// The loader without comments and indentation, because every page of the site loads it.
+    private static let loader = ScriptBundle(of: ["Chat/loader.js"], in: ChannelRoutes.sources)
+        .text.split(separator: "\n").map { $0.drop { $0 == " " } }
+        .filter { !$0.hasPrefix("//") }.joined(separator: "\n")
+
+    let t: Language
+    let buttons: [WidgetButton]
+
+    func text() throws -> String {
+        let given = Given(
+            colours: Dictionary(buttons.map { (Self.key($0.name), $0.colour) }) { first, _ in first },
+            label: t("Chat with us"),
+            unread: t("Chat with us. Unread messages: \("{}")"),
+            unavailable: t("The chat is not available right now. Please try again later.")
+        )
+        // The function keeps the loader's names out of the site's scripts.
+        return "(given => {\n\(Self.loader)\n})(\(String(buffer: try given.json())));\n"
+    }
+
+    /// A hash of a widget's name, which is shorter and gives no list of names to spammers.
+    static func key(_ name: String) -> String {
+        String(name.utf8.reduce(UInt32(0)) { $0 &* 31 &+ UInt32($1) })
+    }
+}
