@@ -90,15 +90,31 @@ extension ChannelRoutes {
             return try Response(json: ["token": token])
         }
         route(router, .get, "files/:entry/:index") { request, path in
-            let visitor = try await visitor(request)
-            return try await .attachment(
-                path.require("index", as: UInt32.self),
-                ofEntry: path.require("entry", as: UInt64.self),
-                in: visitor.caseID,
-                from: client,
-                options: visitor.options()
+            try await download(
+                visitor(request),
+                entry: path.require("entry", as: UInt64.self),
+                index: path.require("index", as: UInt32.self)
             )
         }
+    }
+
+    /// Streams a file without a media type, so that no browser runs it as a page of this host.
+    private func download(_ visitor: ChatVisitor, entry: UInt64, index: UInt32) async throws -> Response {
+        let (caseID, options) = (visitor.caseID, visitor.options())
+        let read = { @Sendable [client] (chunk: UInt32) in
+            try await client.cases.file(caseID, entry: entry, index: index, chunk: chunk, options: options)
+        }
+        let first = try await read(0)
+        let body = ResponseBody(contentLength: first.file.map { Int($0.byteCount) }) { writer in
+            var chunk = first
+            for next in UInt32(1)... {
+                try await writer.write(ByteBuffer(bytes: chunk.content))
+                guard chunk.more else { break }
+                chunk = try await read(next)
+            }
+            try await writer.finish(nil)
+        }
+        return Response(status: .ok, headers: [.contentType: "application/octet-stream"], body: body)
     }
 
     private func events(_ request: Request) async throws -> Response {
