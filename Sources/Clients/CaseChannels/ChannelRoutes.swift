@@ -32,7 +32,8 @@ package struct ChannelRoutes: Sendable {
     }
 
     package func add(to router: Router<BasicRequestContext>) {
-        _ = router.group().add(middleware: ChannelPolicy(logger: logger))
+        let open = router.group().add(middleware: ChannelPolicy(logger: logger))
+        addChat(open)
     }
 
     package func shutdown() async {

@@ -32,7 +32,8 @@ struct ChatFrame: Component {
     private var data: [HTML] {
         let values: KeyValuePairs = [
             "widget": facts.name, "colour": facts.colour, "company": company,
-            "replies-now": facts.repliesNow ? "yes" : "", "sends-email": facts.sendsEmail ? "yes" : "",
+            "replies-now": facts.repliesNow ? "yes" : "",
+            "sends-email": facts.sendsEmail ? "yes" : "",
             "line-bytes-max": "\(facts.lineBytesMax)", "file-bytes-max": "\(Attachment.bytesMax)",
             "greeting": defaultGreeting,
             "you": t("You"),
@@ -160,7 +161,8 @@ struct ChatFrame: Component {
 private enum ChatIcon: String, Component {
     case close = "M6 6l12 12M18 6 6 18"
     case send = "M12 19V5M6 11l6-6 6 6"
-    case mail = "M6 5h12a3 3 0 0 1 3 3v8a3 3 0 0 1-3 3H6a3 3 0 0 1-3-3V8a3 3 0 0 1 3-3M7 9.5l5 3.5 5-3.5"
+    case mail =
+        "M6 5h12a3 3 0 0 1 3 3v8a3 3 0 0 1-3 3H6a3 3 0 0 1-3-3V8a3 3 0 0 1 3-3M7 9.5l5 3.5 5-3.5"
     case clip = "M18 8v7.5a6 6 0 0 1-12 0V6.5a4 4 0 0 1 8 0v9a2 2 0 0 1-4 0V8"
     case file = "M13 3H8a3 3 0 0 0-3 3v12a3 3 0 0 0 3 3h8a3 3 0 0 0 3-3V9zv6h6"
 
@@ -170,7 +172,9 @@ private enum ChatIcon: String, Component {
     static func face(rating: Int) -> HTML {
         let (height, bend) = (17.6 - 0.8 * Double(rating), Double(rating - 3) * 2.5)
         let mouth = "M8 \(height)q4 \(bend) 8 0"
-        return drawing(#"<circle cx="12" cy="12" r="11"/><path d="M9 8.5v1.5M15 8.5v1.5\#(mouth)"/>"#)
+        return drawing(
+            #"<circle cx="12" cy="12" r="11"/><path d="M9 8.5v1.5M15 8.5v1.5\#(mouth)"/>"#
+        )
     }
 
     private static func drawing(_ shapes: HTML) -> HTML {

@@ -20,7 +20,7 @@ struct ChatRefusal: Encodable {
         error =
             switch cause.kind {
             case .visitorLimit where cause.field == "visitor-lines":
-                t("You are writing faster than we can read. Your message is sent in a moment.")
+                t("That is a lot of messages at once. Yours will be sent in a moment.")
             case .visitorLimit where cause.field == "visitor-cases":
                 t("Too many chats were started from your network. Try again in a few minutes.")
             case .visitorLimit: t("Our chat is very busy right now. Try again later.")

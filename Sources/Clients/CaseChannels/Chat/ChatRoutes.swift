@@ -78,7 +78,9 @@ extension ChannelRoutes {
 
     private func addChatFiles(_ router: ChannelRouter) {
         route(router, .post, "files") { request, _ in
-            let (visitor, name) = (try await visitor(request), try FormValues(query: request)["name"])
+            let (visitor, name) = (
+                try await visitor(request), try FormValues(query: request)["name"]
+            )
             let token = try await HTTP1Connection.withBody(of: request, upTo: Attachment.bytesMax) {
                 try await client.cases.upload(
                     $0.readableBytesView,
@@ -99,10 +101,20 @@ extension ChannelRoutes {
     }
 
     /// Streams a file without a media type, so that no browser runs it as a page of this host.
-    private func download(_ visitor: ChatVisitor, entry: UInt64, index: UInt32) async throws -> Response {
+    private func download(
+        _ visitor: ChatVisitor,
+        entry: UInt64,
+        index: UInt32
+    ) async throws -> Response {
         let (caseID, options) = (visitor.caseID, visitor.options())
         let read = { @Sendable [client] (chunk: UInt32) in
-            try await client.cases.file(caseID, entry: entry, index: index, chunk: chunk, options: options)
+            try await client.cases.file(
+                caseID,
+                entry: entry,
+                index: index,
+                chunk: chunk,
+                options: options
+            )
         }
         let first = try await read(0)
         let body = ResponseBody(contentLength: first.file.map { Int($0.byteCount) }) { writer in
@@ -114,7 +126,11 @@ extension ChannelRoutes {
             }
             try await writer.finish(nil)
         }
-        return Response(status: .ok, headers: [.contentType: "application/octet-stream"], body: body)
+        return Response(
+            status: .ok,
+            headers: [.contentType: "application/octet-stream"],
+            body: body
+        )
     }
 
     private func events(_ request: Request) async throws -> Response {
@@ -160,7 +176,7 @@ extension ChannelRoutes {
     private func post(
         _ router: ChannelRouter,
         _ path: String,
-        _ body: @escaping @Sendable (ChatVisitor, FormValues) async throws -> some Encodable
+        _ body: @escaping @Sendable (ChatVisitor, FormValues) async throws -> any Encodable
     ) {
         route(router, .post, path) { request, _ in
             try Response(json: await body(visitor(request), chatForm(request)))

@@ -25,7 +25,8 @@ struct WidgetScript {
 
     func text() throws -> String {
         let given = Given(
-            colours: Dictionary(buttons.map { (Self.key($0.name), $0.colour) }) { first, _ in first },
+            colours: Dictionary(buttons.map { (Self.key($0.name), $0.colour) }) { first, _ in first
+            },
             label: t("Chat with us"),
             unread: t("Chat with us. Unread messages: \("{}")"),
             unavailable: t("The chat is not available right now. Please try again later.")
