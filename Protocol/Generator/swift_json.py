@@ -18,7 +18,7 @@ KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread entry_count
-        first_response_at deliveries draft actions is_sample""",
+        first_response_at deliveries draft actions is_sample call call_count needs_call_back""",
     "Case.outline": "id is_outline title requester created_at closed_at",
     "Requester": "principal? name? address? phone?",
     "NamedValue": "name value",
@@ -30,8 +30,9 @@ KEYS = {
     "Review": "mark remarks",
     "Sender": "address kind",
     "Delivery": "case_id entry=number copy since tries next_at problem?",
+    "PhoneCall": "id is_outbound state started_at answered_at ended_at agent? answering_number? has_voicemail",
     "Draft": "text by at",
-    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only text field? from? to? attachments interaction has_raw",
+    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only text field? from? to? attachments interaction has_raw call",
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description",
     "Receipt": "id=case_id version status owner? at key=idempotency_key?",
     "WatchEvent": "token=resume_token id=case_id version at action? status? owner? actor? gone",

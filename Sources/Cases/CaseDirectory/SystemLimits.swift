@@ -48,6 +48,10 @@ package enum SystemLimits {
     /// The maximum number of verified mail addresses and phone numbers per requester. Every read of
     /// the requester's cases checks them.
     package static let contactsMax = 16
+    /// The maximum number of phones per agent or supervisor: desk, mobile, softphone and to spare.
+    package static let staffPhonesMax = 8
+    /// The maximum size of such a phone's number, extension or SIP name.
+    package static let staffPhoneBytesMax = 96
     /// The maximum number of mail addresses, phone numbers and chat widgets routed to one queue.
     package static let recipientsMax = 64
     /// The number of directory and settings changes kept in the audit chain. It allows ten per day

@@ -165,8 +165,11 @@ extension CaseStep {
         }
         let age = DurationSketch(record.updatedAt - record.createdAt)
         if before == nil { count(nil) { $0.created += 1 } }
+        // An answered phone call is an answer of the agent who spoke, not of the phone system.
+        let hasSpoken = actor.role == .intake && record.answers > before?.answers ?? 0
+        let speaker = hasSpoken ? events.lazy.compactMap(\.callAgent).first : nil
         if before?.answers ?? 0 == 0, record.answers > 0 {
-            count(actor.id) { $0.firstAnswer.add(age) }
+            count(hasSpoken ? speaker : actor.id) { $0.firstAnswer.add(age) }
         }
         let isThanks = audit.action == .thanks
         if isThanks { count(actor.id) { $0.thanks += 1 } }
@@ -201,12 +204,12 @@ extension CaseStep {
         }
         // Only a person's reply counts for the service levels. Automatic and AI replies are
         // ignored.
-        let isAnswer = actor.role.isPerson && events.contains(where: \.isPublicText)
+        let isAnswer = hasSpoken || actor.role.isPerson && events.contains(where: \.isPublicText)
         for (goal, isKept) in [(ServiceGoal.answer, isAnswer), (.solution, isSolution)] {
             // A missed deadline was already counted when the case was marked late.
             guard let clock = before?.clock(goal), clock.stage != .late else { continue }
             if isKept {
-                count(actor.role.isStaff ? actor.id : record.owner) {
+                count(actor.role.isStaff ? actor.id : speaker ?? record.owner) {
                     $0.promised += 1
                     if record.updatedAt <= clock.dueAt { $0.inTime += 1 }
                 }
@@ -237,7 +240,9 @@ extension CaseStep {
 }
 
 extension CaseEvent {
-
+    fileprivate var callAgent: PrincipalID? {
+        if case .callChanged(let change) = self { change.call.agent } else { nil }
+    }
 }
 
 extension CaseRecord {

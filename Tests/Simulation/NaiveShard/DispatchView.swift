@@ -16,7 +16,7 @@ struct DispatchView {
         let (record, audit) = (step.record, step.audit)
         var item = DispatchCase(
             id: record.id,
-            status: record.status,
+            status: record.isInCall && record.owner == nil ? .parked : record.status,
             owner: record.owner,
             queue: record.queue,
             team: record.team,

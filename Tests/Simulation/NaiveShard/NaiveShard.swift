@@ -219,6 +219,7 @@ struct NaiveShard {
                 case .forget, .settle, .resume: .resume
                 case .close: .closeByTimer(asOf: asOf)
                 case .remind: .remind
+                case .call: .reportCall(CallReport(event: .timeout, at: asOf))
                 case .noReply: .noAnswer
                 case .emailReplies: .emailReplies
                 case .decline: .decline(reason: "")

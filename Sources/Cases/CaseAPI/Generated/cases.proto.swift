@@ -892,10 +892,12 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var words: String = ""
         internal var mayBeOver: Bool = false
         internal var channel: CaseChannel?
+        internal var inCall: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(105, self.inCall)
             writer.optional(70, self.channel)
             writer.plain(15, self.needsHelpFrom)
             writer.plain(14, self.unread)
@@ -931,6 +933,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             self.unread = try reader.plain(14)
             self.needsHelpFrom = try reader.plain(15)
             self.channel = try reader.known(70)
+            self.inCall = try reader.plain(105)
         }
     }
 
@@ -1034,6 +1037,11 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
     }
+    /// Matches only cases with a phone call that rings, or that was answered and goes on. Staff only.
+    public var inCall: Bool {
+        get { box.value.inCall }
+        _modify { Box.makeUnique(&box); yield &box.value.inCall }
+    }
 
     public init(
     ) {
@@ -1046,7 +1054,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over", 70: "channel"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over", 70: "channel", 105: "in_call"] }
 }
 
 /// A request to count cases.

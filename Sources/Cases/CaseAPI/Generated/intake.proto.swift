@@ -18,6 +18,9 @@ public enum SubmitOutcome: UInt8, ProtoEnumeration {
     /// The mail is a delivery report for a mail that we did not send, which means that our address was
     /// forged. No case was created.
     case refused = 5
+    /// The event belongs to an internal call, or to an outgoing call that no case asked for. No case
+    /// was created.
+    case ignored = 6
 
     public var label: String {
         switch self {
@@ -26,6 +29,7 @@ public enum SubmitOutcome: UInt8, ProtoEnumeration {
         case .attached: "attached"
         case .followUp: "follow-up"
         case .refused: "refused"
+        case .ignored: "ignored"
         }
     }
 }
@@ -45,10 +49,13 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
     public var contact: Contact?
     /// The queue for the case. If empty, the recipient's address determines the queue.
     public var queue: String = ""
+    /// The recording of a call record whose `event` is `voicemail`, at most 25 MiB.
+    public var voicemail: [UInt8] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(105, self.voicemail)
         writer.plain(4, self.queue)
         switch self.contact {
         case .mail(let value): writer.put(1, value)
@@ -68,9 +75,10 @@ public struct SubmitRequest: Hashable, Sendable, CallMessage {
         }
         try reader.endOneOf([1, 2, 3])
         self.queue = try reader.plain(4)
+        self.voicemail = try reader.plain(105)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mail", 2: "chat", 3: "call", 4: "queue"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mail", 2: "chat", 3: "call", 4: "queue", 105: "voicemail"] }
 }
 
 /// The result of submitting a mail, chat or call.

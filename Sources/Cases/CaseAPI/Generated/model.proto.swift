@@ -252,6 +252,29 @@ public enum ChatHint: UInt8, ProtoEnumeration {
     }
 }
 
+/// The state of a phone call. It follows from the set of the call's events, in any order.
+public enum CallState: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The phone rings.
+    case ringing = 1
+    /// The call was answered, and goes on.
+    case answered = 2
+    /// The call was answered, and has ended.
+    case ended = 3
+    /// The call has ended without an answer.
+    case missed = 4
+
+    public var label: String {
+        switch self {
+        case .ringing: "ringing"
+        case .answered: "answered"
+        case .ended: "ended"
+        case .missed: "missed"
+        }
+    }
+}
+
 /// The reason why supervisors are alerted about a case.
 public enum HelpReason: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
@@ -747,10 +770,16 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var isSample: Bool = false
         internal var visitor: Visitor?
         internal var chat: LiveChat?
+        internal var call: PhoneCall?
+        internal var callCount: UInt32 = 0
+        internal var needsCallBack: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(107, self.needsCallBack)
+            writer.plain(106, self.callCount)
+            writer.optional(105, self.call)
             writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
@@ -860,6 +889,9 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isSample = try reader.plain(80)
             self.visitor = try reader.optional(90)
             self.chat = try reader.optional(95)
+            self.call = try reader.optional(105)
+            self.callCount = try reader.plain(106)
+            self.needsCallBack = try reader.plain(107)
         }
     }
 
@@ -1151,6 +1183,22 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
+    /// The phone call that is in progress, or else the latest one. Only calls whose events a phone
+    /// system reports have one. Staff only.
+    public var call: PhoneCall? {
+        get { box.value.call }
+        _modify { Box.makeUnique(&box); yield &box.value.call }
+    }
+    /// The number of incoming phone calls. Staff only.
+    public var callCount: UInt32 {
+        get { box.value.callCount }
+        _modify { Box.makeUnique(&box); yield &box.value.callCount }
+    }
+    /// True if a call was missed, and staff have not spoken with the customer since. Staff only.
+    public var needsCallBack: Bool {
+        get { box.value.needsCallBack }
+        _modify { Box.makeUnique(&box); yield &box.value.needsCallBack }
+    }
 
     public init(
     ) {
@@ -1163,7 +1211,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1209,6 +1257,57 @@ public struct LiveChat: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "is_live", 3: "seen_through", 4: "has_left"] }
+}
+
+/// A phone call, as a phone system has reported it.
+public struct PhoneCall: Hashable, Sendable, CallMessage {
+    /// The phone system's ID of the call.
+    public var id: String = ""
+    /// True if staff called the customer.
+    public var isOutbound: Bool = false
+    /// The call's state.
+    public var state: CallState?
+    /// The time of the earliest event.
+    package var startedAtMs: Int64 = 0
+    /// The time of the first answer, or 0.
+    package var answeredAtMs: Int64 = 0
+    /// The time of the hangup. 0 if none was reported, also if the call has timed out.
+    package var endedAtMs: Int64 = 0
+    /// The agent who answered last, or who made an outgoing call. Empty if the directory does not know
+    /// `answering_number`.
+    public var agent: String = ""
+    /// The extension, number or name of the staff's side, as the phone system gave it.
+    public var answeringNumber: String = ""
+    /// True if the caller left a voicemail.
+    public var hasVoicemail: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.hasVoicemail)
+        writer.plain(8, self.answeringNumber)
+        writer.plain(7, self.agent)
+        writer.plain(6, self.endedAtMs)
+        writer.plain(5, self.answeredAtMs)
+        writer.plain(4, self.startedAtMs)
+        writer.optional(3, self.state)
+        writer.plain(2, self.isOutbound)
+        writer.plain(1, self.id)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.isOutbound = try reader.plain(2)
+        self.state = try reader.known(3)
+        self.startedAtMs = try reader.plain(4)
+        self.answeredAtMs = try reader.plain(5)
+        self.endedAtMs = try reader.plain(6)
+        self.agent = try reader.plain(7)
+        self.answeringNumber = try reader.plain(8)
+        self.hasVoicemail = try reader.plain(9)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "is_outbound", 3: "state", 4: "started_at", 5: "answered_at", 6: "ended_at", 7: "agent", 8: "answering_number", 9: "has_voicemail"] }
 }
 
 /// An automatic alert that asks supervisors to help with a case.
@@ -1416,10 +1515,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var html: String = ""
         internal var arrivedAtMs: Int64 = 0
         internal var replyState: ReplyState?
+        internal var call: PhoneCall?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(105, self.call)
             writer.optional(95, self.replyState)
             writer.plain(28, self.arrivedAtMs)
             writer.plain(27, self.html)
@@ -1465,6 +1566,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.html = try reader.plain(27)
             self.arrivedAtMs = try reader.plain(28)
             self.replyState = try reader.known(95)
+            self.call = try reader.optional(105)
         }
     }
 
@@ -1580,6 +1682,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.replyState }
         _modify { Box.makeUnique(&box); yield &box.value.replyState }
     }
+    /// The phone call as this entry left it. `field` names the event: newCall, answer, hangup,
+    /// voicemail or timeout. A voicemail is in `attachments`. Staff only.
+    public var call: PhoneCall? {
+        get { box.value.call }
+        _modify { Box.makeUnique(&box); yield &box.value.call }
+    }
 
     public init(
     ) {
@@ -1592,7 +1700,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call"] }
 }
 
 /// A line of a chat.

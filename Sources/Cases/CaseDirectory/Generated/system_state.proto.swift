@@ -821,6 +821,9 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     /// The address that gets a staff member's sign-in links, with ASCII letters in lower case. It is
     /// unique among staff, and is never a queue's or a mailbox's. May be empty.
     package var email: String
+    /// The phones at which an agent or supervisor answers calls: numbers in E.164 format, extensions,
+    /// or SIP names in lower case. Sorted, and unique among staff.
+    package var phones: [String]
 
     package init(
         id: PrincipalID,
@@ -832,7 +835,8 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         skills: [String] = [],
         caseMaximum: UInt32 = 0,
         hasAdminPermission: Bool = false,
-        email: String = ""
+        email: String = "",
+        phones: [String] = []
     ) {
         self.id = id
         self.role = role
@@ -844,9 +848,11 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.caseMaximum = caseMaximum
         self.hasAdminPermission = hasAdminPermission
         self.email = email
+        self.phones = phones
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(105, self.phones)
         writer.plain(51, self.email)
         writer.plain(50, self.hasAdminPermission)
         writer.plain(8, self.caseMaximum)
@@ -870,6 +876,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.caseMaximum = try reader.plain(8)
         self.hasAdminPermission = try reader.plain(50)
         self.email = try reader.plain(51)
+        self.phones = try reader.repeated(105)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -883,6 +890,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         guard left.caseMaximum == right.caseMaximum else { return false }
         guard left.hasAdminPermission == right.hasAdminPermission else { return false }
         guard left.email.hasSameBytes(as: right.email) else { return false }
+        guard left.phones.hasSameBytes(as: right.phones) else { return false }
         return true
     }
 
@@ -890,6 +898,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         var needed = ClusterVersion.first
         if !self.hasAdminPermission.isProtoDefault { needed = max(needed, 5) }
         if !self.email.isProtoDefault { needed = max(needed, 5) }
+        if !self.phones.isEmpty { needed = max(needed, 5) }
         return needed
     }
 }

@@ -27,6 +27,7 @@ extension DirectoryEntry: DirectoryItem {
             ("principal.skills", skills.isEmpty || role.mayOwn),
             ("principal.case_maximum", caseMaximum == 0 || role.mayOwn),
             ("principal.admin", !hasAdminPermission || role.hasTeams),
+            ("principal.phones", phones.isEmpty || role.isPerson),
             ("principal.email", email.isEmpty || role.hasTeams || role == .admin),
         ] where !isAllowed {
             throw .invalid(field: field, reason: "does not go with the role \(role)")
@@ -61,6 +62,23 @@ extension DirectoryEntry: DirectoryItem {
             }
         }
         if !email.isEmpty { try validateEmail(in: state) }
+        try validatePhones(in: state)
+    }
+
+    private mutating func validatePhones(in state: SystemState) throws(SystemRefusal) {
+        let field = "principal.phones"
+        phones = phones.sortedOnce
+        guard phones.count <= SystemLimits.staffPhonesMax else {
+            throw .invalid(field: field, reason: "takes at most \(SystemLimits.staffPhonesMax)")
+        }
+        for phone in phones {
+            guard (1...SystemLimits.staffPhoneBytesMax).contains(phone.utf8.count),
+                phone.utf8.allSatisfy({ (33...126).contains($0) })
+            else { throw .invalid(field: field, reason: "is not a phone number or an extension") }
+            if let other = state.staff(withPhone: phone), TextKey(other.name) != TextKey(name) {
+                throw .exists(field: field, id: other.name)
+            }
+        }
     }
 
     private mutating func validateEmail(in state: SystemState) throws(SystemRefusal) {

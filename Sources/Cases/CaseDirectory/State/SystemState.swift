@@ -45,6 +45,8 @@ package struct SystemState: Sendable, Equatable {
     private var principalByContact = Table<TextKey, PrincipalID>()
     /// Maps a staff member's email address to their id.
     private(set) var staffByEmail = Table<TextKey, PrincipalID>()
+    /// Maps each phone of an agent or supervisor to their id.
+    private(set) var staffByPhone = Table<TextKey, PrincipalID>()
     /// Maps a secret's hexadecimal hash to its token id.
     private var tokenByHash = Table<TextKey, String>()
     private var tokensByPrincipal = Table<TextKey, [String]>()
@@ -184,6 +186,7 @@ package struct SystemState: Sendable, Equatable {
         principalTable[key] = entry
         principalsByRole[Int(entry.role.rawValue)] += 1
         for contact in entry.contacts { principalByContact[TextKey(contact)] = entry.id }
+        for phone in entry.phones { staffByPhone[TextKey(phone)] = entry.id }
         if !entry.email.isEmpty { staffByEmail[TextKey(entry.email)] = entry.id }
     }
 
@@ -197,6 +200,7 @@ package struct SystemState: Sendable, Equatable {
         assert(principalsByRole[Int(entry.role.rawValue)] >= 0)
         for contact in entry.contacts { principalByContact[TextKey(contact)] = nil }
         staffByEmail[TextKey(entry.email)] = nil
+        for phone in entry.phones { staffByPhone[TextKey(phone)] = nil }
     }
 
     private mutating func storeToken(_ token: AccessToken) {

@@ -49,5 +49,6 @@ extension CaseOutline {
             needsHelpSince: record.needsHelpSince,
             ringsUntil: record.ringsUntil
         )
+        isInCall = record.isInCall
     }
 }

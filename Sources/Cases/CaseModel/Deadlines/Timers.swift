@@ -28,13 +28,16 @@ package struct CaseTimer: Hashable, Sendable {
         case settle = 11
         /// Emails the replies that a chat's visitor has not seen.
         case emailReplies = 12
+        /// Ends the phone calls whose hangup was never reported.
+        case call = 13
 
         /// True if the due time depends on the queue's settings, which may change before the timer
         /// fires.
         package var isByQueue: Bool {
             switch self {
             case .answer, .solution, .remind, .noReply: true
-            case .close, .resume, .decline, .urgent, .erase, .forget, .settle, .emailReplies: false
+            case .close, .resume, .decline, .urgent, .erase, .forget, .settle, .emailReplies, .call:
+                false
             }
         }
     }
@@ -61,6 +64,7 @@ package struct CaseTimer: Hashable, Sendable {
         case .erase: .erase(reason: "It has been in the bin for 30 days.")
         case .forget, .settle: nil
         case .remind: .remind
+        case .call: .reportCall(CallReport(event: .timeout, at: sweep))
         case .noReply: .noAnswer
         case .emailReplies: .emailReplies
         }
@@ -96,7 +100,7 @@ extension CaseRecord {
         let times = [
             (dueAt, kind), (answerClock?.nextAt, .answer), (solutionClock?.nextAt, .solution),
             (isUrgent ? queuedAt : nil, .urgent), (noReply?.remindAt, .remind),
-            (moved?.standsAt, .settle), (chat?.emailAt, .emailReplies),
+            (moved?.standsAt, .settle), (chat?.emailAt, .emailReplies), (calls?.timeoutAt, .call),
         ]
         return times.compactMap { at, kind in at.map { CaseTimer(at: $0, kind: kind) } }
     }

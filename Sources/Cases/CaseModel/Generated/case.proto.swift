@@ -130,6 +130,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var visitor: Visitor?
         internal var chat: LiveChatRecord?
         internal var ringsUntil: Timestamp?
+        internal var calls: CaseCalls?
 
         internal init(
             id: CaseID,
@@ -206,7 +207,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isSample: Bool = false,
             visitor: Visitor? = nil,
             chat: LiveChatRecord? = nil,
-            ringsUntil: Timestamp? = nil
+            ringsUntil: Timestamp? = nil,
+            calls: CaseCalls? = nil
         ) {
             self.id = id
             self.version = version
@@ -283,9 +285,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.visitor = visitor
             self.chat = chat
             self.ringsUntil = ringsUntil
+            self.calls = calls
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(105, self.calls)
             writer.optional(100, self.ringsUntil)
             writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
@@ -439,6 +443,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.visitor = try reader.optional(90)
             self.chat = try reader.optional(95)
             self.ringsUntil = try reader.optional(100)
+            self.calls = try reader.optional(105)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -517,6 +522,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.visitor == right.visitor else { return false }
             guard left.chat == right.chat else { return false }
             guard left.ringsUntil == right.ringsUntil else { return false }
+            guard left.calls == right.calls else { return false }
             return true
         }
 
@@ -532,6 +538,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if self.visitor != nil { needed = max(needed, 5) }
             if self.chat != nil { needed = max(needed, 5) }
             if self.ringsUntil != nil { needed = max(needed, 5) }
+            if self.calls != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -936,6 +943,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.ringsUntil }
         _modify { Box.makeUnique(&box); yield &box.value.ringsUntil }
     }
+    /// The phone calls whose events a phone system reports.
+    package var calls: CaseCalls? {
+        get { box.value.calls }
+        _modify { Box.makeUnique(&box); yield &box.value.calls }
+    }
 
     package init(
         id: CaseID,
@@ -1012,9 +1024,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isSample: Bool = false,
         visitor: Visitor? = nil,
         chat: LiveChatRecord? = nil,
-        ringsUntil: Timestamp? = nil
+        ringsUntil: Timestamp? = nil,
+        calls: CaseCalls? = nil
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1145,6 +1158,149 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
             isOver: isOver,
             seenThrough: seenThrough
         )
+    }
+}
+
+/// The phone calls of a case.
+package struct CaseCalls: Hashable, Sendable, ProtoMessage {
+    /// The latest calls, at most `CaseCalls.recentMax`, in the order in which they became known.
+    package var recent: [PhoneCallRecord]
+    /// The number of incoming calls, also of those that `recent` no longer holds.
+    package var count: UInt32
+    /// The case's title follows its calls for as long as it is one of these.
+    package var titles: CallTitles
+    /// True if no event has named the caller yet, as a voicemail may not.
+    package var awaitsCaller: Bool
+
+    package init(
+        recent: [PhoneCallRecord] = [],
+        count: UInt32 = 0,
+        titles: CallTitles,
+        awaitsCaller: Bool = false
+    ) {
+        self.recent = recent
+        self.count = count
+        self.titles = titles
+        self.awaitsCaller = awaitsCaller
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.awaitsCaller)
+        writer.plain(3, self.titles)
+        writer.plain(2, self.count)
+        writer.repeated(1, self.recent)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.recent = try reader.repeated(1)
+        self.count = try reader.plain(2)
+        self.titles = try reader.plain(3)
+        self.awaitsCaller = try reader.plain(4)
+    }
+}
+
+/// The titles of a call's case, in the cluster's language. A shard has no translations.
+package struct CallTitles: Hashable, Sendable, ProtoMessage {
+    /// Such as "Call from Ann Lind".
+    package var plain: String
+    /// Such as "Call back: Ann Lind".
+    package var callBack: String
+
+    package init(
+        plain: String = "",
+        callBack: String = ""
+    ) {
+        self.plain = plain
+        self.callBack = callBack
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.callBack)
+        writer.plain(1, self.plain)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.plain = try reader.plain(1)
+        self.callBack = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.plain.hasSameBytes(as: right.plain) else { return false }
+        guard left.callBack.hasSameBytes(as: right.callBack) else { return false }
+        return true
+    }
+}
+
+/// The sum of one phone call's events. See `v1.PhoneCall`.
+package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage {
+    package var id: String
+    package var isOutbound: Bool
+    package var startedAt: Timestamp
+    package var answeredAt: Timestamp?
+    package var endedAt: Timestamp?
+    package var agent: PrincipalID?
+    package var answeringNumber: String
+    package var hasVoicemail: Bool
+    /// True if no hangup came in time. A first answer that comes later revives the call.
+    package var isTimedOut: Bool
+
+    package init(
+        id: String = "",
+        isOutbound: Bool = false,
+        startedAt: Timestamp,
+        answeredAt: Timestamp? = nil,
+        endedAt: Timestamp? = nil,
+        agent: PrincipalID? = nil,
+        answeringNumber: String = "",
+        hasVoicemail: Bool = false,
+        isTimedOut: Bool = false
+    ) {
+        self.id = id
+        self.isOutbound = isOutbound
+        self.startedAt = startedAt
+        self.answeredAt = answeredAt
+        self.endedAt = endedAt
+        self.agent = agent
+        self.answeringNumber = answeringNumber
+        self.hasVoicemail = hasVoicemail
+        self.isTimedOut = isTimedOut
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.isTimedOut)
+        writer.plain(8, self.hasVoicemail)
+        writer.plain(7, self.answeringNumber)
+        writer.optional(6, self.agent)
+        writer.optional(5, self.endedAt)
+        writer.optional(4, self.answeredAt)
+        writer.plain(3, self.startedAt)
+        writer.plain(2, self.isOutbound)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.isOutbound = try reader.plain(2)
+        self.startedAt = try reader.plain(3)
+        self.answeredAt = try reader.optional(4)
+        self.endedAt = try reader.optional(5)
+        self.agent = try reader.optional(6)
+        self.answeringNumber = try reader.plain(7)
+        self.hasVoicemail = try reader.plain(8)
+        self.isTimedOut = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id.hasSameBytes(as: right.id) else { return false }
+        guard left.isOutbound == right.isOutbound else { return false }
+        guard left.startedAt == right.startedAt else { return false }
+        guard left.answeredAt == right.answeredAt else { return false }
+        guard left.endedAt == right.endedAt else { return false }
+        guard left.agent == right.agent else { return false }
+        guard left.answeringNumber.hasSameBytes(as: right.answeringNumber) else { return false }
+        guard left.hasVoicemail == right.hasVoicemail else { return false }
+        guard left.isTimedOut == right.isTimedOut else { return false }
+        return true
     }
 }
 

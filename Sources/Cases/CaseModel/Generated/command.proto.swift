@@ -60,6 +60,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case review = 51
     case forward = 52
     case emailReplies = 53
+    case reportCall = 105
 
     package var label: String {
         switch self {
@@ -116,6 +117,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .review: "review"
         case .forward: "forward"
         case .emailReplies: "email-replies"
+        case .reportCall: "report-call"
         }
     }
 
@@ -126,7 +128,30 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .review: 2
         case .forward: 3
         case .emailReplies: 5
+        case .reportCall: 5
         default: .first
+        }
+    }
+}
+
+/// An event of a phone call.
+package enum CallEvent: UInt8, ProtoEnumeration {
+    package typealias RawValue = UInt8
+
+    case newCall = 1
+    case answer = 2
+    case hangup = 3
+    case voicemail = 4
+    /// No hangup came in time. Only the system reports it.
+    case timeout = 5
+
+    package var label: String {
+        switch self {
+        case .newCall: "new-call"
+        case .answer: "answer"
+        case .hangup: "hangup"
+        case .voicemail: "voicemail"
+        case .timeout: "timeout"
         }
     }
 }
@@ -607,6 +632,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case forward(to: String, text: String, entry: UInt64)
     /// The coordinator sends the replies that a chat's visitor has not seen, as one email.
     case emailReplies
+    /// Adds one event of a phone call.
+    indirect case reportCall(CallReport)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -663,6 +690,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .review: 51
         case .forward: 52
         case .emailReplies: 53
+        case .reportCall: 105
         }
     }
 
@@ -852,6 +880,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .emailReplies:
             let end = writer.count
             writer.nest(53, since: end)
+        case .reportCall(let value105):
+            writer.put(105, value105)
         }
     }
 
@@ -1078,6 +1108,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .emailReplies
             try reader.leave(outer)
             try reader.advance()
+        case 105:
+            self = .reportCall(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -1125,6 +1157,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.split(let left1, let left2), .split(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.review(let left51), .review(let right51)): return left51 == right51
         case (.forward(let left1, let left2, let left3), .forward(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3 == right3
+        case (.reportCall(let left105), .reportCall(let right105)): return left105 == right105
         default: return true
         }
     }
@@ -1236,6 +1269,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             needed = 3
         case .emailReplies:
             needed = 5
+        case .reportCall(let value105):
+            needed = 5
+            needed = max(needed, value105.versionNeeded)
         }
         return needed
     }
@@ -1355,6 +1391,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isSample: Bool
         internal var visitor: Visitor?
         internal var chatWidget: String
+        internal var call: CallReport?
 
         internal init(
             title: String = "",
@@ -1374,7 +1411,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             sendsMessage: Bool = false,
             isSample: Bool = false,
             visitor: Visitor? = nil,
-            chatWidget: String = ""
+            chatWidget: String = "",
+            call: CallReport? = nil
         ) {
             self.title = title
             self.requester = requester
@@ -1394,9 +1432,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isSample = isSample
             self.visitor = visitor
             self.chatWidget = chatWidget
+            self.call = call
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(105, self.call)
             writer.plain(95, self.chatWidget)
             writer.optional(90, self.visitor)
             writer.plain(80, self.isSample)
@@ -1436,6 +1476,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isSample = try reader.plain(80)
             self.visitor = try reader.optional(90)
             self.chatWidget = try reader.plain(95)
+            self.call = try reader.optional(105)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1457,6 +1498,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isSample == right.isSample else { return false }
             guard left.visitor == right.visitor else { return false }
             guard left.chatWidget.hasSameBytes(as: right.chatWidget) else { return false }
+            guard left.call == right.call else { return false }
             return true
         }
 
@@ -1469,6 +1511,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
             if self.visitor != nil { needed = max(needed, 5) }
             if !self.chatWidget.isProtoDefault { needed = max(needed, 5) }
+            if self.call != nil { needed = max(needed, 5) }
+            if let item = self.call { needed = max(needed, item.versionNeeded) }
             return needed
         }
     }
@@ -1563,6 +1607,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.chatWidget }
         _modify { Box.makeUnique(&box); yield &box.value.chatWidget }
     }
+    /// The event of the phone call that creates the case. It becomes an entry of its own.
+    package var call: CallReport? {
+        get { box.value.call }
+        _modify { Box.makeUnique(&box); yield &box.value.call }
+    }
 
     package init(
         title: String = "",
@@ -1582,9 +1631,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         sendsMessage: Bool = false,
         isSample: Bool = false,
         visitor: Visitor? = nil,
-        chatWidget: String = ""
+        chatWidget: String = "",
+        call: CallReport? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget, call: call))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1608,6 +1658,183 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             asOwner: asOwner,
             visitor: visitor
         )
+    }
+}
+
+/// One event of a phone call, with the directory's data about it.
+package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: String
+        internal var event: CallEvent
+        internal var at: Timestamp
+        internal var isOutbound: Bool
+        internal var answeringNumber: String
+        internal var agent: AgentFacts?
+        internal var caller: Caller?
+        internal var interaction: Interaction?
+
+        internal init(
+            id: String = "",
+            event: CallEvent,
+            at: Timestamp,
+            isOutbound: Bool = false,
+            answeringNumber: String = "",
+            agent: AgentFacts? = nil,
+            caller: Caller? = nil,
+            interaction: Interaction? = nil
+        ) {
+            self.id = id
+            self.event = event
+            self.at = at
+            self.isOutbound = isOutbound
+            self.answeringNumber = answeringNumber
+            self.agent = agent
+            self.caller = caller
+            self.interaction = interaction
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(8, self.interaction)
+            writer.optional(7, self.caller)
+            writer.optional(6, self.agent)
+            writer.plain(5, self.answeringNumber)
+            writer.plain(4, self.isOutbound)
+            writer.plain(3, self.at)
+            writer.plain(2, self.event)
+            writer.plain(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.event = try reader.plain(2)
+            self.at = try reader.plain(3)
+            self.isOutbound = try reader.plain(4)
+            self.answeringNumber = try reader.plain(5)
+            self.agent = try reader.optional(6)
+            self.caller = try reader.optional(7)
+            self.interaction = try reader.optional(8)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.id.hasSameBytes(as: right.id) else { return false }
+            guard left.event == right.event else { return false }
+            guard left.at == right.at else { return false }
+            guard left.isOutbound == right.isOutbound else { return false }
+            guard left.answeringNumber.hasSameBytes(as: right.answeringNumber) else { return false }
+            guard left.agent == right.agent else { return false }
+            guard left.caller == right.caller else { return false }
+            guard left.interaction == right.interaction else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// The phone system's ID of the call.
+    package var id: String {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
+    package var event: CallEvent {
+        get { box.value.event }
+        _modify { Box.makeUnique(&box); yield &box.value.event }
+    }
+    /// The time of the event. A time ahead of the shard's clock counts as now.
+    package var at: Timestamp {
+        get { box.value.at }
+        _modify { Box.makeUnique(&box); yield &box.value.at }
+    }
+    package var isOutbound: Bool {
+        get { box.value.isOutbound }
+        _modify { Box.makeUnique(&box); yield &box.value.isOutbound }
+    }
+    /// The staff's side of the call, as the phone system gave it.
+    package var answeringNumber: String {
+        get { box.value.answeringNumber }
+        _modify { Box.makeUnique(&box); yield &box.value.answeringNumber }
+    }
+    /// The agent or supervisor at that number.
+    package var agent: AgentFacts? {
+        get { box.value.agent }
+        _modify { Box.makeUnique(&box); yield &box.value.agent }
+    }
+    /// The customer's side of an incoming call.
+    package var caller: Caller? {
+        get { box.value.caller }
+        _modify { Box.makeUnique(&box); yield &box.value.caller }
+    }
+    /// The raw record, and the voicemail.
+    package var interaction: Interaction? {
+        get { box.value.interaction }
+        _modify { Box.makeUnique(&box); yield &box.value.interaction }
+    }
+
+    package init(
+        id: String = "",
+        event: CallEvent,
+        at: Timestamp,
+        isOutbound: Bool = false,
+        answeringNumber: String = "",
+        agent: AgentFacts? = nil,
+        caller: Caller? = nil,
+        interaction: Interaction? = nil
+    ) {
+        box = Box(Fields(id: id, event: event, at: at, isOutbound: isOutbound, answeringNumber: answeringNumber, agent: agent, caller: caller, interaction: interaction))
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
+}
+
+/// The customer of an incoming phone call.
+package struct Caller: Hashable, Sendable, ProtoMessage {
+    package var requester: Requester
+    package var titles: CallTitles
+    /// The queue of the dialled number.
+    package var queue: QueueFacts
+    /// The dialled number and the direction.
+    package var channelInfo: [NamedValue]
+    /// True if the event says nothing about the caller, so that a later one may.
+    package var isMissing: Bool
+
+    package init(
+        requester: Requester,
+        titles: CallTitles,
+        queue: QueueFacts,
+        channelInfo: [NamedValue] = [],
+        isMissing: Bool = false
+    ) {
+        self.requester = requester
+        self.titles = titles
+        self.queue = queue
+        self.channelInfo = channelInfo
+        self.isMissing = isMissing
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.isMissing)
+        writer.repeated(4, self.channelInfo)
+        writer.plain(3, self.queue)
+        writer.plain(2, self.titles)
+        writer.plain(1, self.requester)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.requester = try reader.plain(1)
+        self.titles = try reader.plain(2)
+        self.queue = try reader.plain(3)
+        self.channelInfo = try reader.repeated(4)
+        self.isMissing = try reader.plain(5)
     }
 }
 

@@ -242,6 +242,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var needsHelpSince: Timestamp?
         internal var isLiveChat: Bool
         internal var ringsUntil: Timestamp?
+        internal var isInCall: Bool
 
         internal init(
             status: CaseStatus,
@@ -261,7 +262,8 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             movedBy: PrincipalID? = nil,
             needsHelpSince: Timestamp? = nil,
             isLiveChat: Bool = false,
-            ringsUntil: Timestamp? = nil
+            ringsUntil: Timestamp? = nil,
+            isInCall: Bool = false
         ) {
             self.status = status
             self.owner = owner
@@ -281,9 +283,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.needsHelpSince = needsHelpSince
             self.isLiveChat = isLiveChat
             self.ringsUntil = ringsUntil
+            self.isInCall = isInCall
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(105, self.isInCall)
             writer.optional(100, self.ringsUntil)
             writer.plain(90, self.isLiveChat)
             writer.optional(16, self.needsHelpSince)
@@ -323,12 +327,14 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.needsHelpSince = try reader.optional(16)
             self.isLiveChat = try reader.plain(90)
             self.ringsUntil = try reader.optional(100)
+            self.isInCall = try reader.plain(105)
         }
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
             if !self.isLiveChat.isProtoDefault { needed = max(needed, 5) }
             if self.ringsUntil != nil { needed = max(needed, 5) }
+            if !self.isInCall.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -423,6 +429,12 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.ringsUntil }
         _modify { Box.makeUnique(&box); yield &box.value.ringsUntil }
     }
+    /// True while a phone call of the case rings or goes on. The phone system distributes calls, so the
+    /// dispatcher leaves such a case alone.
+    package var isInCall: Bool {
+        get { box.value.isInCall }
+        _modify { Box.makeUnique(&box); yield &box.value.isInCall }
+    }
 
     package init(
         status: CaseStatus,
@@ -442,9 +454,10 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         movedBy: PrincipalID? = nil,
         needsHelpSince: Timestamp? = nil,
         isLiveChat: Bool = false,
-        ringsUntil: Timestamp? = nil
+        ringsUntil: Timestamp? = nil,
+        isInCall: Bool = false
     ) {
-        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, ringsUntil: ringsUntil))
+        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, ringsUntil: ringsUntil, isInCall: isInCall))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -552,6 +565,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     /// The chat replies after entry `after` were not seen in time. They leave as one email, or as
     /// none if `mail` is nil because there is no address.
     case repliesUnseen(after: UInt64, mail: Interaction?)
+    /// A phone system or a timer reported an event of a phone call.
+    indirect case callChanged(CallChange)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -583,6 +598,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .senderMarked: 25
         case .reviewed: 26
         case .repliesUnseen: 27
+        case .callChanged: 105
         }
     }
 
@@ -696,6 +712,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.optional(2, value2)
             writer.plain(1, value1)
             writer.nest(27, since: end)
+        case .callChanged(let value105):
+            writer.put(105, value105)
         }
     }
 
@@ -812,6 +830,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             self = .repliesUnseen(after: try reader.plain(1), mail: try reader.optional(2))
             try reader.leave(outer)
             try reader.advance()
+        case 105:
+            self = .callChanged(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -844,6 +864,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.senderMarked(let left25), .senderMarked(let right25)): return left25 == right25
         case (.reviewed(let left26), .reviewed(let right26)): return left26 == right26
         case (.repliesUnseen(let left1, let left2), .repliesUnseen(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.callChanged(let left105), .callChanged(let right105)): return left105 == right105
         default: return true
         }
     }
@@ -906,9 +927,92 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .repliesUnseen(_, let value2):
             needed = 5
             if let item = value2 { needed = max(needed, item.versionNeeded) }
+        case .callChanged(let value105):
+            needed = 5
+            needed = max(needed, value105.versionNeeded)
         }
         return needed
     }
+}
+
+/// The effect of one event on a phone call.
+package struct CallChange: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var event: CallEvent
+        internal var call: PhoneCallRecord
+        internal var caller: Caller?
+        internal var interaction: Interaction?
+
+        internal init(
+            event: CallEvent,
+            call: PhoneCallRecord,
+            caller: Caller? = nil,
+            interaction: Interaction? = nil
+        ) {
+            self.event = event
+            self.call = call
+            self.caller = caller
+            self.interaction = interaction
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(4, self.interaction)
+            writer.optional(3, self.caller)
+            writer.plain(2, self.call)
+            writer.plain(1, self.event)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.event = try reader.plain(1)
+            self.call = try reader.plain(2)
+            self.caller = try reader.optional(3)
+            self.interaction = try reader.optional(4)
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var event: CallEvent {
+        get { box.value.event }
+        _modify { Box.makeUnique(&box); yield &box.value.event }
+    }
+    /// The call after the event.
+    package var call: PhoneCallRecord {
+        get { box.value.call }
+        _modify { Box.makeUnique(&box); yield &box.value.call }
+    }
+    /// Set by the case's first event, and by a later one that names the caller at last.
+    package var caller: Caller? {
+        get { box.value.caller }
+        _modify { Box.makeUnique(&box); yield &box.value.caller }
+    }
+    /// The raw record, and the voicemail.
+    package var interaction: Interaction? {
+        get { box.value.interaction }
+        _modify { Box.makeUnique(&box); yield &box.value.interaction }
+    }
+
+    package init(
+        event: CallEvent,
+        call: PhoneCallRecord,
+        caller: Caller? = nil,
+        interaction: Interaction? = nil
+    ) {
+        box = Box(Fields(event: event, call: call, caller: caller, interaction: interaction))
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Case statistics. They can be summed across shards and periods in any order.

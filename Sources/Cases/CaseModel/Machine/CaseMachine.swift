@@ -114,6 +114,13 @@ package enum CaseMachine {
             let text = CaseMessage(text: new.acknowledgement, interaction: sent)
             events.append(.commentAdded(text, byThirdParty: false))
         }
+        if let call = new.call {
+            let record = CaseRecord.beginning(new, id: id, at: at)
+                .applying(events, by: actor, action: action, at: at)
+            var report = command
+            (report.target, report.action) = (id, .reportCall(call))
+            return events + (try decide(record, report, at: at, facts: facts, newID: id).get())
+        }
         guard row.effects.contains(.takes), case .status(let status) = row.to else { return events }
         events.append(.ownerChanged(from: nil, to: command.actor.id, role: role))
         // An email that starts a case waits for the customer, as any reply does.

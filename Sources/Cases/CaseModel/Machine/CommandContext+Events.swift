@@ -121,6 +121,8 @@ extension CommandContext {
             return [.linked(link)]
         case .attachInteraction(let interaction, let text):
             return [.interactionAttached(interaction, text: text)]
+        case .reportCall:
+            return try callEvents()
         case .submitSurvey(let survey):
             return [.surveySubmitted(survey)]
         case .delivered(let report), .deliveryFailed(let report):
@@ -230,7 +232,7 @@ extension CommandContext {
         entering status: CaseStatus
     ) -> [CaseEvent] {
         let after: (id: PrincipalID, role: Role)?
-        if let agent = command.action.agent {
+        if let agent = command.action.agent, status.hasOwner {
             after = (agent.id, agent.role)
         } else if command.action == .takeBack {
             guard status.hasOwner, let move = record.moved, let owner = move.owner,

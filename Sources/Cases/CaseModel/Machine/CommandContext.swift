@@ -29,6 +29,9 @@ struct CommandContext {
                 false
             }
         case .silenceSolves: facts.version < 5 && record.noReply?.solvedFor != nil
+        case .agentAnswered: hasAgentAnswered
+        case .callerWaits: isCallerWaiting
+        case .callChangesQueue: callChangesQueue
         case .aiAgentOwns: record.ownerRole == .aiAgent
         case .solutionStands: record.answeredSolution != nil
         case .isUnansweredFollowUp:
@@ -250,6 +253,8 @@ extension CaseAction {
     var agent: AgentFacts? {
         switch self {
         case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _): agent
+        case .reportCall(let report): report.event == .answer ? report.agent : nil
+        case .create(let new): new.call.flatMap { CaseAction.reportCall($0).agent }
         default: nil
         }
     }

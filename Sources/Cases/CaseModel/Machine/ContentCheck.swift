@@ -50,6 +50,8 @@ enum ContentCheck {
             try envelope(message)
         case .attachInteraction(let interaction, _):
             try contact(interaction)
+        case .reportCall(let report):
+            try call(report)
         case .park(_, let until?):
             guard until > at else { throw .invalid(field: "until", reason: "not in the future") }
         case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _):
@@ -106,10 +108,7 @@ enum ContentCheck {
     /// Validates a new case and returns it in canonical form, with a title and with sorted tags and
     /// fields.
     static func newCase(_ new: NewCase) throws(CaseRefusal) -> NewCase {
-        try name(new.requester.principal.rawValue, "requester.principal")
-        try size(new.requester.name, FieldName.requesterName, CaseLimits.nameBytesMax)
-        try size(new.requester.address, FieldName.requesterAddress, CaseLimits.nameBytesMax)
-        try size(new.requester.phone, FieldName.requesterPhone, CaseLimits.nameBytesMax)
+        try requester(new.requester)
         try size(new.title, FieldName.title, CaseLimits.titleBytesMax)
         try size(new.firstMessage.text, "message", CaseLimits.textBytesMax)
         try envelope(new.firstMessage)
@@ -132,6 +131,7 @@ enum ContentCheck {
         // Drop the text of the automatic acknowledgement here, because it is stored as a separate
         // history entry.
         checked.acknowledgement = ""
+        checked.call = nil
         if new.title.isBlank { checked.title = LastMessageRecord.firstLine(new.firstMessage.text) }
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }
         checked.fields = new.fields.sorted { $0.name.precedesByBytes($1.name) }
@@ -140,6 +140,32 @@ enum ContentCheck {
         guard !repeated else { throw .invalid(field: "fields", reason: "one is named twice") }
         checked.fields.removeAll { $0.value.isEmpty }
         return checked
+    }
+
+    private static func requester(_ requester: Requester) throws(CaseRefusal) {
+        try name(requester.principal.rawValue, "requester.principal")
+        try size(requester.name, FieldName.requesterName, CaseLimits.nameBytesMax)
+        try size(requester.address, FieldName.requesterAddress, CaseLimits.nameBytesMax)
+        try size(requester.phone, FieldName.requesterPhone, CaseLimits.nameBytesMax)
+    }
+
+    private static func call(_ report: CallReport) throws(CaseRefusal) {
+        if report.event != .timeout { try name(report.id, "call.id") }
+        try size(report.answeringNumber, "call.answeringNumber", CaseLimits.nameBytesMax)
+        if let agent = report.agent {
+            try name(agent.id.rawValue, "agent")
+            guard agent.role.isPerson else {
+                throw .unsuitableAgent(id: agent.id, reason: "neither an agent nor a supervisor")
+            }
+        }
+        if let interaction = report.interaction { try contact(interaction) }
+        guard let caller = report.caller else { return }
+        try requester(caller.requester)
+        try queue(caller.queue)
+        try pairs(caller.channelInfo, "channelInfo")
+        for title in [caller.titles.plain, caller.titles.callBack] {
+            try size(title, FieldName.title, CaseLimits.titleBytesMax)
+        }
     }
 
     private static func update(

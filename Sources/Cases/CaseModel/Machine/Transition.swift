@@ -88,6 +88,12 @@ package struct Transition: Hashable, Sendable {
         case solutionStands
         /// The case is a follow-up of an ended case, and staff have not replied yet.
         case isUnansweredFollowUp
+        /// An agent of the directory has answered a phone call, and is not yet working on the case.
+        case agentAnswered
+        /// The event makes an incoming phone call a missed one, or brings its voicemail.
+        case callerWaits
+        /// The event names the dialled number at last, and that number is another queue's.
+        case callChangesQueue
     }
 
     /// A precondition of a transition.

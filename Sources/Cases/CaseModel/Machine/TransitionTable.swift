@@ -17,7 +17,7 @@ extension CaseMachine {
     /// action and role against a separate, hand-written statement of the domain rules.
     /// `Deploy/Guide/lifecycle.md` is generated from this table.
     package static let table: [Transition] =
-        creation + distribution + handling + ending + messages + delivery + housekeeping
+        creation + distribution + handling + ending + messages + calls + delivery + housekeeping
 
     private static let creation: [Transition] = [
         Row([], .create, by: [.requester, .teamAgent, .supervisor, .aiAgent, .intake], to: .status(.new)),
@@ -126,6 +126,15 @@ extension CaseMachine {
         // An out-of-office reply to an ended case is stored there as an internal note. It does not
         // create a follow-up case.
         Row(ended, .automaticReply, by: .intake, to: .same, effects: .internalNote),
+    ]
+
+    /// Transitions for the events of a phone call. The agent who answers owns the case, even above
+    /// their case limit. An event that comes after the end of the case is only recorded.
+    private static let calls: [Transition] = [
+        Row(live, .reportCall, by: .intake, to: .status(.open), when: .agentAnswered, since: 5),
+        Row([.assigned], .reportCall, by: .intake, to: .status(.new), when: .callChangesQueue, since: 5),
+        Row([.parked, .pending, .resolved], .reportCall, by: [.intake, .system], to: .work, when: .callerWaits, since: 5),
+        Row(beforeClosed + ended, .reportCall, by: [.intake, .system], to: .same, since: 5),
     ]
 
     /// Transitions that record whether a mail reached the customer. If a reply was not delivered,

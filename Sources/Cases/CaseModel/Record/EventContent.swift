@@ -9,6 +9,7 @@ extension CaseEvent {
         case .commentAdded(let message, _): message.interaction
         case .noteAdded(_, let interaction): interaction
         case .interactionAttached(let interaction, _): interaction
+        case .callChanged(let change): change.interaction
         default: nil
         }
     }
@@ -32,6 +33,9 @@ extension CaseEvent {
         case .noteAdded(let text, _): return .noteAdded(text: text, interaction: changed)
         case .interactionAttached(let old, let text):
             return .interactionAttached(changed ?? old, text: text)
+        case .callChanged(var change):
+            change.interaction = changed
+            return .callChanged(change)
         default: return self
         }
     }

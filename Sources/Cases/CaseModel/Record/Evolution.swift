@@ -186,6 +186,7 @@ extension CaseRecord {
             draftEntry = entryCount + 1
         case .interactionAttached(let contact, _):
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
+        case .callChanged(let change): apply(change, at: at)
         case .noteAdded, .repliesUnseen:
             break
         }
@@ -418,6 +419,7 @@ extension CaseRecord {
         pendingReason = nil
         survey = nil
         review = nil
+        calls = nil
         senders = []
         lastMessage = nil
         alsoFor = []
@@ -472,7 +474,7 @@ extension ActionName {
     var isMark: Bool {
         switch self {
         case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
-            .helped, .followQueue, .review, .emailReplies:
+            .helped, .followQueue, .review, .emailReplies, .reportCall:
             true
         default: false
         }

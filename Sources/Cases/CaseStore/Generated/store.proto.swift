@@ -68,6 +68,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var sort: CaseSort
         internal var after: CaseSortKey?
         internal var limit: Int
+        internal var isInCall: Bool
 
         internal init(
             scope: Actor?,
@@ -87,7 +88,8 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             includesOthers: Bool = false,
             sort: CaseSort = CaseSort.created,
             after: CaseSortKey? = nil,
-            limit: Int = 100
+            limit: Int = 100,
+            isInCall: Bool = false
         ) {
             self.scope = scope
             self.statuses = statuses
@@ -107,9 +109,11 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.sort = sort
             self.after = after
             self.limit = limit
+            self.isInCall = isInCall
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(105, self.isInCall)
             writer.plain(18, self.limit)
             writer.optional(17, self.after)
             writer.plain(16, self.sort)
@@ -149,6 +153,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.sort = try reader.plain(16)
             self.after = try reader.optional(17)
             self.limit = try reader.plain(18)
+            self.isInCall = try reader.plain(105)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -170,6 +175,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.sort == right.sort else { return false }
             guard left.after == right.after else { return false }
             guard left.limit == right.limit else { return false }
+            guard left.isInCall == right.isInCall else { return false }
             return true
         }
 
@@ -177,6 +183,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             var needed = ClusterVersion.first
             if let item = self.scope { needed = max(needed, item.versionNeeded) }
             needed = max(needed, self.sort.versionNeeded)
+            if !self.isInCall.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -275,6 +282,11 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.limit }
         _modify { Box.makeUnique(&box); yield &box.value.limit }
     }
+    /// Matches only cases with a phone call that rings or goes on.
+    package var isInCall: Bool {
+        get { box.value.isInCall }
+        _modify { Box.makeUnique(&box); yield &box.value.isInCall }
+    }
 
     package init(
         scope: Actor?,
@@ -294,9 +306,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         includesOthers: Bool = false,
         sort: CaseSort = CaseSort.created,
         after: CaseSortKey? = nil,
-        limit: Int = 100
+        limit: Int = 100,
+        isInCall: Bool = false
     ) {
-        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, mayBeOver: mayBeOver, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit))
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, mayBeOver: mayBeOver, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit, isInCall: isInCall))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

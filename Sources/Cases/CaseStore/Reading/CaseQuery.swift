@@ -76,7 +76,7 @@ extension CaseQuery {
             && (priorities.isEmpty || priorities.contains(outline.priority))
             && (requesters.isEmpty || requesters.contains(outline.requester))
             && (queue == nil || queue == outline.queue) && (team == nil || team == outline.team)
-            && (owner == nil || owner == outline.owner)
+            && (owner == nil || owner == outline.owner) && (!isInCall || outline.isInCall)
             && (needsHelpIn.map {
                 outline.needsHelpSince != nil && $0.queues.contains(outline.queue)
             }

@@ -116,6 +116,11 @@ struct CaseSelection {
         // erased case has an empty requester.
         if query.statuses.contains(.deleted) { conditions.append("requester <> ''") }
         if query.isUnread { conditions.append("unread = 1") }
+        if query.isInCall {
+            // A case has this timer exactly while it is in a call.
+            let kind = CaseTimer.Kind.call.rawValue
+            conditions.append("id IN (SELECT case_id FROM timers WHERE kind = \(kind))")
+        }
         if !query.priorities.isEmpty { add("priority", query.priorities.map(\.rawValue)) }
         add("team = ?", query.team?.rawValue)
         add("owner = ?", query.owner?.rawValue)

@@ -66,7 +66,7 @@ extension DispatchCase {
     fileprivate init(_ record: CaseRecord) {
         self.init(
             id: record.id,
-            status: record.status,
+            status: CaseOutline(record).dispatchStatus,
             owner: record.owner,
             queue: record.queue,
             team: record.team,
@@ -88,7 +88,7 @@ extension DispatchCase {
         let isBack = item.action == .decline
         self.init(
             id: item.caseID,
-            status: item.after.status,
+            status: item.after.dispatchStatus,
             owner: item.after.owner,
             queue: item.after.queue,
             team: item.after.team,

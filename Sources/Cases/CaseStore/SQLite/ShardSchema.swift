@@ -91,6 +91,8 @@ enum ShardSchema {
             ) WHERE status BETWEEN 1 AND 6
             """
         ),
+        // Each page of the desk asks for the calls in progress, which would scan all timers.
+        (5, "CREATE INDEX timers_of_calls ON timers (case_id) WHERE kind = 13"),
     ]
 
     /// The tables of the first version.

@@ -50,7 +50,7 @@ extension CaseQuery {
     /// and matches only live cases.
     var isTallied: Bool {
         isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
-            && channel == nil && updatedSince == nil && needsHelpIn == nil && !isUnread
+            && channel == nil && updatedSince == nil && needsHelpIn == nil && !isUnread && !isInCall
             && (sort == .queue || !statuses.isEmpty && statuses.allSatisfy(\.isLive))
             && sort != .due && [nil, .supervisor, .agent, .reviewer].contains(scope?.role)
     }

@@ -283,7 +283,13 @@ extension ShardWriter {
         let channel = scope.principal
         let isNew = try claims.find(Claim.digest(key: contact.key, channel: channel)) == nil
         let claimed = try claim(contact.key, channel, contact.contentHash, index)
-        guard isNew, case .claimed = claimed else { return .answered(claimed, remembered: false) }
+        // An event of a call may have claimed the call to join a case, and then have been
+        // interrupted. The first one to record a case decides for all events.
+        var isFree = isNew
+        if case .create(let new) = command.action, new.call != nil { isFree = true }
+        guard isFree, claimed == .claimed(caseID: nil) else {
+            return .answered(claimed, remembered: false)
+        }
         let outcome = try once(command, scope, index, &changes)
         if case .answered(.accepted(let receipt), _) = outcome {
             _ = try recordClaim(contact.key, channel, receipt.id)

@@ -9,18 +9,21 @@ extension CaseClient.Intake {
     ///
     /// - Parameters:
     ///   - contact: the raw contact, at most `SubmitRequest.Contact.bytesMax` bytes.
+    ///   - voicemail: the recording of a call record whose `event` is `voicemail`, at most 25 MiB.
     ///   - queue: overrides the queue that the contact's address routes to.
     ///   - options: deadline and token of this call.
     /// - Returns: the contact's case and the outcome. A duplicate gets the same outcome as before.
     /// - Throws: `invalidArgument` if the contact cannot be parsed. A duplicate is not an error.
     public func submit(
         _ contact: SubmitRequest.Contact,
+        voicemail: [UInt8] = [],
         queue: String = "",
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> SubmitResponse {
         var request = SubmitRequest()
         request.queue = queue
         request.contact = contact
+        request.voicemail = voicemail
         return try await client.write(IntakeMethods.submit, request, options)
     }
 }

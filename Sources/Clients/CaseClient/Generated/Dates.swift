@@ -69,6 +69,26 @@ extension Case {
     }
 }
 
+extension PhoneCall {
+    /// The time of the earliest event.
+    public var startedAt: Date {
+        get { Date(milliseconds: startedAtMs) }
+        set { startedAtMs = newValue.milliseconds }
+    }
+
+    /// The time of the first answer, or 0.
+    public var answeredAt: Date? {
+        get { Date?(milliseconds: answeredAtMs) }
+        set { answeredAtMs = newValue.milliseconds }
+    }
+
+    /// The time of the hangup. 0 if none was reported, also if the call has timed out.
+    public var endedAt: Date? {
+        get { Date?(milliseconds: endedAtMs) }
+        set { endedAtMs = newValue.milliseconds }
+    }
+}
+
 extension SupervisorAlert {
     /// The time at which the alert was raised.
     public var since: Date {

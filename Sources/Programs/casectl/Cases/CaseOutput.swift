@@ -61,6 +61,14 @@ extension Session {
             lines.add("review", "\(review.mark) \(review.remarks)")
         }
         if let survey = record.survey { lines.add("survey", "\(survey.rating) \(survey.text)") }
+        if let call = record.call {
+            let parts = [
+                call.isOutbound ? "outgoing" : "", call.state.label, call.agent,
+                call.hasVoicemail ? "voicemail" : "",
+                record.callCount > 1 ? "\(record.callCount) calls" : "",
+            ]
+            lines.add("call", parts.filter { !$0.isEmpty }.joined(separator: ", "))
+        }
         if record.unread { lines.add("unread", "the customer's last words") }
         lines.add("entries", "\(record.entryCount)")
         return lines.text

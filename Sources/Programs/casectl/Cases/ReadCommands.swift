@@ -107,6 +107,9 @@ struct ListCommand: SessionCommand {
     @Option(help: "Only cases that arrived through this channel.", transform: CaseChannel.parse)
     var channel: CaseChannel?
 
+    @Flag(help: "Only cases with a phone call that rings or goes on.")
+    var inCall = false
+
     /// Withdrawn in cluster version 5.
     @Flag(help: .private)
     var mayBeOver = false
@@ -147,6 +150,7 @@ struct ListCommand: SessionCommand {
         var query = filter.query
         query.tag = tag
         query.channel = channel
+        query.inCall = inCall
         query.words = find
         query.mayBeOver = mayBeOver
         query.pageSize = all ? 500 : UInt32(min(limit, 500))

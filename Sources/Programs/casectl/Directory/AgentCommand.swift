@@ -102,6 +102,9 @@ private struct AgentOptions: EntryOptions {
     @Option(help: "The address that gets their invitation and sign-in links.")
     var email: String?
 
+    @Option(help: "A phone number, extension or SIP name at which they answer calls. Repeatable.")
+    var phone: [String] = []
+
     @Flag(
         inversion: .prefixedNo,
         help: "Whether an agent, supervisor or reviewer may also change settings and people."
@@ -125,6 +128,7 @@ private struct AgentOptions: EntryOptions {
         if !skill.isEmpty { entry.skills = skill.given }
         if let displayName { entry.displayName = displayName }
         if let email { entry.email = email }
+        if !phone.isEmpty { entry.phones = phone.given }
         if let admin { entry.admin = admin }
     }
 

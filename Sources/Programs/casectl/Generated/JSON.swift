@@ -46,7 +46,10 @@ extension Case {
             "deliveries": deliveries,
             "draft": draft,
             "actions": actions,
-            "is_sample": isSample
+            "is_sample": isSample,
+            "call": call,
+            "call_count": callCount,
+            "needs_call_back": needsCallBack
         ]
     }
 }
@@ -162,6 +165,22 @@ extension PendingDelivery: JSONConvertible {
     }
 }
 
+extension PhoneCall: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": id,
+            "is_outbound": isOutbound,
+            "state": state.label,
+            "started_at": Times.json(startedAtMs),
+            "answered_at": Times.json(answeredAtMs),
+            "ended_at": Times.json(endedAtMs),
+            "agent": JSONValue.optional(agent),
+            "answering_number": JSONValue.optional(answeringNumber),
+            "has_voicemail": hasVoicemail
+        ]
+    }
+}
+
 extension Draft: JSONConvertible {
     var json: JSONValue {
         [
@@ -190,7 +209,8 @@ extension CaseEntry: JSONConvertible {
             "to": JSONValue.optional(to),
             "attachments": attachments,
             "interaction": interaction,
-            "has_raw": hasRaw
+            "has_raw": hasRaw,
+            "call": call
         ]
     }
 }

@@ -8,6 +8,7 @@ struct IntakeTally {
     private(set) var followUps = 0
     private(set) var refused = 0
     private(set) var duplicates = 0
+    private(set) var ignored = 0
     private(set) var failed = 0
     /// Descriptions of the first `failuresMax` failures. Further failures are only counted.
     private(set) var failures: [String] = []
@@ -26,6 +27,7 @@ struct IntakeTally {
             case .attached: attached += 1
             case .followUp: followUps += 1
             case .refused: refused += 1
+            case .ignored: ignored += 1
             case nil: attached += 1
             }
         }
@@ -47,9 +49,10 @@ struct IntakeTally {
 
     /// A one-line summary of all counts.
     var line: String {
-        let total = created + commented + attached + followUps + duplicates + refused
+        let total = created + commented + attached + followUps + duplicates + refused + ignored
         return "\(total) taken (\(created) created, \(commented) commented, \(attached) attached, "
             + "\(followUps) follow-ups, \(duplicates) known before"
+            + (ignored == 0 ? "" : ", \(ignored) ignored")
             + "\(refused == 0 ? "" : ", \(refused) refused")), \(failed) failed"
     }
 }

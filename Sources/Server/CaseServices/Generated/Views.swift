@@ -53,6 +53,20 @@ extension LiveChat {
     }
 }
 
+extension PhoneCall {
+    package init(_ value: PhoneCallRecord) {
+        self.init()
+        self.id = value.id
+        self.isOutbound = value.isOutbound
+        self.startedAtMs = value.startedAt.rawValue
+        if let item = value.answeredAt { self.answeredAtMs = item.rawValue }
+        if let item = value.endedAt { self.endedAtMs = item.rawValue }
+        if let item = value.agent { self.agent = item.rawValue }
+        self.answeringNumber = value.answeringNumber
+        self.hasVoicemail = value.hasVoicemail
+    }
+}
+
 extension LastMessage {
     package init(_ value: LastMessageRecord) {
         self.init()

@@ -202,6 +202,11 @@ package struct MailAttachment: Hashable, Sendable {
     package var byteCount: Int
     /// The digest of the decoded content.
     package var digest: SHA256Digest
+
+    package init(fileName: String, mediaType: String, byteCount: Int, digest: SHA256Digest) {
+        (self.fileName, self.mediaType) = (fileName, mediaType)
+        (self.byteCount, self.digest) = (byteCount, digest)
+    }
 }
 
 /// One item of channel-specific metadata.

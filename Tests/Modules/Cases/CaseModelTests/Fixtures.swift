@@ -201,6 +201,8 @@ enum Fixture {
         case .link:
             return .link(CaseLinkRecord(kind: byStaff ? .relatedTo : .followedUpBy, other: otherID))
         case .attachInteraction: return .attachInteraction(Interaction(channel: .call), text: "")
+        case .reportCall:
+            return .reportCall(CallReport(id: "c1", event: .answer, at: now, agent: freeAgent))
         case .submitSurvey: return .submitSurvey(Survey(rating: 4, text: "quick"))
         case .closeByTimer: return .closeByTimer(asOf: now)
         case .archive: return .archive(boundary: now)

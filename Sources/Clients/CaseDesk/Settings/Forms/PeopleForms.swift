@@ -24,12 +24,13 @@ extension SettingsData {
             ? (shown.hasTeams ? [teamChoice] : [])
             : [role(roles, hint: hint), teamChoice, permission]
         let hasWorkload = person != nil && (!isMe || shown.mayOwn)
+        let work = hasWorkload ? [phones] + workload : []
         return Editor(
             subject: person ?? new,
             entry: SettingsEntry.principal,
             isNew: person == nil,
             groups: [
-                .init(properties: [principalName, email] + access + (hasWorkload ? workload : []))
+                .init(properties: [principalName, email] + access + work)
             ],
             finish: { changed, form in
                 changed.dropValuesOfOtherRoles()
@@ -134,6 +135,22 @@ extension SettingsData {
         )
     }
 
+    private var phones: Property<Principal> {
+        Property(
+            "phones",
+            t("Phone numbers"),
+            LineList(shown: { $0 }) { _, _ in nil },
+            \.phones,
+            hint: t(
+                "Whoever answers a call gets its case. Enter one number or extension on each line."
+            ),
+            refusals: [
+                .invalid: t("Enter at most \(SystemLimits.staffPhonesMax) numbers or extensions."),
+                .exists: t("A teammate has one of these numbers already."),
+            ]
+        )
+    }
+
     private func role(_ options: [Field.Option], hint: String) -> Property<Principal> {
         Property(
             name: "role",
@@ -179,6 +196,7 @@ extension Principal {
     fileprivate mutating func dropValuesOfOtherRoles() {
         if role?.hasTeams != true { (teams, admin) = ([], false) }
         if role?.mayOwn != true { (skills, maximum) = ([], 0) }
+        if role != .agent, role != .supervisor { phones = [] }
         if role != .aiAgent { queues = [] }
     }
 }

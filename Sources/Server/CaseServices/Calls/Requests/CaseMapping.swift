@@ -24,6 +24,10 @@ extension Case {
         solutionDueMs = record.slaDueAt(.solution)?.rawValue ?? 0
         unread = record.isUnread
         stage = record.stage
+        if let calls = record.calls {
+            call = calls.current.map { PhoneCall(showing: $0) }
+            (callCount, needsCallBack) = (calls.count, calls.needsCallBack)
+        }
         turn = UInt32(record.turn)
         helpCalls = record.openAlerts.map { SupervisorAlert($0) }
         if case .external(let party, let reason) = record.pendingReason {
@@ -46,6 +50,13 @@ extension Case {
         requester = record.requester
         createdAtMs = record.createdAt.rawValue
         closedAtMs = record.closedAt?.rawValue ?? 0
+    }
+}
+
+extension PhoneCall {
+    init(showing call: PhoneCallRecord) {
+        self.init(call)
+        state = call.state
     }
 }
 

@@ -73,6 +73,10 @@ extension CaseEntry {
             kind = .interaction
             self.text = text
             set(interaction)
+        case .callChanged(let change):
+            set(.interaction, field: "\(change.event)")
+            call = PhoneCall(showing: change.call)
+            set(change.interaction ?? Interaction(channel: .call))
         case .statusChanged(let from, let to, let moving, let reason):
             action = moving.label
             set(.status, text: reason, field: "status", from: from.label, to: to.label)

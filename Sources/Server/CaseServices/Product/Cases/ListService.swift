@@ -374,6 +374,12 @@ extension ServiceContext {
             query.requesters = found.isEmpty ? [PrincipalID(request.requester)] : found
         }
         query.isUnread = request.unread && actor.role != .requester
+        if request.inCall {
+            guard actor.role != .requester else { throw RequestError("in_call", "is for staff") }
+            // An older cluster has no such calls, and its nodes may not know the filter.
+            query.isInCall = state.clusterVersion >= 5
+            if !query.isInCall { query.updatedSince = .distantFuture }
+        }
         if !request.words.isEmpty {
             guard actor.role != .requester else { throw RequestError("words", "is for staff") }
             guard request.words.utf8.count <= ListService.wordsBytesMax else {

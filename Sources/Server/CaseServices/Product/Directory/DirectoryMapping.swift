@@ -34,7 +34,7 @@ extension Principal {
         teams = entry.teams.map(\.rawValue)
         queues = entry.queues.map(\.rawValue)
         addresses = entry.contacts.compactMap { Self.stripped($0, "mailto:") }
-        phones = entry.contacts.compactMap { Self.stripped($0, "tel:") }
+        phones = entry.contacts.compactMap { Self.stripped($0, "tel:") } + entry.phones
         maximum = entry.caseMaximum
         skills = entry.skills
         admin = entry.hasAdminPermission

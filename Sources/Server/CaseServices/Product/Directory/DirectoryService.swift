@@ -129,7 +129,7 @@ struct DirectoryService: Sendable {
             }
             contacts.append(uri)
         }
-        for (position, phone) in found.phones.enumerated() {
+        for (position, phone) in found.phones.enumerated() where role == .requester {
             let number = PhoneNumber.normalized(phone, countryCode: countryCode)
             guard let uri = number.flatMap({ ContactURI.phone($0) }) else {
                 throw WireError.invalid(
@@ -150,7 +150,9 @@ struct DirectoryService: Sendable {
                 skills: found.skills,
                 caseMaximum: found.maximum,
                 hasAdminPermission: found.admin,
-                email: found.email
+                email: found.email,
+                phones: role == .requester
+                    ? [] : found.phones.map { CallParty($0, countryCode: countryCode).text }
             )
         )
     }
@@ -228,6 +230,7 @@ extension DirectoryEntry {
         var entry = self
         entry.contacts = []
         entry.email = ""
+        entry.phones = []
         return entry
     }
 }

@@ -59,6 +59,12 @@ struct IntakeService: Sendable {
         guard let (way, data) = request.contact?.parts else {
             throw WireError.invalid("contact", "is required: mail, chat or call")
         }
+        if way == .call, let call = try await parseEvent(data, voicemail: request.voicemail) {
+            return try await take(call, raw: data, queue: request.queue, from: actor)
+        }
+        guard request.voicemail.isEmpty else {
+            throw WireError.invalid("voicemail", "needs a call record whose event is voicemail")
+        }
         let (contact, kept) = try await parse(data, as: way)
         return try await take(
             contact,
@@ -111,6 +117,34 @@ struct IntakeService: Sendable {
         return response
     }
 
+    /// Takes an event of a phone call to its case.
+    private func take(
+        _ call: ReportedCall,
+        raw: [UInt8],
+        queue: String,
+        from actor: Actor
+    ) async throws -> SubmitResponse {
+        let job = IntakeJob(
+            context: context,
+            contact: call.contact,
+            raw: raw,
+            queue: try queues(queue, call.contact).first,
+            alsoFor: [],
+            origin: "call via \(actor.id) \(actor.origin)"
+        )
+        await gate.enter(job.key)
+        defer { gate.leave(job.key) }
+        return try await CallJob(call: call, job: job).run()
+    }
+
+    /// Returns nil if the call record describes a whole call, not one event.
+    private func parseEvent(_ bytes: [UInt8], voicemail: [UInt8]) async throws -> ReportedCall? {
+        let code = context.system.machine.state.settings.countryCode
+        return try await parsing(bytes: bytes.count + voicemail.count) {
+            try CallEventParser.parse(bytes, voicemail: voicemail, countryCode: code)
+        }
+    }
+
     /// The `gate` key that is locked while a large mail is parsed. The space makes it differ from
     /// all message IDs, which are locked in the same `gate`.
     private static let largeOnes = "large mails"
@@ -148,21 +182,29 @@ struct IntakeService: Sendable {
             domains: state.mailDomains,
             forms: state.settings.mailForms
         )
-        do {
-            return try await parsers.run(bytes: bytes.count) {
-                switch way {
-                case .email:
-                    return try MailParser.parse(
-                        bytes,
-                        centre: centre,
-                        keptBytesMax: CaseLimits.rawBytesMax
-                    )
-                case .chat:
-                    return (try ChatParser.parse(bytes, countryCode: code), bytes)
-                case .call:
-                    return (try CallParser.parse(bytes, countryCode: code), bytes)
-                }
+        return try await parsing(bytes: bytes.count) {
+            switch way {
+            case .email:
+                return try MailParser.parse(
+                    bytes,
+                    centre: centre,
+                    keptBytesMax: CaseLimits.rawBytesMax
+                )
+            case .chat:
+                return (try ChatParser.parse(bytes, countryCode: code), bytes)
+            case .call:
+                return (try CallParser.parse(bytes, countryCode: code), bytes)
             }
+        }
+    }
+
+    /// Runs a parser on the threads for parsing, and turns its errors into the client's.
+    private func parsing<Parsed: Sendable>(
+        bytes: Int,
+        _ parse: @escaping @Sendable () throws -> Parsed
+    ) async throws -> Parsed {
+        do {
+            return try await parsers.run(bytes: bytes, parse)
         } catch let full as ParserThreads.Full {
             throw WireError(ReplicaFailure.overloaded(inFlight: full.waiting, limit: full.waiting))
         } catch let error as IntakeError {

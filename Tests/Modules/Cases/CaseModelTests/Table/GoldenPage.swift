@@ -19,7 +19,7 @@
 ///
 /// `R=` means that R may act and the status stays. `R>open` means that the status becomes open.
 /// `thanks` is tested on cases whose customer wrote after a solution. `remind` and `no-answer` are
-/// tested on cases that got no reply.
+/// tested on cases that got no reply. `report-call` is tested with a colleague's answer.
 ///
 /// Anything not listed is refused. Other requesters, agents of other teams, AI agents of other
 /// queues and admins are always refused.
@@ -54,6 +54,7 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
           mark-sender         A= S=
           split               A= S=
+          report-call         IN>open C>open
           review              REV=
           forward             A= S=
 
@@ -83,6 +84,7 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
           mark-sender         A= S=
           split               A= S=
+          report-call         IN>open C>open
           review              REV=
           forward             A= S=
 
@@ -116,6 +118,7 @@ enum GoldenPage {
           delivery-failed     SYS>open IN= C>open
           mark-sender         A= O= B= S=
           split               A= O= B= S=
+          report-call         IN>open C>open
           review              REV=
           forward             A= O= B= S=
 
@@ -151,6 +154,7 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
           mark-sender         A= O= B= S=
           split               A= O= B= S=
+          report-call         IN= C=
           review              REV=
           forward             A= O= B= S=
 
@@ -185,6 +189,7 @@ enum GoldenPage {
           delivery-failed     SYS>open IN= C>open
           mark-sender         A= O= B= S=
           split               A= O= B= S=
+          report-call         IN>open C>open
           review              REV=
           forward             A= O= B= S=
 
@@ -220,6 +225,7 @@ enum GoldenPage {
           delivery-failed     SYS>open IN= C>open E=
           mark-sender         A= O= B= S=
           split               A= O= B= S=
+          report-call         IN>open C>open E>open
           review              REV=
           forward             A= O= B= S=
 
@@ -245,6 +251,7 @@ enum GoldenPage {
           delivery-failed     SYS>open IN= C>open
           mark-sender         A= O= B= S=
           split               A= O= B= S=
+          report-call         IN= C=
           review              REV=
           forward             A= O= B= S=
 
@@ -259,6 +266,7 @@ enum GoldenPage {
           delivered           SYS=
           delivery-failed     SYS= IN= C=
           split               A= O= B= S=
+          report-call         IN= C=
           review              REV=
 
         archived
@@ -271,6 +279,7 @@ enum GoldenPage {
           delivered           SYS=
           delivery-failed     SYS= IN= C=
           split               A= O= B= S=
+          report-call         IN= C=
           review              REV=
 
         deleted

@@ -226,7 +226,7 @@ private struct Life {
         let isMark = [
             .delivered, .deliveryFailed, .serviceLevel, .draft, .callForHelp, .helped, .followQueue,
             .review,
-            .remind, .markRead,
+            .remind, .markRead, .reportCall,
         ].contains(action)
         if !isMark || before?.status != record.status { lastChange = record.version }
         // Invariant 9: actors can act only on cases that they may see.
@@ -235,7 +235,7 @@ private struct Life {
         let afterEnd: Set<ActionName> = [
             .split, .review,
             .archive, .submitSurvey, .link, .delete, .erase, .automaticReply, .delivered,
-            .deliveryFailed, .markRead,
+            .deliveryFailed, .markRead, .reportCall,
         ]
         if before?.status == .closed || before?.status == .archived {
             demand(afterEnd.contains(action), "a change after the end", step)
@@ -401,6 +401,12 @@ private struct Life {
             return .comment(CaseMessage(text: secret, from: from))
         case .comment where who == .ai || who == .otherAI:
             return .comment(CaseMessage(text: "Have you tried the fuse?"))
+        case .reportCall:
+            let event = who == .system ? .timeout : values.pick(CallEvent.allCases)
+            let raw = Interaction(channel: .call, info: [NamedValue("cause", secret)])
+            var report = CallReport(id: "c\(values.below(2))", event: event, at: now)
+            (report.agent, report.interaction) = (values.maybe { _ in Fixture.freeAgent }, raw)
+            return .reportCall(report)
         case .closeByTimer: return .closeByTimer(asOf: now)
         case .archive: return .archive(boundary: now)
         case .delivered:

@@ -122,6 +122,7 @@ enum LifecyclePage {
         case .proposeSolution: "Resolve"
         case .comment: "Reply"
         case .note: "Internal note"
+        case .reportCall: "Event of a phone call"
         case .thanks: "No reply needed"
         case .noAnswer: "No reply came"
         case .callForHelp: "Alert supervisors"
@@ -154,6 +155,9 @@ enum LifecyclePage {
         case .answerIsMissing: "If the customer is left without a reply."
         case .silenceSolves: "If the customer was told so."
         case .aiAgentOwns: "If an AI agent owns it."
+        case .agentAnswered: "If an agent answers. They become the owner, even above their limit."
+        case .callerWaits: "If the customer's call is missed, or leaves a voicemail."
+        case .callChangesQueue: "If the dialled number becomes known, and is another queue's."
         case .solutionStands: "If staff have not written since the solution."
         case .isUnansweredFollowUp: "If it is an unanswered follow-up."
         }

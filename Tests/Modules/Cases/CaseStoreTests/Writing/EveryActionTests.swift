@@ -111,6 +111,8 @@ import Testing
             one
         )
         _ = try run(anna, .assignToMe, one)
+        let hangup = CallReport(id: "c2", event: .hangup, at: .zero)
+        _ = try run(People.mail, .reportCall(hangup), one)
         let two = try run(anna, newCase("On a call", asOwner: true), nil)
         _ = try run(anna, .link(CaseLinkRecord(kind: .relatedTo, other: two)), one)
     }

@@ -10,7 +10,7 @@ enum CallParser {
     /// - Parameters:
     ///   - bytes: UTF-8 JSON, at most `IntakeLimits.recordBytesMax`.
     ///   - countryCode: the calling code for national numbers, digits only, such as `46`. If nil,
-    ///     national numbers are rejected.
+    ///     national numbers are kept as they are written.
     /// - Returns: the contact. The same input always gives the same result.
     /// - Throws: `.tooLarge`, `.notJSON`, `.missingField` or `.invalidField`. Retrying the same
     ///   bytes fails again.
@@ -20,21 +20,16 @@ enum CallParser {
     ) throws(IntakeError) -> IncomingContact {
         let record = try RecordReader.decode(CallRecord.self, from: bytes)
         let id = try RecordReader.id(record.callID, path: "callID")
-        let caller = try number(record.callerNumber, path: "callerNumber", countryCode)
-        guard let dialled = try number(record.dialledNumber, path: "dialledNumber", countryCode)
-        else {
-            throw .missingField(path: "dialledNumber")
-        }
+        let caller = CallParty(record.callerNumber, countryCode: countryCode)
+        let dialled = CallParty(record.dialledNumber, countryCode: countryCode)
         let customer = record.direction == .inbound ? caller : dialled
         let house = record.direction == .inbound ? dialled : caller
         let name = try RecordReader.name(ifPresent: record.callerName, path: "callerName")
-        let address =
-            customer.map { ContactAddress(kind: .phone, value: $0) }
-            ?? ContactAddress(kind: .visitor, value: "call:" + id)
+        let address = customer.address ?? ContactAddress(kind: .visitor, value: "call:" + id)
         let startedAt = try RecordReader.instant(record.startedAt, path: "startedAt")
         let subject = TextHygiene.line(record.subject ?? "", bytesMax: IntakeLimits.titleBytesMax)
         let fullText = TextHygiene.truncated(text(of: record), bytesMax: IntakeLimits.textBytesMax)
-        let person = name ?? customer ?? "Withheld number"
+        let person = name ?? (customer == .withheld ? "Withheld number" : customer.text)
         return IncomingContact(
             record: bytes,
             channel: .call,
@@ -44,7 +39,7 @@ enum CallParser {
                 address: address,
                 isVerified: false
             ),
-            recipient: house.map { ContactAddress(kind: .phone, value: $0) },
+            recipient: house.address,
             // Do not use the summary as the title: it is internal, and customers see titles.
             title: IncomingContact.title(subject, text: "", name: person),
             text: fullText,
@@ -52,25 +47,6 @@ enum CallParser {
             caseIDHint: try RecordReader.caseID(ifPresent: record.caseID, path: "caseID"),
             locale: record.locale,
             details: try details(of: record, startedAt: startedAt)
-        )
-    }
-
-    /// Normalises a phone number. Returns nil if the number is withheld.
-    private static func number(
-        _ text: String?,
-        path: String,
-        _ countryCode: String?
-    ) throws(IntakeError) -> String? {
-        let trimmed = GraphemeClusters.shortened(TextHygiene.trimmed(text ?? "").lowercased())
-        guard !["", "anonymous", "withheld", "private", "unknown"].contains(trimmed) else {
-            return nil
-        }
-        if let number = PhoneNumber.normalized(trimmed, countryCode: countryCode) { return number }
-        if let inner = PhoneNumber.inner(trimmed) { return inner }
-        throw .invalidField(
-            path: path,
-            reason: (countryCode ?? "").isEmpty
-                ? "must be a number like +46701234567" : "must be a telephone number"
         )
     }
 
