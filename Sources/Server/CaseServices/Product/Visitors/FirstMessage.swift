@@ -1,0 +1,152 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Mail
+import Primitives
+import Translations
+
+/// A request of `Begin` whose fields have been checked. Its JWT has not.
+struct FirstMessage {
+    /// A key has at least 128 bits as hexadecimal digits.
+    private static let keyBytes = 32...128
+
+    let request: BeginRequest
+    let widget: WidgetRecord
+    /// The visitor's id, made from a digest of their key. The key itself goes no further.
+    let visitor: PrincipalID
+    private let text: String
+    private let state: SystemState
+
+    init(_ request: BeginRequest, _ state: SystemState) throws(WireError) {
+        widget = try state.requiredWidget(request.widget)
+        guard Self.keyBytes.contains(request.key.utf8.count),
+            request.key.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
+        else { throw .invalid("key", "takes 32 to 128 random ASCII characters") }
+        text = try state.visitorsText(request.text, "text")
+        for (field, value) in [("name", request.name), ("subject", request.subject)]
+        where value.utf8.count > CaseLimits.nameBytesMax {
+            throw .invalid(field, "has more than \(CaseLimits.nameBytesMax) bytes")
+        }
+        if request.identity.isEmpty, request.form || !request.address.isEmpty {
+            try state.checkReplyAddress(request.address, "address")
+        }
+        // A form's key is in its page and opens nothing, so it must not begin or find a chat.
+        let name = "\(request.form ? "form" : "chat") \(widget.name) \(request.key)"
+        let digest = SHA256Digest(hashing: Array(name.utf8))
+        visitor = PrincipalID("visitor:" + Hex.encode(digest.bytes.prefix(16)))
+        (self.request, self.state) = (request, state)
+    }
+
+    var isEmpty: Bool { text.isEmpty && request.files.isEmpty }
+
+    /// Identifies the creation, and selects the shard as `Upload` does. The JWT is no part of it,
+    /// because a page that is loaded again has a new one.
+    var scope: IdempotencyScope {
+        var said = request
+        (said.key, said.identity, said.language) = ("", "", "")
+        return IdempotencyScope(
+            principal: visitor,
+            method: CasesMethods.create.path,
+            key: BeginRequest.createKey,
+            requestHash: SHA256Digest(hashing: said.encodedBytes)
+        )
+    }
+
+    /// Returns the case to create. It has no acknowledgement, because the address may be anybody's.
+    func newCase(signed identity: SignedIdentity?) throws(WireError) -> NewCase {
+        var requester = Requester(
+            principal: visitor,
+            name: TextHygiene.line(identity?.name ?? request.name, bytesMax: CaseLimits.nameBytesMax),
+            address: identity?.email ?? request.address
+        )
+        if let identity {
+            try state.checkReplyAddress(identity.email, "identity")
+            guard identity.subject.utf8.count <= CaseLimits.nameBytesMax else {
+                throw .invalid("identity", "has a sub of more than \(CaseLimits.nameBytesMax) bytes")
+            }
+            requester.principal = state.requester(forAddress: identity.email) ?? visitor
+        }
+        let subject = TextHygiene.line(request.subject, bytesMax: CaseLimits.titleBytesMax)
+        let language = Language.forEmails(String(request.language.prefix(16)))?.code
+        return try widget.newCase(
+            saying: text,
+            titled: subject.isEmpty ? nil : subject,
+            of: requester,
+            signedAs: identity?.subject ?? "",
+            language: language,
+            isForm: request.form,
+            state
+        )
+    }
+}
+
+extension WidgetRecord {
+    /// Returns a case that begins in this widget. Without `subject`, the title comes from the text.
+    func newCase(
+        saying text: String,
+        titled subject: String? = nil,
+        of requester: Requester,
+        signedAs: String,
+        language: String? = nil,
+        isForm: Bool = false,
+        _ state: SystemState
+    ) throws(WireError) -> NewCase {
+        guard let queue = state.queueFacts(queue) else { throw .noWidget }
+        let t = state.language(preferring: nil)
+        let title = subject ?? ChatTitle.of(text)
+        let who = requester.name.isEmpty ? requester.address : requester.name
+        let usual =
+            isForm
+            ? t("Message from \(who)") : who.isEmpty ? t("Chat with a visitor") : t("Chat with \(who)")
+        // The channel `chat` would mean a transcript, in which a visitor could write as an agent.
+        let details = Interaction(channel: .api, info: language.map { [NamedValue("language", $0)] } ?? [])
+        let hasDetails = language != nil || text.isEmpty
+        return NewCase(
+            title: title ?? usual,
+            requester: requester,
+            channel: isForm ? .api : .chat,
+            channelInfo: [NamedValue("widget", name)],
+            firstMessage: CaseMessage(text: text, interaction: hasDetails ? details : nil),
+            queue: queue,
+            visitor: Visitor(widget: name, signedAs: signedAs, awaitsTitle: title == nil && !isForm),
+            chatWidget: isForm ? "" : name
+        )
+    }
+}
+
+extension SystemState {
+    func requiredWidget(_ name: String) throws(WireError) -> WidgetRecord {
+        guard let widget = widget(name) else { throw .noWidget }
+        return widget
+    }
+
+    /// Returns a visitor's text without control characters. Throws if it is too long.
+    func visitorsText(_ text: String, _ field: String) throws(WireError) -> String {
+        guard text.utf8.count <= settings.visitorLineBytes else {
+            throw WireError(
+                code: WireError.Code.invalidArgument,
+                kind: .tooLong,
+                field: field,
+                message: "\(field): more than \(settings.visitorLineBytes) bytes"
+            )
+        }
+        return TextHygiene.multiline(text, emptyLinesMax: IntakeLimits.emptyLinesMax)
+    }
+
+    /// Refuses an address that email cannot reach, and the help desk's own: a reply would come
+    /// back as a case.
+    func checkReplyAddress(_ address: String, _ field: String) throws(WireError) {
+        _ = try AccessService.contact(address, field)
+        guard !isOwn(address: address) else { throw .invalid(field, "is an address of the centre") }
+    }
+}
+
+extension WireError {
+    /// The message does not repeat the name, which is anybody's text.
+    fileprivate static let noWidget = WireError(
+        code: Code.notFound,
+        kind: .notFound,
+        field: "widget",
+        message: "no such widget"
+    )
+}

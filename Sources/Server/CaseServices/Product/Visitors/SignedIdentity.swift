@@ -1,0 +1,78 @@
+import Foundation
+import Primitives
+
+/// A site's word on who its signed-in user is: a JWT (RFC 7519), signed with HS256.
+struct SignedIdentity: Equatable {
+    /// The size limit of a JWT. It leaves room for claims that we don't read.
+    static let bytesMax = 4_096
+    /// A site's clock may be this far ahead of ours. `exp` gets no such allowance.
+    private static let clockSkewSeconds = 60.0
+
+    /// The site's id for the user.
+    let subject: String
+    let email: String
+    let name: String
+
+    private struct Header: Decodable {
+        let alg: String
+        /// Extensions that the reader must know. We know none.
+        let crit: [String]?
+    }
+
+    private struct Claims: Decodable {
+        let sub: Subject?
+        let email: String?
+        let name: String?
+        let exp: Double?
+        let nbf: Double?
+    }
+
+    /// Many sites sign their numeric user id as a number.
+    private struct Subject: Decodable {
+        let text: String
+
+        init(from decoder: any Decoder) throws {
+            let value = try decoder.singleValueContainer()
+            do {
+                text = try value.decode(String.self)
+            } catch {
+                text = String(try value.decode(Int64.self))
+            }
+        }
+    }
+
+    /// Verifies a JWT. The signature comes first and never depends on the header, so only the
+    /// site's own JSON is parsed.
+    /// - Throws: an error for the field `identity`, which tells the site's developer what is wrong.
+    init(_ jwt: String, key: String, at now: Timestamp) throws(RequestError) {
+        func refusal(_ reason: String) -> RequestError { RequestError("identity", reason) }
+        let parts = try Check.length(jwt, "identity", bytesMax: Self.bytesMax).utf8
+            .split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        let decoded = parts.compactMap { PageToken.decode(String(decoding: $0, as: UTF8.self)) }
+        guard parts.count == 3, decoded.count == 3 else { throw refusal("is not a JWT") }
+        guard !key.isEmpty else { throw refusal("can't be checked: the widget has no signing key") }
+        let signed = Array(jwt.utf8.dropLast(parts[2].count + 1))
+        let signature = SHA256Digest(authenticating: signed, key: Array(key.utf8))
+        // Hash both sides, so that the comparison's timing reveals nothing about the signature.
+        guard SHA256Digest(hashing: decoded[2]) == SHA256Digest(hashing: signature.bytes) else {
+            throw refusal("is not signed with this widget's key (HS256)")
+        }
+        let (header, claims): (Header, Claims)
+        do {
+            header = try JSONDecoder().decode(Header.self, from: Data(decoded[0]))
+            claims = try JSONDecoder().decode(Claims.self, from: Data(decoded[1]))
+        } catch {
+            throw refusal("has a header or claims that can't be read")
+        }
+        guard header.alg == "HS256", header.crit == nil else { throw refusal("must use HS256") }
+        guard let subject = claims.sub?.text, !subject.isEmpty, let email = claims.email,
+            let name = claims.name, let end = claims.exp
+        else { throw refusal("needs the claims sub, email, name and exp") }
+        let seconds = Double(now.rawValue) / 1_000
+        guard seconds < end else { throw refusal("has expired") }
+        guard claims.nbf ?? 0 <= seconds + Self.clockSkewSeconds else {
+            throw refusal("is not valid yet")
+        }
+        (self.subject, self.email, self.name) = (subject, email, name)
+    }
+}

@@ -1,0 +1,141 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseRuntime
+import Mail
+import Primitives
+import RPC
+import ShardRuntime
+
+// The later lines of a chat. A follow-up lies in the shard of the case before it, so the files that
+// were uploaded for one serve for the other.
+extension VisitorService {
+    /// The longest chain of follow-ups that a line passes along.
+    private static let followUpsMax = 32
+
+    @Sendable
+    func send(_ request: SendLineRequest, _ call: RPCContext) async throws -> VisitorReceipt {
+        let caller = try await context.authenticated(call, asAdmin: false)
+        guard var access = VisitorAccess(header: call.metadata["authorization"] ?? "", context.seal),
+            var id = access.chat?.id, let shard = context.shard(of: id)
+        else { throw WireError.forbidden(caller.role, needs: "a visitor's token") }
+        let line = try context.scope(caller, VisitorsMethods.send.path, request)
+        var command = context.command(caller, target: id, action: .comment(.init(text: request.text)))
+        command.files = try context.files(request.files, of: caller, in: shard)
+        try context.admitVisitors(&command, line)
+        for _ in 0..<Self.followUpsMax {
+            // A shard remembers refusals too, so each case needs its own scope for the line.
+            var scope = line
+            scope.method += " \(id)"
+            var version: UInt64?
+            switch try await context.propose(.onCase(command, scope), to: shard) {
+            case .success(let receipt): version = receipt.version
+            case .failure(.wrongStatus):
+                let next = try await followUp(id, with: command, line, access, in: shard)
+                id = next.id
+                access = try await self.access(to: id, for: access.visitor, in: access.widget)
+                (command.actor, command.target) = (access.actor, id)
+                command.actor.origin = caller.origin
+                if next.beginsWithLine { version = 1 }
+            case .failure(let refusal): throw WireError(refusal)
+            }
+            guard let version else { continue }
+            return .with {
+                ($0.caseIDText, $0.version) = (id.description, version)
+                if id != caller.onlyCase { $0.token = access.token(context.seal) }
+            }
+        }
+        throw WireError.notFound
+    }
+
+    /// Returns the one follow-up that a visitor's lines make of a closed chat. The first line
+    /// creates it, also if several arrive at once.
+    private func followUp(
+        _ closed: CaseID,
+        with comment: CaseCommand,
+        _ line: IdempotencyScope,
+        _ access: VisitorAccess,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws -> (id: CaseID, beginsWithLine: Bool) {
+        let (state, network) = (context.system.machine.state, comment.actor.origin)
+        let scope = IdempotencyScope(
+            principal: access.visitor,
+            method: "\(line.method) follow-up",
+            key: closed.description,
+            requestHash: line.digest
+        )
+        let claim = ReadClaim(key: scope.key, channel: scope.principal)
+        if try await context.query(claim, of: shard) == nil {
+            let old = try await record(closed)
+            guard CaseMachine.maySee(comment.actor, old), case .comment(let message) = comment.action
+            else { throw WireError.notFound }
+            var new = try state.requiredWidget(access.widget).newCase(
+                saying: message.text,
+                of: old.requester,
+                signedAs: old.visitor?.signedAs ?? "",
+                state
+            )
+            new.links = [CaseLinkRecord(kind: .followUpOf, other: closed)]
+            // A visitor may close their own case, so a follow-up counts as any new case does.
+            try count(new, as: scope, from: network)
+            var command = context.command(Self.intake(from: network), target: nil, action: .create(new))
+            command.files = comment.files
+            command.claim = ContactClaim(
+                key: ShardCommand.digest(ofName: scope.key),
+                contentHash: .zero
+            )
+            _ = try await context.propose(.claimAndCreate(command, scope), to: shard)
+                .refusalAsError.get()
+        }
+        guard let id = try await context.query(claim, of: shard) else { throw WireError.notFound }
+        // Every line links back, in case the one that created the follow-up was interrupted. A
+        // refusal means that the link exists, or that the closed case takes no more.
+        let link = CaseAction.link(CaseLinkRecord(kind: .followedUpBy, other: id))
+        var linking = scope
+        (linking.method, linking.requestHash) = ("\(line.method) link", .zero)
+        _ = try await context.propose(
+            .onCase(context.command(Self.intake(from: ""), target: closed, action: link), linking),
+            to: shard
+        )
+        return (id, try await context.query(ReadKey(scope), of: shard) != .otherContent)
+    }
+}
+
+extension ServiceContext {
+    /// Checks and cleans the texts of a visitor's command, and counts it as a line. Every command
+    /// counts, because each can write to the case.
+    func admitVisitors(_ command: inout CaseCommand, _ scope: IdempotencyScope) throws(WireError) {
+        let state = system.machine.state
+        switch command.action {
+        case .comment(let message):
+            let text = try state.visitorsText(message.text, "text")
+            guard !text.isEmpty || !command.files.isEmpty else {
+                throw .invalid("text", "is required")
+            }
+            command.action = .comment(CaseMessage(text: text))
+            command.titleFromLine = ChatTitle.of(text) ?? ""
+        case .acceptSolution(let words):
+            command.action = .acceptSolution(words: try state.visitorsText(words, "words"))
+        case .rejectSolution(let reason):
+            command.action = .rejectSolution(reason: try state.visitorsText(reason, "reason"))
+        case .submitSurvey(var survey):
+            survey.text = try state.visitorsText(survey.text, "text")
+            command.action = .submitSurvey(survey)
+        case .update(var update):
+            if let address = update.requesterAddress {
+                try state.checkReplyAddress(address, FieldName.requesterAddress)
+            }
+            update.requesterName = update.requesterName.map {
+                TextHygiene.line($0, bytesMax: CaseLimits.nameBytesMax)
+            }
+            command.action = .update(update)
+        case .close(notes: ""): break
+        // The shard would refuse the rest, but only after they have been written to its log.
+        default: throw WireError(CaseRefusal.notByLink(action: command.action.name))
+        }
+        command.copies = CopyChoice()
+        if let refusal = visitorLimits.admitLine(scope.digest, of: command.actor.id, state.settings) {
+            throw refusal
+        }
+    }
+}

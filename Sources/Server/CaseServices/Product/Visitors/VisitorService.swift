@@ -1,0 +1,203 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Mail
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.Visitors`. Anybody may call it, so nothing is written before a
+/// request has passed its checks and limits.
+struct VisitorService: Sendable {
+    static let name = "casecluster.v1.Visitors"
+    /// The size limit of a request. It fits the longest line, a JWT and the tokens of files.
+    private static let requestBytesMax = 128 << 10
+
+    let accounts: MailAccounts
+
+    var context: ServiceContext { accounts.context }
+
+    func register(in router: inout RPCRouter) {
+        let (gate, bytesMax) = (router.gate, router.messageBytesMax)
+        defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
+        router.messageBytesMax = Self.requestBytesMax
+        context.serveAnybody(&router, VisitorsMethods.send, send)
+        router.gate = nil
+        context.serveAnybody(&router, VisitorsMethods.describe, describe)
+        context.serveAnybody(&router, VisitorsMethods.buttons, buttons)
+        context.serveAnybody(&router, VisitorsMethods.begin, begin)
+        context.serveAnybody(&router, VisitorsMethods.prepareUploads, prepareUploads)
+    }
+
+    // MARK: Public facts
+
+    @Sendable private func describe(
+        _ request: DescribeWidgetRequest,
+        _: RPCContext
+    ) async throws -> WidgetFacts {
+        let (widget, state) = try await withDirectory { (try $0.requiredWidget(request.widget), $0) }
+        let outlook = await context.chatOutlook(for: widget.queue)
+        return .with {
+            ($0.name, $0.colour, $0.greeting) = (widget.name, widget.colour, widget.greeting)
+            ($0.privacyLink, $0.sites) = (widget.privacyLink, widget.sites)
+            ($0.company, $0.language) = (state.companyName, state.settings.language)
+            ($0.repliesNow, $0.opensAtMs) = (outlook.repliesNow, outlook.opensAt?.rawValue ?? 0)
+            $0.email = state.mailSender(for: widget.queue, writtenTo: [])?.address ?? ""
+            $0.sendsEmail = state.mailFacts != nil
+            $0.lineBytesMax = UInt32(state.settings.visitorLineBytes)
+        }
+    }
+
+    @Sendable private func buttons(_: WidgetButtonsRequest, _: RPCContext) -> WidgetButtons {
+        .with {
+            $0.buttons = context.system.machine.state.widgets.map { widget in
+                .with { ($0.name, $0.colour) = (widget.name, widget.colour) }
+            }
+        }
+    }
+
+    // MARK: The first message
+
+    @Sendable
+    private func begin(_ request: BeginRequest, _ call: RPCContext) async throws -> VisitorReceipt {
+        let network = try admit(call)
+        let first = try await withDirectory { try FirstMessage(request, $0) }
+        guard !first.isEmpty else { throw WireError.invalid("text", "is required") }
+        let scope = first.scope
+        let shard = context.shard(of: scope)
+        let id: CaseID
+        // Read first: a repeated call must pass no limit, and must not grow the log.
+        switch try await context.query(ReadKey(scope), of: shard) {
+        case .remembered(.accepted(let receipt)): id = receipt.id
+        case .otherContent: throw WireError(CaseRefusal.keyReused)
+        case .remembered, .unknown:
+            let uploader = Actor(id: first.visitor, role: .requester)
+            let files = try context.files(request.files, of: uploader, in: shard)
+            let new = try await admit(first, from: network)
+            var command = context.command(
+                Self.intake(isForm: request.form, from: network),
+                target: nil,
+                action: .create(new)
+            )
+            command.files = files
+            id = try await context.propose(.onCase(command, scope), to: shard).refusalAsError.get().id
+        }
+        var receipt = VisitorReceipt.with { ($0.caseIDText, $0.version) = (id.description, 1) }
+        if !request.form {
+            receipt.token = try await access(to: id, for: first.visitor, in: first.widget.name)
+                .token(context.seal)
+        }
+        return receipt
+    }
+
+    @Sendable private func prepareUploads(
+        _ request: BeginRequest,
+        _ call: RPCContext
+    ) async throws -> UploadPermit {
+        let network = try admit(call)
+        let first = try await withDirectory { try FirstMessage(request, $0) }
+        _ = try await admit(first, from: network)
+        let access = VisitorAccess(
+            widget: first.widget.name,
+            visitor: first.visitor,
+            uploadingFrom: context.clock.now()
+        )
+        return .with { $0.token = access.token(context.seal) }
+    }
+
+    /// Gives a network address the call rate of one requester, which bounds the reads and the
+    /// signature checks that it can cause. Returns the address.
+    private func admit(_ call: RPCContext) throws(WireError) -> String {
+        let (network, settings) = (context.callerNetwork(call), context.system.machine.state.settings)
+        let wait = context.rates.take(
+            PrincipalID("network \(network)"),
+            cost: 1,
+            perSecond: settings.requesterRate,
+            now: Int64(SystemClock.monotonicNanoseconds())
+        )
+        guard let wait else { return network }
+        throw context.visitorLimits.refusal(for: network, settings)
+            ?? .tooManyCalls(retryAfterMilliseconds: wait)
+    }
+
+    /// Verifies the JWT, and counts the case against the limits.
+    private func admit(_ first: FirstMessage, from network: String) async throws -> NewCase {
+        let identity =
+            first.request.identity.isEmpty
+            ? nil : try await withDirectory { try await verify(first.request, $0) }
+        let new = try first.newCase(signed: identity)
+        try count(new, as: first.scope, from: network)
+        return new
+    }
+
+    func count(_ new: NewCase, as scope: IdempotencyScope, from network: String) throws(WireError) {
+        let refusal = context.visitorLimits.admitCase(
+            scope.digest,
+            from: network,
+            widget: new.visitor?.widget ?? "",
+            signedAs: new.visitor?.signedAs ?? "",
+            context.system.machine.state.settings
+        )
+        if let refusal { throw refusal }
+    }
+
+    private func verify(_ request: BeginRequest, _ state: SystemState) async throws -> SignedIdentity {
+        let sealed = try state.requiredWidget(request.widget).signingKey
+        let key: String
+        do {
+            key = try await accounts.open(sealed)
+        } catch {
+            throw WireError.invalid(
+                "identity",
+                "can't be checked: no running node has the signing key; an admin can make a new one"
+            )
+        }
+        do throws(RequestError) {
+            return try SignedIdentity(request.identity, key: key, at: context.clock.now())
+        } catch { throw WireError(error) }
+    }
+
+    // MARK: Shared
+
+    /// The channel that creates a visitor's case.
+    static func intake(isForm: Bool = false, from network: String) -> Actor {
+        let name = IdempotencyScope.channelPrefix + (isForm ? "form" : "chat")
+        return Actor(id: PrincipalID(name), role: .intake, origin: network)
+    }
+
+    /// Returns access to a chat that `visitor` began. Throws `notFound` once that has ended.
+    func access(
+        to id: CaseID,
+        for visitor: PrincipalID,
+        in widget: String
+    ) async throws -> VisitorAccess {
+        let record = try await record(id)
+        let access = VisitorAccess(widget: widget, visitor: visitor, to: record)
+        guard CaseMachine.maySee(access.actor, record), access.expiresAt > context.clock.now() else {
+            throw WireError.notFound
+        }
+        return access
+    }
+
+    func record(_ id: CaseID) async throws -> CaseRecord {
+        guard let shard = context.shard(of: id),
+            let record = try await context.query(ReadRecord(id), of: shard)
+        else { throw WireError.notFound }
+        return record
+    }
+
+    /// Runs `body` with this node's directory. If that lags and may be why `body` fails, catches
+    /// up and runs it once more.
+    private func withDirectory<Value>(
+        _ body: (SystemState) async throws -> Value
+    ) async throws -> Value {
+        guard context.isDirectoryCurrent else { throw WireError.directoryTooOld }
+        do {
+            return try await body(context.system.machine.state)
+        } catch {
+            guard !context.system.isLeader, (error as? WireError)?.mayComeOfAnOldDirectory == true
+            else { throw error }
+            try await context.catchUpDirectory()
+            return try await body(context.system.machine.state)
+        }
+    }
+}
