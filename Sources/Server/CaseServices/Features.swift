@@ -17,7 +17,7 @@ package final class Features: Sendable {
     /// The services for clients.
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
-        MailboxService.name, BackupService.name, AccessService.name,
+        MailboxService.name, BackupService.name, AccessService.name, VisitorService.name,
     ]
 
     package let backup: BackupJobs
@@ -119,6 +119,9 @@ package final class Features: Sendable {
         }
 
         AccessService(accounts: accounts, log: log).register(in: &router)
+        VisitorService(accounts: accounts, outlooks: ChatOutlooks(assignments)).register(
+            in: &router
+        )
 
         let mailboxes = MailboxReaders(
             accounts: accounts,

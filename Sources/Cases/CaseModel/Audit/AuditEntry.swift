@@ -47,6 +47,7 @@ extension CaseOutline {
             alsoFor: record.alsoFor,
             movedBy: record.moved?.by,
             needsHelpSince: record.needsHelpSince,
+            isLiveChat: record.isLiveChat,
             ringsUntil: record.ringsUntil
         )
         isInCall = record.isInCall

@@ -22,10 +22,11 @@ extension CaseRecord {
     /// True while a visitor's token opens the case, and replies go to the widget.
     package var isLiveChat: Bool { chat?.isOver == false }
 
-    /// True if the customer is a chat's visitor whom no site has vouched for. Their address was
-    /// only typed, and may be anybody's.
+    /// True if the customer is a visitor of a chat or web form whom no site has vouched for. Their
+    /// address was only typed, and may be anybody's.
     package var hasUnsignedVisitor: Bool {
-        chat != nil && requester.principal.rawValue.utf8.starts(with: "visitor:".utf8)
+        (chat != nil || visitor != nil)
+            && requester.principal.rawValue.utf8.starts(with: "visitor:".utf8)
     }
 
     /// True while a reply has not reached the customer, by email or in the chat. The customer's

@@ -87,7 +87,7 @@ extension CommandContext {
             let thirdParty = effects.contains(.thirdParty)
             return inside
                 ? [.noteAdded(text: message.text, interaction: message.interaction)]
-                : [.commentAdded(message, byThirdParty: thirdParty)]
+                : [.commentAdded(message, byThirdParty: thirdParty)] + titleFromLine
         case .proposeSolution(let text, let message):
             return (text.isBlank ? [] : [note(text)]) + (message.isBlank ? [] : [comment(message)])
         case .requestInfo(let text, _), .answerWithoutTaking(let text):
@@ -167,6 +167,13 @@ extension CommandContext {
             .restore, .withdraw, .thanks:
             return []
         }
+    }
+
+    /// Gives a chat that began with a mere greeting its title.
+    private var titleFromLine: [CaseEvent] {
+        guard actor.isVisitor, record.visitor?.awaitsTitle == true, !command.titleFromLine.isBlank
+        else { return [] }
+        return [.fieldChanged(name: FieldName.title, from: record.title, to: command.titleFromLine)]
     }
 
     private func changes(_ update: FieldUpdate) throws(CaseRefusal) -> [CaseEvent] {

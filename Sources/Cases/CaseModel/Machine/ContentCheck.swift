@@ -6,6 +6,7 @@ enum ContentCheck {
     static func frame(_ command: CaseCommand) throws(CaseRefusal) {
         try name(command.actor.id.rawValue, "actor")
         try size(command.actor.origin, "origin", CaseLimits.keyBytesMax)
+        try size(command.titleFromLine, FieldName.title, CaseLimits.titleBytesMax)
         guard command.salt.count == CaseLimits.saltBytes else {
             throw .invalid(field: "salt", reason: "not \(CaseLimits.saltBytes) bytes")
         }

@@ -300,6 +300,7 @@ extension CaseRecord {
         links = new.links
         alsoFor = new.alsoFor
         isSample = new.isSample
+        visitor = new.visitor
     }
 
     /// Changes the status and clears the old status's fields. Later events of the same command set
@@ -381,9 +382,12 @@ extension CaseRecord {
 
     private mutating func set(_ name: String, to value: String) {
         switch name {
-        case FieldName.title: title = value
+        case FieldName.title:
+            title = value
+            visitor?.awaitsTitle = false
         case FieldName.requester:
             requester.principal = PrincipalID(value)
+            visitor?.signedAs = ""
             forgetSenders()
         case FieldName.requesterName: requester.name = value
         case FieldName.requesterAddress:
@@ -407,6 +411,7 @@ extension CaseRecord {
         requester = Requester(principal: PrincipalID(""))
         channelInfo = []
         chat = nil
+        visitor = nil
         tags = []
         fields = []
         links = []

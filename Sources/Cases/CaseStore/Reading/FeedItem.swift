@@ -5,7 +5,8 @@ extension CaseOutline {
 
     /// Returns whether the actor may see the case that this summary describes.
     package func isVisible(to actor: Actor, as id: CaseID) -> Bool {
-        CaseMachine.maySee(
+        guard !actor.isVisitor || isLiveChat else { return false }
+        return CaseMachine.maySee(
             actor,
             id,
             status: status,

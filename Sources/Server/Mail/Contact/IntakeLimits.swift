@@ -54,7 +54,7 @@ package enum IntakeLimits {
     /// some senders embed images.
     static let markupBytesMax = 8 * 1_024 * 1_024
     /// The maximum number of consecutive empty lines in a mail's text.
-    static let emptyLinesMax = 3
+    package static let emptyLinesMax = 3
     /// The maximum size of the beginning that is shown of a mail that is not read.
     static let unreadTextBytesMax = 8 * 1_024
     /// The maximum number of HTML tags to read per mail. Long newsletters have about 10,000.

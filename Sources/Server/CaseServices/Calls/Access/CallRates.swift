@@ -88,6 +88,9 @@ extension ServiceContext {
         guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
             throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")
         }
+        guard !actor.isVisitor || VisitorAccess.permits(call.path, to: actor) else {
+            throw .forbidden(actor.role, needs: "a token that is not a visitor's")
+        }
         let settings = system.machine.version.state.settings
         let wait = rates.take(
             actor.id,
@@ -97,9 +100,15 @@ extension ServiceContext {
         )
         if let wait { throw .tooManyCalls(retryAfterMilliseconds: wait) }
         if actor.role == .requester {
-            call.countRequest(in: customerRequests, for: ContactURI.quotaName(actor.id.rawValue))
+            call.countRequest(in: customerRequests, for: actor.quotaName)
         }
     }
+}
+
+extension Actor {
+    /// The name under which a customer's bytes are counted. A visitor can have a new id for the
+    /// asking, so theirs is their network address.
+    var quotaName: String { isVisitor ? "network \(origin)" : ContactURI.quotaName(id.rawValue) }
 }
 
 extension WireError {

@@ -26,7 +26,7 @@ extension ServiceContext {
             authorization: header,
             toSignIn: call.path == DirectoryMethods.signIn.path
         )
-        actor.origin = call.peer.address
+        actor.origin = actor.isVisitor ? callerNetwork(call) : call.peer.address
         return actor
     }
 
@@ -48,6 +48,13 @@ extension ServiceContext {
             let actor = session.actor(in: version.state)
             callers.remember(header, version, actor, until: session.expiresAt)
             return actor
+        }
+        if let access = VisitorAccess(header: header, seal) {
+            guard access.expiresAt > now, version.state.widget(access.widget) != nil else {
+                throw .unauthenticated
+            }
+            callers.remember(header, version, access.actor, until: access.expiresAt)
+            return access.actor
         }
         guard let hash = BearerToken.hash(in: header) else { throw .unauthenticated }
         let found = version.state.authenticate(tokenHash: hash, at: now, toSignIn: toSignIn)

@@ -44,6 +44,14 @@ extension ServiceContext {
         }
     }
 
+    /// Waits until the local directory has all acknowledged changes.
+    func catchUpDirectory() async throws {
+        let failure = await withCheckedContinuation { waiter in
+            system.read { waiter.resume(returning: $0) }
+        }
+        if let failure { throw wireError(failure) }
+    }
+
     /// Authenticates the caller. If that fails, brings the local directory up to date and tries
     /// again.
     func authenticated(_ call: RPCContext, asAdmin: Bool) async throws -> Actor {

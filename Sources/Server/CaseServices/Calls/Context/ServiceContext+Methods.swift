@@ -42,9 +42,20 @@ extension ServiceContext {
         toAdmins: Bool = false,
         _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
     ) {
-        router.unary(method) { [self] (request, call: RPCContext) in
+        serveAnybody(&router, method) { [self] request, call in
+            try await handler(request, authenticated(call, asAdmin: toAdmins))
+        }
+    }
+
+    /// Registers a method that runs `handler` in a task, and leaves authentication to it.
+    func serveAnybody<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ handler: @escaping @Sendable (Request, RPCContext) async throws -> Response
+    ) {
+        router.unary(method) { (request, call: RPCContext) in
             do {
-                return try await handler(request, authenticated(call, asAdmin: toAdmins))
+                return try await handler(request, call)
             } catch let error as WireError {
                 throw RPCStatus(error)
             }
@@ -60,10 +71,7 @@ extension ServiceContext {
         _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
     ) {
         serve(&router, method, toAdmins: true) { [self] request, actor in
-            let failure = await withCheckedContinuation { waiter in
-                system.read { waiter.resume(returning: $0) }
-            }
-            if let failure { throw wireError(failure) }
+            try await catchUpDirectory()
             guard system.machine.state.clusterVersion >= version else {
                 throw WireError(CaseRefusal.needsVersion(version))
             }

@@ -28,6 +28,7 @@ package final class ServiceContext: Sendable {
     let readJobs = Atomic(0)
     let callers = KnownCallers()
     let rates = CallRates()
+    let visitorLimits = VisitorLimits()
     /// The memory for customers' requests while they arrive: a quarter of that for all connections.
     let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
     let hints = HintBoard()

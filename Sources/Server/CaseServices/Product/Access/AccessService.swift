@@ -31,23 +31,14 @@ struct AccessService: Sendable {
         let (gate, bytesMax) = (router.gate, router.messageBytesMax)
         defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
         (router.gate, router.messageBytesMax) = (nil, Self.requestBytesMax)
-        serve(&router, AccessMethods.welcome, welcome)
-        serve(&router, AccessMethods.setUp, setUp)
-        serve(&router, AccessMethods.requestLink, requestLink)
-        serve(&router, AccessMethods.openLink, openLink)
-    }
-
-    private func serve<Request, Response>(
-        _ router: inout RPCRouter,
-        _ method: ProtocolMethod<Request, Response>,
-        _ handler: @escaping @Sendable (Request) async throws -> Response
-    ) {
-        router.unary(method) { (request, _: RPCContext) in
-            do {
-                return try await handler(request)
-            } catch let error as WireError {
-                throw RPCStatus(error)
-            }
+        context.serveAnybody(&router, AccessMethods.welcome) { request, _ in welcome(request) }
+        context.serveAnybody(&router, AccessMethods.setUp) { request, _ in try await setUp(request)
+        }
+        context.serveAnybody(&router, AccessMethods.requestLink) { request, _ in
+            try requestLink(request)
+        }
+        context.serveAnybody(&router, AccessMethods.openLink) { request, _ in
+            try await openLink(request)
         }
     }
 
@@ -194,9 +185,9 @@ struct AccessService: Sendable {
     }
 
     /// Returns a typed address as `mailto:…`. It must have a domain that email can reach.
-    private static func contact(_ address: String) throws(WireError) -> String {
-        guard try named(address, "email").utf8.count <= addressBytesMax else {
-            throw .invalid("email", "is not an email address")
+    static func contact(_ address: String, _ field: String = "email") throws(WireError) -> String {
+        guard try named(address, field).utf8.count <= addressBytesMax else {
+            throw .invalid(field, "is not an email address")
         }
         let domain = OutgoingMail.ascii(address).drop { $0 != "@" }.dropFirst()
         let labels = domain.split(separator: ".", omittingEmptySubsequences: false)
@@ -205,7 +196,7 @@ struct AccessService: Sendable {
             labels.joined().allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }),
             !address.contains(where: { $0.isWhitespace || #""()[]\:"#.contains($0) }),
             let contact = ContactURI.mail(address)
-        else { throw .invalid("email", "is not an email address") }
+        else { throw .invalid(field, "is not an email address") }
         return contact
     }
 }

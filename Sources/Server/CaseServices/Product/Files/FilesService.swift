@@ -58,7 +58,7 @@ struct FilesService: Sendable {
         defer { turns.leave(turn) }
         if isCustomer,
             let wait = allowances.take(
-                PrincipalID(holder),
+                PrincipalID(actor.quotaName),
                 cost: Int64(request.content.count >> 10) + 1,
                 perSecond: Self.customerKibibytesPerSecond,
                 now: Int64(SystemClock.monotonicNanoseconds())

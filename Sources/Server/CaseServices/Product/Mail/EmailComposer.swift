@@ -111,8 +111,13 @@ struct EmailComposer {
             return names.company.isEmpty
                 ? t("Your chat with us") : t("Your chat with \(names.company)")
         }
-        return record.isTitleInternal ? t("Case \(record.id.description)") : record.title
+        let hidesTitle = record.isTitleInternal || withholdsVisitorsWords
+        return hidesTitle ? t("Case \(record.id.description)") : record.title
     }
+
+    /// True if no person has looked at the email, and its address was only typed. A stranger could
+    /// otherwise send their words to anybody in the company's name.
+    private var withholdsVisitorsWords: Bool { message.isAutomatic && record.hasUnsignedVisitor }
 
     /// A shard does not know the company's language, so it may give a usual text in English.
     private var text: String {
@@ -177,6 +182,8 @@ struct EmailComposer {
         }
         guard message.history.isEmpty else { return message.history.map(quote) }
         guard var answered = message.answered else { return [] }
+        // A reminder quotes staff's question. An AI agent's reply would quote the visitor.
+        if withholdsVisitorsWords, message.notice != nil { return [] }
         // The customer may have pasted a link, and will pass this email on in their reply.
         let whole = LinkSecrets.blanked(answered.text)
         answered.text = TextHygiene.prefix(of: whole, bytesMax: Self.answeredBytesMax)

@@ -56,13 +56,19 @@ struct FirstMessage {
     func newCase(signed identity: SignedIdentity?) throws(WireError) -> NewCase {
         var requester = Requester(
             principal: visitor,
-            name: TextHygiene.line(identity?.name ?? request.name, bytesMax: CaseLimits.nameBytesMax),
+            name: TextHygiene.line(
+                identity?.name ?? request.name,
+                bytesMax: CaseLimits.nameBytesMax
+            ),
             address: identity?.email ?? request.address
         )
         if let identity {
             try state.checkReplyAddress(identity.email, "identity")
             guard identity.subject.utf8.count <= CaseLimits.nameBytesMax else {
-                throw .invalid("identity", "has a sub of more than \(CaseLimits.nameBytesMax) bytes")
+                throw .invalid(
+                    "identity",
+                    "has a sub of more than \(CaseLimits.nameBytesMax) bytes"
+                )
             }
             requester.principal = state.requester(forAddress: identity.email) ?? visitor
         }
@@ -97,9 +103,13 @@ extension WidgetRecord {
         let who = requester.name.isEmpty ? requester.address : requester.name
         let usual =
             isForm
-            ? t("Message from \(who)") : who.isEmpty ? t("Chat with a visitor") : t("Chat with \(who)")
+            ? t("Message from \(who)")
+            : who.isEmpty ? t("Chat with a visitor") : t("Chat with \(who)")
         // The channel `chat` would mean a transcript, in which a visitor could write as an agent.
-        let details = Interaction(channel: .api, info: language.map { [NamedValue("language", $0)] } ?? [])
+        let details = Interaction(
+            channel: .api,
+            info: language.map { [NamedValue("language", $0)] } ?? []
+        )
         let hasDetails = language != nil || text.isEmpty
         return NewCase(
             title: title ?? usual,
@@ -108,7 +118,11 @@ extension WidgetRecord {
             channelInfo: [NamedValue("widget", name)],
             firstMessage: CaseMessage(text: text, interaction: hasDetails ? details : nil),
             queue: queue,
-            visitor: Visitor(widget: name, signedAs: signedAs, awaitsTitle: title == nil && !isForm),
+            visitor: Visitor(
+                widget: name,
+                signedAs: signedAs,
+                awaitsTitle: title == nil && !isForm
+            ),
             chatWidget: isForm ? "" : name
         )
     }

@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import Primitives
+import ShardRuntime
 import Synchronization
 
 /// Counts visitors' new cases and lines on this node, against the limits in the settings.
@@ -64,8 +65,10 @@ final class VisitorLimits: Sendable {
     /// Returns the refusal that a new case from this address would get for the address's sake.
     func refusal(for network: String, _ settings: ClusterSettings) -> WireError? {
         let now = milliseconds()
-        return windows.withLock { $0.visitors.wait(for: .zero, of: network, settings.visitorCases, now) }
-            .map(WireError.visitorCases)
+        return windows.withLock {
+            $0.visitors.wait(for: .zero, of: network, settings.visitorCases, now)
+        }
+        .map(WireError.visitorCases)
     }
 
     /// Counts a visitor's line, or returns the refusal. `id` identifies the line.
@@ -98,8 +101,12 @@ private struct SlidingWindow {
     init(span: TimeSpan) { self.span = span }
 
     /// Returns the time until `name` may have the event, or nil if it may now.
-    mutating func wait(for id: SHA256Digest, of name: String, _ limit: Int64, _ now: Int64) -> Int64?
-    {
+    mutating func wait(
+        for id: SHA256Digest,
+        of name: String,
+        _ limit: Int64,
+        _ now: Int64
+    ) -> Int64? {
         events[name]?.trimPrefix { $0.endsAt <= now }
         guard let recent = events[name], recent.count >= limit, !has(id, of: name) else {
             return nil

@@ -16,11 +16,16 @@ extension VisitorService {
     @Sendable
     func send(_ request: SendLineRequest, _ call: RPCContext) async throws -> VisitorReceipt {
         let caller = try await context.authenticated(call, asAdmin: false)
-        guard var access = VisitorAccess(header: call.metadata["authorization"] ?? "", context.seal),
+        guard
+            var access = VisitorAccess(header: call.metadata["authorization"] ?? "", context.seal),
             var id = access.chat?.id, let shard = context.shard(of: id)
         else { throw WireError.forbidden(caller.role, needs: "a visitor's token") }
         let line = try context.scope(caller, VisitorsMethods.send.path, request)
-        var command = context.command(caller, target: id, action: .comment(.init(text: request.text)))
+        var command = context.command(
+            caller,
+            target: id,
+            action: .comment(.init(text: request.text))
+        )
         command.files = try context.files(request.files, of: caller, in: shard)
         try context.admitVisitors(&command, line)
         for _ in 0..<Self.followUpsMax {
@@ -67,7 +72,8 @@ extension VisitorService {
         let claim = ReadClaim(key: scope.key, channel: scope.principal)
         if try await context.query(claim, of: shard) == nil {
             let old = try await record(closed)
-            guard CaseMachine.maySee(comment.actor, old), case .comment(let message) = comment.action
+            guard CaseMachine.maySee(comment.actor, old),
+                case .comment(let message) = comment.action
             else { throw WireError.notFound }
             var new = try state.requiredWidget(access.widget).newCase(
                 saying: message.text,
@@ -78,7 +84,11 @@ extension VisitorService {
             new.links = [CaseLinkRecord(kind: .followUpOf, other: closed)]
             // A visitor may close their own case, so a follow-up counts as any new case does.
             try count(new, as: scope, from: network)
-            var command = context.command(Self.intake(from: network), target: nil, action: .create(new))
+            var command = context.command(
+                Self.intake(from: network),
+                target: nil,
+                action: .create(new)
+            )
             command.files = comment.files
             command.claim = ContactClaim(
                 key: ShardCommand.digest(ofName: scope.key),
@@ -112,7 +122,9 @@ extension ServiceContext {
             guard !text.isEmpty || !command.files.isEmpty else {
                 throw .invalid("text", "is required")
             }
-            command.action = .comment(CaseMessage(text: text))
+            // The rules take a message without text only if an interaction carries it.
+            let carrier = text.isEmpty ? Interaction(channel: .api) : nil
+            command.action = .comment(CaseMessage(text: text, interaction: carrier))
             command.titleFromLine = ChatTitle.of(text) ?? ""
         case .acceptSolution(let words):
             command.action = .acceptSolution(words: try state.visitorsText(words, "words"))
@@ -122,6 +134,9 @@ extension ServiceContext {
             survey.text = try state.visitorsText(survey.text, "text")
             command.action = .submitSurvey(survey)
         case .update(var update):
+            guard update.encodedBytes.count <= 4 * CaseLimits.nameBytesMax else {
+                throw .invalid("update", "is too long")
+            }
             if let address = update.requesterAddress {
                 try state.checkReplyAddress(address, FieldName.requesterAddress)
             }
@@ -134,7 +149,8 @@ extension ServiceContext {
         default: throw WireError(CaseRefusal.notByLink(action: command.action.name))
         }
         command.copies = CopyChoice()
-        if let refusal = visitorLimits.admitLine(scope.digest, of: command.actor.id, state.settings) {
+        if let refusal = visitorLimits.admitLine(scope.digest, of: command.actor.id, state.settings)
+        {
             throw refusal
         }
     }

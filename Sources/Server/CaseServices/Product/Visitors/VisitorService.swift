@@ -4,6 +4,7 @@ import CaseModel
 import Mail
 import Primitives
 import RPC
+import ShardRuntime
 
 /// Implements `casecluster.v1.Visitors`. Anybody may call it, so nothing is written before a
 /// request has passed its checks and limits.
@@ -13,6 +14,7 @@ struct VisitorService: Sendable {
     private static let requestBytesMax = 128 << 10
 
     let accounts: MailAccounts
+    let outlooks: ChatOutlooks
 
     var context: ServiceContext { accounts.context }
 
@@ -34,8 +36,10 @@ struct VisitorService: Sendable {
         _ request: DescribeWidgetRequest,
         _: RPCContext
     ) async throws -> WidgetFacts {
-        let (widget, state) = try await withDirectory { (try $0.requiredWidget(request.widget), $0) }
-        let outlook = await context.chatOutlook(for: widget.queue)
+        let (widget, state) = try await withDirectory {
+            (try $0.requiredWidget(request.widget), $0)
+        }
+        let outlook = await outlooks.outlook(for: widget.queue)
         return .with {
             ($0.name, $0.colour, $0.greeting) = (widget.name, widget.colour, widget.greeting)
             ($0.privacyLink, $0.sites) = (widget.privacyLink, widget.sites)
@@ -79,7 +83,8 @@ struct VisitorService: Sendable {
                 action: .create(new)
             )
             command.files = files
-            id = try await context.propose(.onCase(command, scope), to: shard).refusalAsError.get().id
+            id = try await context.propose(.onCase(command, scope), to: shard).refusalAsError.get()
+                .id
         }
         var receipt = VisitorReceipt.with { ($0.caseIDText, $0.version) = (id.description, 1) }
         if !request.form {
@@ -107,7 +112,9 @@ struct VisitorService: Sendable {
     /// Gives a network address the call rate of one requester, which bounds the reads and the
     /// signature checks that it can cause. Returns the address.
     private func admit(_ call: RPCContext) throws(WireError) -> String {
-        let (network, settings) = (context.callerNetwork(call), context.system.machine.state.settings)
+        let (network, settings) = (
+            context.callerNetwork(call), context.system.machine.state.settings
+        )
         let wait = context.rates.take(
             PrincipalID("network \(network)"),
             cost: 1,
@@ -140,7 +147,10 @@ struct VisitorService: Sendable {
         if let refusal { throw refusal }
     }
 
-    private func verify(_ request: BeginRequest, _ state: SystemState) async throws -> SignedIdentity {
+    private func verify(
+        _ request: BeginRequest,
+        _ state: SystemState
+    ) async throws -> SignedIdentity {
         let sealed = try state.requiredWidget(request.widget).signingKey
         let key: String
         do {
@@ -172,7 +182,8 @@ struct VisitorService: Sendable {
     ) async throws -> VisitorAccess {
         let record = try await record(id)
         let access = VisitorAccess(widget: widget, visitor: visitor, to: record)
-        guard CaseMachine.maySee(access.actor, record), access.expiresAt > context.clock.now() else {
+        guard CaseMachine.maySee(access.actor, record), access.expiresAt > context.clock.now()
+        else {
             throw WireError.notFound
         }
         return access

@@ -49,7 +49,8 @@ enum ChatParser {
             recipient: ContactAddress(kind: .widget, value: widget),
             title: IncomingContact.title(
                 subject,
-                text: record.messages.first { $0.from == .visitor }?.text ?? "",
+                text: record.messages.lazy.filter { $0.from == .visitor }
+                    .compactMap { ChatTitle.of($0.text) }.first ?? "",
                 name: sender.displayName
             ),
             text: fullText,
