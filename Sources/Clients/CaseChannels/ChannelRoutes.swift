@@ -34,6 +34,7 @@ package struct ChannelRoutes: Sendable {
     package func add(to router: Router<BasicRequestContext>) {
         let open = router.group().add(middleware: ChannelPolicy(logger: logger))
         addChat(open)
+        addForm(open)
     }
 
     package func shutdown() async {

@@ -14,6 +14,8 @@ struct SettingsData: Sendable {
     var query = FormValues()
     /// The `scheme://host:port` under which the browser reached the desk.
     var origin = ""
+    /// The browser's network address, as the limits on visitors see it.
+    var browserAddress = ""
     /// A new idempotency key for the page's forms.
     var key = ""
 
@@ -25,6 +27,9 @@ struct SettingsData: Sendable {
     /// People and programs, without customers.
     var staff: [Principal] = []
     var replies: [SavedReply] = []
+    var widgets: [Widget] = []
+    /// True if the help desk can send email to the visitors of `widget`.
+    var sendsEmail = true
     /// The tokens that are still valid.
     var tokens: [Token] = []
     var status: StatusResponse?
@@ -34,6 +39,8 @@ struct SettingsData: Sendable {
     var t: Language { session.t }
 
     var defaultQueue: Queue? { queues.first { $0.name == settings["default-queue"] } }
+    /// The widget that the URL names, or the first if it names none.
+    var widget: Widget? { widgets.first { query["name"].isEmpty || $0.name == query["name"] } }
     var defaultTeam: String { defaultQueue?.team ?? "" }
     var queueOptions: [Field.Option] { queues.map { ($0.name, $0.title) } }
     var teamOptions: [Field.Option] { teams.map { ($0.name, $0.title) } }

@@ -7,6 +7,8 @@ enum SettingsSection: String, CaseIterable, Sendable {
     case queues, hours, slas, replies
     case mailboxes, email
     case automaticEmails = "automatic-emails"
+    case chat, form
+    case visitors = "visitor-limits"
     case backup, audit
 
     /// The sections that a user may open. Supervisors manage saved replies, and admins everything.
@@ -29,6 +31,9 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .mailboxes: t("Mailboxes")
         case .email: t("Outgoing email")
         case .automaticEmails: t("Automatic emails")
+        case .chat: t("Live chat")
+        case .form: t("Web form")
+        case .visitors: t("Chat and form limits")
         case .backup: t("Backup")
         case .audit: t("Audit log")
         }
@@ -48,6 +53,10 @@ enum SettingsSection: String, CaseIterable, Sendable {
             t(
                 "Each new email becomes a case, and then moves to the folder “Cases”. Nothing is deleted."
             )
+        case .chat: t("Visitors chat with you on your website. Each chat is a case.")
+        case .form: t("Each message becomes a case, which you answer by email.")
+        case .visitors:
+            t("These stop floods of spam. A refused visitor keeps their text, and sees your email address.")
         case .audit: t("Every change to settings, people and tokens is recorded here.")
         }
     }
@@ -58,6 +67,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .general: t("Company")
         case .queues: t("Cases")
         case .mailboxes: t("Email")
+        case .chat: t("More channels")
         case .backup: t("System")
         default: nil
         }
@@ -70,6 +80,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .teams: "team"
         case .queues: "queue"
         case .replies: "reply"
+        case .chat, .form: "widget"
         default: nil
         }
     }

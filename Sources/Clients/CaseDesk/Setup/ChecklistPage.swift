@@ -23,7 +23,7 @@ struct ChecklistPage {
         let content: HTML = """
             <main class="page narrow checklist" data-commands="\(title)"><header><h1>\(title)</h1>\
             <small>\(progress?.words(t) ?? "")</small></header>\
-            \(progress.map { steps($0) })<footer>\(samples)\(visibility)</footer></main>
+            \(progress.map { steps($0) })\(channels)<footer>\(samples)\(visibility)</footer></main>
             """
         return Frame.page(
             t,
@@ -168,6 +168,18 @@ struct ChecklistPage {
     }
 
     // MARK: Below the steps
+
+    /// Many help desks use only email, so these don't count as steps.
+    private var channels: HTML {
+        let all: [(Icon, SettingsSection)] = [(.chat, .chat), (.web, .form)]
+        let boxes = all.map { icon, section -> HTML in
+            """
+            <div class="box">\(icon.html())<span><b>\(section.title(t))</b><br><small>\(section.summary(t))</small></span>\
+            \(link(t("Set up"), section.path))</div>
+            """
+        }
+        return #"<section class="steps channels"><h2>\#(t("More channels"))</h2>\#(boxes)</section>"#
+    }
 
     private var samples: HTML {
         hasSamples

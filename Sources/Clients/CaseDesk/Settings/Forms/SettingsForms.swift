@@ -49,7 +49,7 @@ extension SettingsData {
 
     private var lacksAddress: Bool { settings["desk-address", default: ""].isEmpty }
 
-    private func setting(
+    func setting(
         _ name: String,
         _ label: String,
         _ control: some Control,

@@ -55,6 +55,7 @@ struct AuditPage {
         case "team": names = data.teams.map(\.name)
         case "queue": names = data.queues.map(\.name)
         case "principal": names = data.staff.map(\.name)
+        case "widget": names = data.widgets.map(\.name)
         case "reply": names = data.replies.map(\.name)
         default: return false
         }
@@ -86,7 +87,7 @@ struct AuditLabels {
         let roles = Role.allCases.map { ($0.label, t.word(for: $0)) }
         self.t = t
         self.labels = [
-            "settings": labels(data.generalEditor, data.emailEditor),
+            "settings": labels(data.generalEditor, data.emailEditor, data.visitorEditor),
             "queue": labels(
                 data.editor(of: queue),
                 data.hoursEditor(of: queue),
@@ -94,6 +95,7 @@ struct AuditLabels {
                 data.automaticEmailEditor(of: queue)
             ) + [({ $0 == "keeps_open" }, t("Keep a case open when its owner replies"), Toggle())],
             "team": labels(data.editor(of: Team())),
+            "widget": labels(data.editor(of: Widget())),
             "reply": labels(data.editor(of: SavedReply())),
             "principal": [({ $0 == "role" }, t("Role"), Choice(options: roles))]
                 + labels(data.editor(ofPerson: agent), data.editor(ofProgram: agent)),
@@ -112,7 +114,7 @@ struct AuditLabels {
     /// Lists the changed values. A new entry has only defaults, except for a person's permissions.
     func details(of change: DirectoryChange) -> HTML? {
         guard !change.removed, !change.added || change.subject == "principal",
-            change.subject != "token"
+            change.subject != "token", !change.isNewSigningKey
         else { return nil }
         let fields = change.fields.filter {
             !change.added || !["name", "display_name"].contains($0.name)

@@ -31,6 +31,14 @@ struct AuditSentence {
                 removed: t.markup("\(who) removed the saved reply \(what)."),
                 changed: t.markup("\(who) changed the saved reply \(what).")
             )
+        case "widget":
+            choose(
+                added: t.markup("\(who) added the widget \(what)."),
+                removed: t.markup("\(who) removed the widget \(what)."),
+                changed: change.isNewSigningKey
+                    ? t.markup("\(who) created a signing key for the widget \(what).")
+                    : t.markup("\(who) changed the widget \(what).")
+            )
         case "mailbox":
             choose(
                 added: t.markup("\(who) connected the mailbox \(what)."),
@@ -127,4 +135,8 @@ struct AuditSentence {
     }
 
     private func bold(_ name: String) -> HTML { #"<b translate="no">\#(name)</b>"# }
+}
+
+extension DirectoryChange {
+    var isNewSigningKey: Bool { subject == "widget" && fields.map(\.name) == ["key_made_at"] }
 }

@@ -14,6 +14,10 @@ struct EditPage {
     var submit: String?
     var before: HTML = .nothing
     var after: HTML = .nothing
+    /// The buttons beside the title.
+    var actions: HTML = .nothing
+    /// Stands beside all the rest if the window is wide, as a preview does.
+    var aside: HTML?
 
     func html(_ form: Form? = nil, notice: HTML = .nothing) -> HTML {
         let form = form ?? editor.form(data.t)
@@ -24,11 +28,13 @@ struct EditPage {
             attributes: "data-plain",
             editor.fields(form)
         )
+        let content: HTML = "\(before)\(markup)\(after)"
         return SettingsPage(
             data: data,
             title: title,
+            actions: actions,
             notice: notice,
-            content: "\(before)\(markup)\(after)"
+            content: aside.map { #"<div class="beside"><div>\#(content)</div>\#($0)</div>"# } ?? content
         ).html
     }
 }
@@ -41,6 +47,9 @@ extension SettingsData {
         switch section {
         case .general: return page(generalEditor)
         case .email: return page(emailEditor)
+        case .visitors: return page(visitorEditor)
+        case .chat, .form:
+            return widget.map { WidgetPage(data: self, widget: $0).page } ?? (name.isEmpty ? newPage : nil)
         case .hours: return queuePage(hoursEditor)
         case .slas: return queuePage(slaEditor)
         case .automaticEmails: return queuePage(automaticEmailEditor)
@@ -78,15 +87,18 @@ extension SettingsData {
         case .teams: new = editor(of: Team?.none)
         case .queues: new = editor(of: Queue?.none)
         case .replies: new = editor(of: SavedReply?.none)
+        case .chat, .form: new = editor(of: Widget?.none)
         default: return nil
         }
+        // Without any widget, this form is the section's own page.
+        let isFirstWidget = section.subject == "widget" && widgets.isEmpty
         return EditPage(
             data: self,
             editor: new,
             address: url("\(section.path)/new"),
             saved: url(nil, ["saved": "yes"]),
-            title: addLabel,
-            submit: section == .people ? t("Send invitation") : t("Add")
+            title: isFirstWidget ? nil : addLabel,
+            submit: section == .people ? t("Send invitation") : isFirstWidget ? t("Create and show the code") : t("Add")
         )
     }
 
@@ -173,6 +185,9 @@ extension SettingsData {
         }
         if name == defaultQueue?.name {
             return t("This is the default queue. Choose another one under General first.")
+        }
+        if let widget = widgets.first(where: { $0.queue == name }) {
+            return t("The chat and web form “\(widget.name)” use this queue. Give them another queue first.")
         }
         return staff.first { $0.queues.contains(name) }.map {
             t("The AI agent \($0.title) works in this queue. Take it off the queue first.")

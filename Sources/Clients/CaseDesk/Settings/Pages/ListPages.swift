@@ -16,6 +16,7 @@ extension SettingsData {
         case .integrations: t("Add AI agent or channel")
         case .teams: t("Add team")
         case .queues: t("Add queue")
+        case .chat, .form: t("Add another widget")
         default: t("Add saved reply")
         }
     }

@@ -45,6 +45,12 @@ struct SettingsCalls: Sendable {
                 !$0.revoked && $0.expiresAt.map { $0 > session.now } ?? true
             }
         }
+        if isNeeded(by: .chat, .form, .queues, .audit) {
+            data.widgets = try await directory.widgets(options: options)
+        }
+        if isNeeded(by: .chat, .form), let widget = data.widget {
+            data.sendsEmail = try await client.visitors.describe(widget: widget.name).sendsEmail
+        }
         if isNeeded(by: .general, .people) {
             data.status = try await client.cluster.status(options: options)
         }
@@ -109,6 +115,7 @@ struct SettingsCalls: Sendable {
         switch subject {
         case "team": try await directory.removeTeam(name, options: options)
         case "queue": try await directory.removeQueue(name, options: options)
+        case "widget": try await directory.removeWidget(name, options: options)
         case "principal": try await directory.removePrincipal(name, options: options)
         default: try await directory.put(SavedReply.with { $0.name = name }, options: options)
         }
@@ -122,6 +129,7 @@ struct SettingsCalls: Sendable {
         switch entry {
         case .queue(let queue): try await directory.put(queue, if: condition, options: options)
         case .team(let team): try await directory.put(team, if: condition, options: options)
+        case .widget(let widget): try await directory.put(widget, if: condition, options: options)
         case .reply(let reply): try await directory.put(reply, if: condition, options: options)
         case .principal(let person):
             try await directory.put(person, if: condition, options: options)
@@ -166,6 +174,9 @@ struct SettingsCalls: Sendable {
                     taken: taken
                 )
             return (.principal(person), person.name)
+        case .widget(var widget):
+            widget.name = identifier(widget.name, or: "support", taken.union(data.widgets.map(\.name)))
+            return (.widget(widget), widget.name)
         case .reply, .settings: return (entry, "")
         }
     }

@@ -1,4 +1,5 @@
 import CaseClient
+import HTTP1Transport
 import Hummingbird
 import Translations
 import WebPages
@@ -41,6 +42,7 @@ extension DeskRoutes {
         post(router, "\(SettingsSection.audit.path)/restore", .audit, restore)
         addAccess(to: router)
         addMailboxes(to: router)
+        addWidgets(to: router)
         addBackup(to: router)
         addFormerURLs(to: router)
     }
@@ -86,6 +88,7 @@ extension DeskRoutes {
         data.query = try FormValues(decoding: Array((request.uri.query ?? "").utf8))
         if let back = form.given("back") { data.query["back"] = back }
         data.origin = "\(isSecure ? "https" : "http")://\(request.head.authority ?? host)"
+        data.browserAddress = HTTP1Connection.current?.senderAddress?.description ?? ""
         let calls = SettingsCalls(client: client, session: session)
         return try await step(calls, calls.load(data), form)
     }
@@ -113,7 +116,8 @@ extension DeskRoutes {
     }
 
     @Sendable func show(_: SettingsCalls, _ data: SettingsData, _: FormValues) throws -> Response {
-        let isList = data.section.subject != nil && data.query["name"].isEmpty
+        // Most companies have one widget, so its sections open the first instead of a list.
+        let isList = ![nil, "widget"].contains(data.section.subject) && data.query["name"].isEmpty
         return html(isList ? data.listPage() : try Self.found(data.editPage).html())
     }
 
@@ -139,6 +143,9 @@ extension DeskRoutes {
                 }
             }
             guard let error else {
+                if editor.isNew, case .widget(let added) = entry {
+                    return .redirect(to: data.url(nil, ["name": added.name, "saved": "yes"]))
+                }
                 guard editor.isNew, case .principal(let added) = entry else {
                     return .redirect(to: data.back ?? page.saved)
                 }

@@ -1,0 +1,106 @@
+import CaseClient
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Primitives
+import Translations
+import WebPages
+
+/// The pages of a web form. They have no script, and name the company, never this product.
+struct WebFormPage {
+    static let assets = Assets("form", in: "/form-assets", prefixes: ["Form/"], of: ChannelRoutes.sources)
+
+    let t: Language
+    /// Has only the name if the cluster did not respond.
+    let widget: WidgetFacts
+
+    var path: String { "/form/\(widget.name)" }
+    private var company: String { widget.company.isEmpty ? t("Customer support") : widget.company }
+
+    /// Shows the form with what was typed, and with the reasons if it was refused.
+    func form(_ message: WebFormMessage, status: HTTPResponse.Status = .ok) -> Response {
+        let greeting = widget.greeting.isEmpty ? t("Write to us, and we will reply by email.") : widget.greeting
+        let next: HTML? = message.next.isEmpty ? nil : #"<input type="hidden" name="next" value="\#(message.next)">"#
+        let (count, size) = (WebFormMessage.filesMax, WebFormMessage.fileBytesMax >> 20)
+        // A browser lets no page fill a file input.
+        let again = message.files.isEmpty ? "" : t("Choose your files again.") + " "
+        let content: HTML = """
+            <p id="greeting" data-usual="\(t("Write to us, and we will reply by email."))">\(greeting)</p>\(refusal(of: message))
+            <form method="post" action="\(path)" enctype="multipart/form-data">\(next)
+            \(field(.name, t("Name"), of: message, #"autocomplete="name""#))
+            \(field(.email, t("Email address"), of: message, #"type="email" autocomplete="email" required"#))
+            \(field(.subject, t("Subject"), of: message, #"autocomplete="off""#))
+            \(field(.message, t("Message"), of: message, #"rows="6" required"#))
+            \(field(.files, t("Attachments"), of: message, #"type="file" multiple"#, hint: again + t("Up to \(count) files, \(size) MB in all.")))
+            <footer><button>\(t("Send message"))</button>\(privacy)</footer></form>
+            """
+        return response(t("Contact us"), content, status: status)
+    }
+
+    func thanks(caseID: CaseID?) -> Response {
+        let number = caseID.map { "<p>\(t.markup("Your case number is \("<b>\($0)</b>" as HTML)."))</p>" as HTML }
+        let content: HTML = """
+            <p role="status">\(t("We have received your message, and will reply by email."))</p>\(number)
+            <p><a href="\(path)">\(t("Send another message"))</a></p>
+            """
+        return response(t("Thank you"), content, status: .ok)
+    }
+
+    func failure(_ text: String, status: HTTPResponse.Status) -> Response {
+        response(t("Contact us"), #"<p class="refusal" role="alert">\#(text)</p>"#, status: status)
+    }
+
+    private func refusal(of message: WebFormMessage) -> HTML? {
+        guard !message.isValid else { return nil }
+        let link: HTML = #"<a href="mailto:\#(widget.email)">\#(widget.email)</a>"#
+        let email: HTML? = widget.email.isEmpty ? nil : "<p>\(t.markup("You can also write to \(link)."))</p>"
+        let reason = message.refusal.map { "<p>\($0)</p>" as HTML }
+        return #"<div class="refusal" role="alert"><b>\#(t("Your message has not been sent yet."))</b>\#(reason)\#(email)</div>"#
+    }
+
+    private var privacy: HTML? {
+        widget.privacyLink.isEmpty
+            ? nil : #"<a href="\#(widget.privacyLink)" target="_blank" rel="noopener">\#(t("Privacy policy"))</a>"#
+    }
+
+    private func field(
+        _ field: WebFormMessage.Field,
+        _ label: String,
+        of message: WebFormMessage,
+        _ attributes: HTML,
+        hint: String = ""
+    ) -> HTML {
+        let (name, error) = (field.rawValue, message.errors[field])
+        let state: HTML? = error == nil ? nil : #" aria-invalid="true" autofocus"#
+        let shared: HTML = #"id="\#(name)" name="\#(name)" aria-describedby="\#(name)-notes" \#(attributes)\#(state)"#
+        let control: HTML =
+            switch field {
+            case .message: "<textarea \(shared) dir=\"auto\">\(message[field])</textarea>"
+            case .files: "<input \(shared)>"
+            default: #"<input \#(shared) dir="auto" value="\#(message[field])">"#
+            }
+        let mark: HTML? = field == .email || field == .message ? nil : " <small>\(t("Optional"))</small>"
+        return """
+            <div><label for="\(name)">\(label)\(mark)</label>\(control)<div id="\(name)-notes">\
+            \(error.map { #"<p class="error">\#($0)</p>"# as HTML })\(hint.isEmpty ? nil : "<small>\(hint)</small>" as HTML?)</div></div>
+            """
+    }
+
+    private func response(_ title: String, _ content: HTML, status: HTTPResponse.Status) -> Response {
+        let brand = widget.colour.isEmpty ? "" : ":root{--brand:\(widget.colour)}"
+        let page: HTML = """
+            <!doctype html><html lang="\(t.code)"><head><meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(company)</title>
+            <link rel="icon" href="data:,">\(Self.assets.styleLink)<style>\(brand)</style></head>
+            <body><main><header><p translate="no">\(company)</p><h1>\(title)</h1></header>\(content)</main></body></html>
+            """
+        let digest = Data(SHA256Digest(hashing: Array(brand.utf8)).bytes).base64EncodedString()
+        let sites = (["'self'"] + widget.sites).joined(separator: " ")
+        var response = Response(page, status: status)
+        // `form-action` also governs the redirect to a site's own page of thanks.
+        response.headers[.contentSecurityPolicy] =
+            "default-src 'none'; style-src 'self' 'sha256-\(digest)'; img-src data:; base-uri 'none'; "
+            + "form-action \(sites); frame-ancestors \(sites)"
+        return response
+    }
+}

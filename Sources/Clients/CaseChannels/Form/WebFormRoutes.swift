@@ -1,0 +1,146 @@
+import CaseClient
+import HTTP1Transport
+import HTTPTypes
+import Hummingbird
+import NIOCore
+import Translations
+import WebPages
+
+extension ChannelRoutes {
+    /// The files, and room for the longest text.
+    private static let formBytesMax = WebFormMessage.fileBytesMax + (1 << 20)
+    /// A larger form than `formBytesMax` is still received up to this size, only to give its text
+    /// back. That fits a video from a phone.
+    private static let refusedBytesMax = 256 << 20
+    /// The size limit of a form's fields without its files. Decoding text costs more than passing
+    /// files on.
+    private static let fieldBytesMax = 256 << 10
+
+    func addForm(_ router: ChannelRouter) {
+        router.get("form-assets/:hash/:name") { request, _ in
+            try Assets.response(to: request, from: [WebFormPage.assets])
+        }
+        router.get("form/:name") { request, context in
+            let (page, error) = try await formPage(request, context)
+            return error.map { failure($0, on: page) } ?? page.form(WebFormMessage())
+        }
+        router.get("form/:name/sent") { request, context in
+            // The message is stored, whether or not the cluster responds now.
+            let (page, error) = try await formPage(request, context)
+            if let error, error.code == .notFound { return failure(error, on: page) }
+            return page.thanks(caseID: CaseID(try FormValues(query: request)["case"]))
+        }
+        router.post("form/:name") { request, context in try await submit(request, context) }
+    }
+
+    /// Returns the page in the widget's look. After an error it has a plain one.
+    private func formPage(
+        _ request: Request,
+        _ context: BasicRequestContext
+    ) async throws -> (WebFormPage, CaseClientError?) {
+        let name = try context.parameters.require("name")
+        let accepted = Language.accepted(request.headers[.acceptLanguage])
+        do throws(CaseClientError) {
+            let widget = try await client.visitors.describe(widget: name, options: .forVisitor())
+            return (WebFormPage(t: accepted ?? .named(widget.language) ?? .english, widget: widget), nil)
+        } catch {
+            return (WebFormPage(t: accepted ?? .english, widget: .with { $0.name = name }), error)
+        }
+    }
+
+    private func failure(_ error: CaseClientError, on page: WebFormPage) -> Response {
+        error.code == .notFound || error.code == .invalidArgument
+            ? page.failure(page.t("This form is no longer available."), status: .notFound)
+            : page.failure(WebFormMessage.unavailable(page.t), status: .serviceUnavailable)
+    }
+
+    private func submit(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
+        let type = request.headers[.contentType] ?? ""
+        let bytesMax = type.lowercased().hasPrefix("multipart/") ? Self.formBytesMax : Self.fieldBytesMax
+        let isCut = request.headers[.contentLength].flatMap { Int($0) } ?? 0 > bytesMax
+        func respond(to body: ByteBuffer) async throws -> Response {
+            let parts = try FormPart.all(in: body, contentType: type, isCut: isCut)
+            let fieldBytes = parts.reduce(0) { $0 + ($1.fileName == nil ? $1.content.readableBytes : 0) }
+            guard fieldBytes <= Self.fieldBytesMax else { throw HTTPError(.contentTooLarge) }
+            var message = WebFormMessage(parts)
+            let (page, error) = try await formPage(request, context)
+            if let error { return refuse(message, for: error, on: page) }
+            message.check(page.t, messageBytesMax: Int(page.widget.lineBytesMax))
+            if isCut {
+                message.rejectFiles(page.t)
+                return page.form(message, status: .contentTooLarge)
+            }
+            guard isAllowed(request, by: page.widget) else {
+                message.refusal = page.t("It came from a site that we don't know. Check it, and send it from here.")
+                return page.form(message, status: .forbidden)
+            }
+            return message.isValid ? await begin(message, on: page) : page.form(message, status: .badRequest)
+        }
+        do {
+            return isCut
+                ? try await respond(to: HTTP1Connection.start(of: request, upTo: Self.refusedBytesMax))
+                : try await HTTP1Connection.withBody(of: request, upTo: bytesMax, respond)
+        } catch let error as HTTPError {
+            let page = try await formPage(request, context).0
+            let text =
+                error.status == .serviceUnavailable
+                ? page.t("We are busy right now. Reload this page in a moment to send your message again.")
+                : page.t("Your message is too large or incomplete. Go back to change it, and send it again.")
+            return page.failure(text, status: error.status)
+        }
+    }
+
+    private func begin(_ message: WebFormMessage, on page: WebFormPage) async -> Response {
+        var thanks = "\(page.path)/sent"
+        do throws(CaseClientError) {
+            let receipt = try await client.visitors.begin(
+                message.request(to: page.widget.name, language: page.t.code, now: now()),
+                attaching: message.files.map { ($0.fileName ?? "", Array(buffer: $0.content)) },
+                options: .forVisitor()
+            )
+            thanks += "?case=\(receipt.caseID)"
+        } catch {
+            // The key stands for the content, so a key that is in use has stored this message.
+            guard error.kind == .keyReused else { return refuse(message, for: error, on: page) }
+        }
+        return .redirect(to: page.widget.lists(message.next) ? message.next : thanks)
+    }
+
+    private func refuse(_ message: WebFormMessage, for error: CaseClientError, on page: WebFormPage) -> Response {
+        var message = message
+        message.reject(error, page.t)
+        let status: HTTPResponse.Status =
+            switch error.code {
+            case .invalidArgument: .badRequest
+            case .notFound: .notFound
+            case .resourceExhausted: .tooManyRequests
+            default: .serviceUnavailable
+            }
+        var response = page.form(message, status: status)
+        response.headers[.retryAfter] = error.retryAfter.map { "\($0.components.seconds + 1)" }
+        return response
+    }
+
+    /// False if a browser posts for a site that is not listed. Such a site could let its visitors'
+    /// browsers send spam, each from another address. A program sends no `Origin`, and has one address.
+    private func isAllowed(_ request: Request, by widget: WidgetFacts) -> Bool {
+        guard let origin = request.headers[.origin] else { return true }
+        let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] }
+        let host = request.head.authority ?? ""
+        return site == "same-origin" || ["http://\(host)", "https://\(host)"].contains(origin) || widget.lists(origin)
+    }
+}
+
+extension WidgetFacts {
+    /// True if `url` is one of the widget's sites, or a page of one.
+    fileprivate func lists(_ url: String) -> Bool {
+        guard url.utf8.allSatisfy({ (0x21...0x7E).contains($0) }), let start = url.firstRange(of: "://") else { return false }
+        let (scheme, host) = (url[..<start.upperBound], url[start.upperBound...].prefix { $0 != "/" })
+        // Other characters could hide the real host, as in `evil.example?.shop.example`.
+        guard host.allSatisfy({ $0.isLetter || $0.isNumber || "-.:".contains($0) }) else { return false }
+        return sites.contains { site in
+            site == scheme + host
+                || site.hasPrefix("\(scheme)*.") && host.hasSuffix(site.dropFirst(scheme.count + 1))
+        }
+    }
+}
