@@ -17,7 +17,9 @@ struct WebFormMessage: Sendable {
     /// The size limit of the name and of the subject.
     private static let lineBytesMax = 320
     /// Parts of the names of fields that a site's own form has for its own protection.
-    private static let technicalWords = ["token", "csrf", "nonce", "captcha", "turnstile", "password"]
+    private static let technicalWords = [
+        "token", "csrf", "nonce", "captcha", "turnstile", "password",
+    ]
     /// The same message counts as one within this time.
     private static let repeatSeconds: TimeInterval = 3_600
 
@@ -43,7 +45,9 @@ struct WebFormMessage: Sendable {
             let name = part.name.lowercased()
             let text = part.text.trimmingCharacters(in: .whitespacesAndNewlines)
             guard !text.isEmpty else { continue }
-            if let field = Field(rawValue: name) ?? (name == "text" ? .message : nil), field != .files, texts[field] == nil {
+            if let field = Field(rawValue: name) ?? (name == "text" ? .message : nil),
+                field != .files, texts[field] == nil
+            {
                 texts[field] = text
             } else if name == "next" {
                 next = text
@@ -65,10 +69,14 @@ struct WebFormMessage: Sendable {
         for field in [Field.email, .message] where self[field].isEmpty {
             errors[field] = t("This field is required.")
         }
-        let limits: [Field: Int] = [.name: Self.lineBytesMax, .subject: Self.lineBytesMax, .message: messageBytesMax]
+        let limits: [Field: Int] = [
+            .name: Self.lineBytesMax, .subject: Self.lineBytesMax, .message: messageBytesMax,
+        ]
         for (field, bytesMax) in limits where self[field].utf8.count > bytesMax {
-            let excess = self[field].unicodeScalars.count
-                - String(decoding: self[field].utf8.prefix(bytesMax), as: UTF8.self).unicodeScalars.count + 1
+            let excess =
+                self[field].unicodeScalars.count
+                - String(decoding: self[field].utf8.prefix(bytesMax), as: UTF8.self).unicodeScalars
+                .count + 1
             errors[field] = t(
                 "This text is too long. Remove about \(excess) character.",
                 "This text is too long. Remove about \(excess) characters.",
@@ -87,10 +95,14 @@ struct WebFormMessage: Sendable {
     mutating func reject(_ error: CaseClientError, _ t: Language) {
         switch (error.code, error.field) {
         case _ where error.kind == .attachmentCapacityExceeded:
-            errors[.files] = t("There is no room for this attachment right now. Send your message without it.")
-        case _ where error.kind == .tooLong && error.field == "text": errors[.message] = t("This text is too long.")
+            errors[.files] = t(
+                "There is no room for this attachment right now. Send your message without it."
+            )
+        case _ where error.kind == .tooLong && error.field == "text":
+            errors[.message] = t("This text is too long.")
         case (.invalidArgument, "address"): errors[.email] = Self.badAddress(t)
-        case (.invalidArgument, "files"), (.invalidArgument, "file_name"), (.invalidArgument, "content"):
+        case (.invalidArgument, "files"), (.invalidArgument, "file_name"),
+            (.invalidArgument, "content"):
             errors[.files] = t("One of these files can't be attached. It may be empty.")
         case (.invalidArgument, "name"), (.invalidArgument, "subject"), (.invalidArgument, "text"):
             errors[Field(rawValue: error.field) ?? .message] = t("This value is not valid.")
@@ -101,7 +113,13 @@ struct WebFormMessage: Sendable {
                 error.field == "visitor-cases"
                 ? t("Too many messages have come from your network.")
                 : t("We are getting more messages than we can take.")
-            refusal = reason + " " + t("Send yours again in \(minutes) minute.", "Send yours again in \(minutes) minutes.", count: minutes)
+            refusal =
+                reason + " "
+                + t(
+                    "Send yours again in \(minutes) minute.",
+                    "Send yours again in \(minutes) minutes.",
+                    count: minutes
+                )
         default: refusal = Self.unavailable(t)
         }
     }
@@ -119,14 +137,21 @@ struct WebFormMessage: Sendable {
     func request(to widget: String, language: String, now: Date) -> BeginRequest {
         let period = Int(now.timeIntervalSince1970 / Self.repeatSeconds)
         let fileMarks = files.flatMap { file in
-            [file.fileName ?? "", file.content.withUnsafeReadableBytes { "\(SHA256Digest(hashing: $0))" }]
+            [
+                file.fileName ?? "",
+                file.content.withUnsafeReadableBytes { "\(SHA256Digest(hashing: $0))" },
+            ]
         }
-        let content = [widget, "\(period)", self[.name], self[.email], self[.subject], self[.message]] + fileMarks
+        let content =
+            [widget, "\(period)", self[.name], self[.email], self[.subject], self[.message]]
+            + fileMarks
         return .with {
             ($0.widget, $0.form, $0.language) = (widget, true, language)
             ($0.name, $0.address) = (self[.name], self[.email])
             ($0.subject, $0.text) = (self[.subject], self[.message])
-            $0.key = Hex.encode(SHA256Digest(hashing: Array(content.joined(separator: "\0").utf8)).bytes)
+            $0.key = Hex.encode(
+                SHA256Digest(hashing: Array(content.joined(separator: "\0").utf8)).bytes
+            )
         }
     }
 }

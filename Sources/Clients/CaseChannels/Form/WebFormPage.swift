@@ -8,7 +8,12 @@ import WebPages
 
 /// The pages of a web form. They have no script, and name the company, never this product.
 struct WebFormPage {
-    static let assets = Assets("form", in: "/form-assets", prefixes: ["Form/"], of: ChannelRoutes.sources)
+    static let assets = Assets(
+        "form",
+        in: "/form-assets",
+        prefixes: ["Form/"],
+        of: ChannelRoutes.sources
+    )
 
     let t: Language
     /// Has only the name if the cluster did not respond.
@@ -19,8 +24,12 @@ struct WebFormPage {
 
     /// Shows the form with what was typed, and with the reasons if it was refused.
     func form(_ message: WebFormMessage, status: HTTPResponse.Status = .ok) -> Response {
-        let greeting = widget.greeting.isEmpty ? t("Write to us, and we will reply by email.") : widget.greeting
-        let next: HTML? = message.next.isEmpty ? nil : #"<input type="hidden" name="next" value="\#(message.next)">"#
+        let greeting =
+            widget.greeting.isEmpty
+            ? t("Write to us, and we will reply by email.") : widget.greeting
+        let next: HTML? =
+            message.next.isEmpty
+            ? nil : #"<input type="hidden" name="next" value="\#(message.next)">"#
         let (count, size) = (WebFormMessage.filesMax, WebFormMessage.fileBytesMax >> 20)
         // A browser lets no page fill a file input.
         let again = message.files.isEmpty ? "" : t("Choose your files again.") + " "
@@ -38,7 +47,9 @@ struct WebFormPage {
     }
 
     func thanks(caseID: CaseID?) -> Response {
-        let number = caseID.map { "<p>\(t.markup("Your case number is \("<b>\($0)</b>" as HTML)."))</p>" as HTML }
+        let number = caseID.map {
+            "<p>\(t.markup("Your case number is \("<b>\($0)</b>" as HTML)."))</p>" as HTML
+        }
         let content: HTML = """
             <p role="status">\(t("We have received your message, and will reply by email."))</p>\(number)
             <p><a href="\(path)">\(t("Send another message"))</a></p>
@@ -53,14 +64,17 @@ struct WebFormPage {
     private func refusal(of message: WebFormMessage) -> HTML? {
         guard !message.isValid else { return nil }
         let link: HTML = #"<a href="mailto:\#(widget.email)">\#(widget.email)</a>"#
-        let email: HTML? = widget.email.isEmpty ? nil : "<p>\(t.markup("You can also write to \(link)."))</p>"
+        let email: HTML? =
+            widget.email.isEmpty ? nil : "<p>\(t.markup("You can also write to \(link)."))</p>"
         let reason = message.refusal.map { "<p>\($0)</p>" as HTML }
-        return #"<div class="refusal" role="alert"><b>\#(t("Your message has not been sent yet."))</b>\#(reason)\#(email)</div>"#
+        return
+            #"<div class="refusal" role="alert"><b>\#(t("Your message has not been sent yet."))</b>\#(reason)\#(email)</div>"#
     }
 
     private var privacy: HTML? {
         widget.privacyLink.isEmpty
-            ? nil : #"<a href="\#(widget.privacyLink)" target="_blank" rel="noopener">\#(t("Privacy policy"))</a>"#
+            ? nil
+            : #"<a href="\#(widget.privacyLink)" target="_blank" rel="noopener">\#(t("Privacy policy"))</a>"#
     }
 
     private func field(
@@ -72,21 +86,24 @@ struct WebFormPage {
     ) -> HTML {
         let (name, error) = (field.rawValue, message.errors[field])
         let state: HTML? = error == nil ? nil : #" aria-invalid="true" autofocus"#
-        let shared: HTML = #"id="\#(name)" name="\#(name)" aria-describedby="\#(name)-notes" \#(attributes)\#(state)"#
+        let shared: HTML =
+            #"id="\#(name)" name="\#(name)" aria-describedby="\#(name)-notes" \#(attributes)\#(state)"#
         let control: HTML =
             switch field {
             case .message: "<textarea \(shared) dir=\"auto\">\(message[field])</textarea>"
             case .files: "<input \(shared)>"
             default: #"<input \#(shared) dir="auto" value="\#(message[field])">"#
             }
-        let mark: HTML? = field == .email || field == .message ? nil : " <small>\(t("Optional"))</small>"
+        let mark: HTML? =
+            field == .email || field == .message ? nil : " <small>\(t("Optional"))</small>"
         return """
             <div><label for="\(name)">\(label)\(mark)</label>\(control)<div id="\(name)-notes">\
             \(error.map { #"<p class="error">\#($0)</p>"# as HTML })\(hint.isEmpty ? nil : "<small>\(hint)</small>" as HTML?)</div></div>
             """
     }
 
-    private func response(_ title: String, _ content: HTML, status: HTTPResponse.Status) -> Response {
+    private func response(_ title: String, _ content: HTML, status: HTTPResponse.Status) -> Response
+    {
         let brand = widget.colour.isEmpty ? "" : ":root{--brand:\(widget.colour)}"
         let page: HTML = """
             <!doctype html><html lang="\(t.code)"><head><meta charset="utf-8">

@@ -42,7 +42,9 @@ extension ChannelRoutes {
         let accepted = Language.accepted(request.headers[.acceptLanguage])
         do throws(CaseClientError) {
             let widget = try await client.visitors.describe(widget: name, options: .forVisitor())
-            return (WebFormPage(t: accepted ?? .named(widget.language) ?? .english, widget: widget), nil)
+            return (
+                WebFormPage(t: accepted ?? .named(widget.language) ?? .english, widget: widget), nil
+            )
         } catch {
             return (WebFormPage(t: accepted ?? .english, widget: .with { $0.name = name }), error)
         }
@@ -54,13 +56,17 @@ extension ChannelRoutes {
             : page.failure(WebFormMessage.unavailable(page.t), status: .serviceUnavailable)
     }
 
-    private func submit(_ request: Request, _ context: BasicRequestContext) async throws -> Response {
+    private func submit(_ request: Request, _ context: BasicRequestContext) async throws -> Response
+    {
         let type = request.headers[.contentType] ?? ""
-        let bytesMax = type.lowercased().hasPrefix("multipart/") ? Self.formBytesMax : Self.fieldBytesMax
+        let bytesMax =
+            type.lowercased().hasPrefix("multipart/") ? Self.formBytesMax : Self.fieldBytesMax
         let isCut = request.headers[.contentLength].flatMap { Int($0) } ?? 0 > bytesMax
         func respond(to body: ByteBuffer) async throws -> Response {
             let parts = try FormPart.all(in: body, contentType: type, isCut: isCut)
-            let fieldBytes = parts.reduce(0) { $0 + ($1.fileName == nil ? $1.content.readableBytes : 0) }
+            let fieldBytes = parts.reduce(0) {
+                $0 + ($1.fileName == nil ? $1.content.readableBytes : 0)
+            }
             guard fieldBytes <= Self.fieldBytesMax else { throw HTTPError(.contentTooLarge) }
             var message = WebFormMessage(parts)
             let (page, error) = try await formPage(request, context)
@@ -71,21 +77,30 @@ extension ChannelRoutes {
                 return page.form(message, status: .contentTooLarge)
             }
             guard isAllowed(request, by: page.widget) else {
-                message.refusal = page.t("It came from a site that we don't know. Check it, and send it from here.")
+                message.refusal = page.t(
+                    "It came from a site that we don't know. Check it, and send it from here."
+                )
                 return page.form(message, status: .forbidden)
             }
-            return message.isValid ? await begin(message, on: page) : page.form(message, status: .badRequest)
+            return message.isValid
+                ? await begin(message, on: page) : page.form(message, status: .badRequest)
         }
         do {
             return isCut
-                ? try await respond(to: HTTP1Connection.start(of: request, upTo: Self.refusedBytesMax))
+                ? try await respond(
+                    to: HTTP1Connection.start(of: request, upTo: Self.refusedBytesMax)
+                )
                 : try await HTTP1Connection.withBody(of: request, upTo: bytesMax, respond)
         } catch let error as HTTPError {
             let page = try await formPage(request, context).0
             let text =
                 error.status == .serviceUnavailable
-                ? page.t("We are busy right now. Reload this page in a moment to send your message again.")
-                : page.t("Your message is too large or incomplete. Go back to change it, and send it again.")
+                ? page.t(
+                    "We are busy right now. Reload this page in a moment to send your message again."
+                )
+                : page.t(
+                    "Your message is too large or incomplete. Go back to change it, and send it again."
+                )
             return page.failure(text, status: error.status)
         }
     }
@@ -106,7 +121,11 @@ extension ChannelRoutes {
         return .redirect(to: page.widget.lists(message.next) ? message.next : thanks)
     }
 
-    private func refuse(_ message: WebFormMessage, for error: CaseClientError, on page: WebFormPage) -> Response {
+    private func refuse(
+        _ message: WebFormMessage,
+        for error: CaseClientError,
+        on page: WebFormPage
+    ) -> Response {
         var message = message
         message.reject(error, page.t)
         let status: HTTPResponse.Status =
@@ -127,17 +146,24 @@ extension ChannelRoutes {
         guard let origin = request.headers[.origin] else { return true }
         let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] }
         let host = request.head.authority ?? ""
-        return site == "same-origin" || ["http://\(host)", "https://\(host)"].contains(origin) || widget.lists(origin)
+        return site == "same-origin" || ["http://\(host)", "https://\(host)"].contains(origin)
+            || widget.lists(origin)
     }
 }
 
 extension WidgetFacts {
     /// True if `url` is one of the widget's sites, or a page of one.
     fileprivate func lists(_ url: String) -> Bool {
-        guard url.utf8.allSatisfy({ (0x21...0x7E).contains($0) }), let start = url.firstRange(of: "://") else { return false }
-        let (scheme, host) = (url[..<start.upperBound], url[start.upperBound...].prefix { $0 != "/" })
+        guard url.utf8.allSatisfy({ (0x21...0x7E).contains($0) }),
+            let start = url.firstRange(of: "://")
+        else { return false }
+        let (scheme, host) = (
+            url[..<start.upperBound], url[start.upperBound...].prefix { $0 != "/" }
+        )
         // Other characters could hide the real host, as in `evil.example?.shop.example`.
-        guard host.allSatisfy({ $0.isLetter || $0.isNumber || "-.:".contains($0) }) else { return false }
+        guard host.allSatisfy({ $0.isLetter || $0.isNumber || "-.:".contains($0) }) else {
+            return false
+        }
         return sites.contains { site in
             site == scheme + host
                 || site.hasPrefix("\(scheme)*.") && host.hasSuffix(site.dropFirst(scheme.count + 1))

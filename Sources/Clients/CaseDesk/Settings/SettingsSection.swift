@@ -56,7 +56,9 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .chat: t("Visitors chat with you on your website. Each chat is a case.")
         case .form: t("Each message becomes a case, which you answer by email.")
         case .visitors:
-            t("These stop floods of spam. A refused visitor keeps their text, and sees your email address.")
+            t(
+                "These stop floods of spam. A refused visitor keeps their text, and sees your email address."
+            )
         case .audit: t("Every change to settings, people and tokens is recorded here.")
         }
     }

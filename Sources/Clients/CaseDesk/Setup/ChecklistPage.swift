@@ -178,7 +178,8 @@ struct ChecklistPage {
             \(link(t("Set up"), section.path))</div>
             """
         }
-        return #"<section class="steps channels"><h2>\#(t("More channels"))</h2>\#(boxes)</section>"#
+        return
+            #"<section class="steps channels"><h2>\#(t("More channels"))</h2>\#(boxes)</section>"#
     }
 
     private var samples: HTML {

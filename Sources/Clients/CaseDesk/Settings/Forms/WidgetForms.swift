@@ -10,7 +10,9 @@ extension SettingsData {
     func editor(of widget: Widget?) -> Editor<Widget> {
         let taken = Set(widgets.map(\.name))
         let new = Widget.with {
-            ($0.name, $0.queue) = (SettingsCalls.identifier("support", or: "", taken), defaultQueue?.name ?? "")
+            ($0.name, $0.queue) = (
+                SettingsCalls.identifier("support", or: "", taken), defaultQueue?.name ?? ""
+            )
         }
         let name = Property<Widget>(
             "name",
@@ -25,7 +27,10 @@ extension SettingsData {
             isNew: widget == nil,
             groups: widget == nil
                 ? [.init(properties: placement + [name])]
-                : [.init(title: t("Appearance"), properties: appearance), .init(title: t("Sites and queue"), properties: placement)]
+                : [
+                    .init(title: t("Appearance"), properties: appearance),
+                    .init(title: t("Sites and queue"), properties: placement),
+                ]
         )
     }
 
@@ -36,10 +41,22 @@ extension SettingsData {
                 t("Your websites"),
                 LineList(),
                 \.sites,
-                hint: t("Only these may show the chat and the form. One on each line, such as \("https://www.example.com"). \("https://*.example.com") covers all subdomains."),
-                refusals: [.invalid: t("Enter addresses such as \("https://www.example.com"), one on each line.")]
+                hint: t(
+                    "Only these may show the chat and the form. One on each line, such as \("https://www.example.com"). \("https://*.example.com") covers all subdomains."
+                ),
+                refusals: [
+                    .invalid: t(
+                        "Enter addresses such as \("https://www.example.com"), one on each line."
+                    )
+                ]
             ),
-            Property("queue", t("Queue"), Choice(options: queueOptions), \.queue, hint: t("It gets the chats and the form's messages.")),
+            Property(
+                "queue",
+                t("Queue"),
+                Choice(options: queueOptions),
+                \.queue,
+                hint: t("It gets the chats and the form's messages.")
+            ),
         ]
     }
 
@@ -59,7 +76,9 @@ extension SettingsData {
                 t("Link to your privacy policy"),
                 TextControl(kind: .line("url"), bytesMax: bytesMax),
                 \.privacyLink,
-                refusals: [.invalid: t("Enter a link such as \("https://www.example.com/privacy").")]
+                refusals: [
+                    .invalid: t("Enter a link such as \("https://www.example.com/privacy").")
+                ]
             ),
         ]
     }
@@ -74,7 +93,12 @@ extension SettingsData {
                 count(t("new cases in 10 minutes")),
                 hint: t("Visitors in one office or school often share an address.")
             ),
-            setting("widget-cases", t("Limit for each widget"), count(t("new cases an hour")), hint: t("Signed-in customers don't count.")),
+            setting(
+                "widget-cases",
+                t("Limit for each widget"),
+                count(t("new cases an hour")),
+                hint: t("Signed-in customers don't count.")
+            ),
             setting("visitor-lines", t("Limit for each chat"), count(t("messages a minute"))),
             setting(
                 "visitor-line-bytes",
@@ -91,7 +115,9 @@ extension SettingsData {
             } check: { text, t in
                 AddressRange(text) == nil ? t("“\(text)” is not a network address.") : nil
             },
-            hint: t("One address or range on each line, such as \("10.0.0.0/8"). Each must pass on the visitor's address, as the guide describes.")
+            hint: t(
+                "One address or range on each line, such as \("10.0.0.0/8"). Each must pass on the visitor's address, as the guide describes."
+            )
         )
         let seen: HTML = """
             <p class="soft">\(t.markup("The server sees you at \("<code>\(browserAddress)</code>" as HTML). If that is your load balancer's address, all visitors share one limit until you list it here."))</p>
@@ -99,7 +125,10 @@ extension SettingsData {
         return SettingsEditor(
             subject: settings,
             entry: SettingsEntry.settings,
-            groups: [.init(properties: limits), .init(title: t("Behind a load balancer"), properties: [proxies], footer: seen)]
+            groups: [
+                .init(properties: limits),
+                .init(title: t("Behind a load balancer"), properties: [proxies], footer: seen),
+            ]
         )
     }
 }
@@ -118,7 +147,8 @@ struct ColourControl: Control {
     func html(_ field: Field) -> HTML {
         var field = field
         field.attributes = #"autocomplete="off" spellcheck="false""#
-        field.suffix = #"<input type="color" data-picks="\#(field.name)" aria-label="\#(field.form.t("Pick a color"))">"#
+        field.suffix =
+            #"<input type="color" data-picks="\#(field.name)" aria-label="\#(field.form.t("Pick a color"))">"#
         return field.html
     }
 }

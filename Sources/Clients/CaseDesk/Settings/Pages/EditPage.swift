@@ -34,7 +34,8 @@ struct EditPage {
             title: title,
             actions: actions,
             notice: notice,
-            content: aside.map { #"<div class="beside"><div>\#(content)</div>\#($0)</div>"# } ?? content
+            content: aside.map { #"<div class="beside"><div>\#(content)</div>\#($0)</div>"# }
+                ?? content
         ).html
     }
 }
@@ -49,7 +50,8 @@ extension SettingsData {
         case .email: return page(emailEditor)
         case .visitors: return page(visitorEditor)
         case .chat, .form:
-            return widget.map { WidgetPage(data: self, widget: $0).page } ?? (name.isEmpty ? newPage : nil)
+            return widget.map { WidgetPage(data: self, widget: $0).page }
+                ?? (name.isEmpty ? newPage : nil)
         case .hours: return queuePage(hoursEditor)
         case .slas: return queuePage(slaEditor)
         case .automaticEmails: return queuePage(automaticEmailEditor)
@@ -98,7 +100,8 @@ extension SettingsData {
             address: url("\(section.path)/new"),
             saved: url(nil, ["saved": "yes"]),
             title: isFirstWidget ? nil : addLabel,
-            submit: section == .people ? t("Send invitation") : isFirstWidget ? t("Create and show the code") : t("Add")
+            submit: section == .people
+                ? t("Send invitation") : isFirstWidget ? t("Create and show the code") : t("Add")
         )
     }
 
@@ -187,7 +190,9 @@ extension SettingsData {
             return t("This is the default queue. Choose another one under General first.")
         }
         if let widget = widgets.first(where: { $0.queue == name }) {
-            return t("The chat and web form “\(widget.name)” use this queue. Give them another queue first.")
+            return t(
+                "The chat and web form “\(widget.name)” use this queue. Give them another queue first."
+            )
         }
         return staff.first { $0.queues.contains(name) }.map {
             t("The AI agent \($0.title) works in this queue. Take it off the queue first.")

@@ -32,7 +32,8 @@ struct WidgetPage {
             saved: data.url(nil, ["name": widget.name, "saved": "yes"]),
             before: "\(shownKey)\(tabs)\(warnings)\(isChat ? chatLine : formLines)",
             after: #"\#(isChat ? identity : ownForm)<section class="apart">\#(remove)</section>"#,
-            actions: #"<a class="button" href="\#(data.url("\(data.section.path)/new"))" data-command>\#(Icon.plus.html())\#(data.addLabel)</a>"#,
+            actions:
+                #"<a class="button" href="\#(data.url("\(data.section.path)/new"))" data-command>\#(Icon.plus.html())\#(data.addLabel)</a>"#,
             aside: preview
         )
     }
@@ -41,7 +42,8 @@ struct WidgetPage {
         guard data.widgets.count > 1 else { return nil }
         let links = data.widgets.map { other -> HTML in
             let mark: HTML? = other.name == widget.name ? #" aria-current="page""# : nil
-            return #"<a href="\#(data.url(of: data.section, named: other.name))"\#(mark) translate="no">\#(other.name)</a>"#
+            return
+                #"<a href="\#(data.url(of: data.section, named: other.name))"\#(mark) translate="no">\#(other.name)</a>"#
         }
         return #"<nav class="queue-tabs" aria-label="\#(t("Widgets"))">\#(links)</nav>"#
     }
@@ -61,9 +63,14 @@ struct WidgetPage {
         let isLocal = host == "localhost" || host == "::1" || host.hasPrefix("127.")
         var found: [HTML] = []
         if widget.sites.isEmpty {
-            found.append(warning(t("No website may show it yet."), t("Add your website"), "#field-sites"))
+            found.append(
+                warning(t("No website may show it yet."), t("Add your website"), "#field-sites")
+            )
         }
-        if isLocal || base.hasPrefix("http://") && widget.sites.contains(where: { $0.hasPrefix("https://") }) {
+        if isLocal
+            || base.hasPrefix("http://")
+                && widget.sites.contains(where: { $0.hasPrefix("https://") })
+        {
             let reason =
                 isLocal
                 ? t("The address in this code works only on this computer.")
@@ -92,7 +99,8 @@ struct WidgetPage {
 
     private var formLines: HTML {
         let url = "\(base)/form/\(widget.name)"
-        let frame = #"<iframe src="\#(url)" title="\#(t("Contact us"))" width="100%" height="780" frameborder="0"></iframe>"#
+        let frame =
+            #"<iframe src="\#(url)" title="\#(t("Contact us"))" width="100%" height="780" frameborder="0"></iframe>"#
         return """
             <section><h2>\(t("Link to the form"))</h2>\(code(url, id: "link", copy: t("Copy link"), try: "/form/\(widget.name)"))</section>\
             <section><h2>\(t("Or show it on your website"))</h2>\(code(frame, id: "line", copy: t("Copy code")))</section>
@@ -123,7 +131,9 @@ struct WidgetPage {
     }
 
     private func code(_ text: String, id: String, copy: String, try path: String? = nil) -> HTML {
-        let link = path.map { #"<a class="button" href="\#($0)" target="_blank">\#(t("Try it"))</a>"# as HTML }
+        let link = path.map {
+            #"<a class="button" href="\#($0)" target="_blank">\#(t("Try it"))</a>"# as HTML
+        }
         return """
             <div class="snippet"><pre><code id="\(id)" translate="no">\(text)</code></pre>\
             <button type="button" data-copy="\(text)" data-copied="\(t("Copied"))">\(copy)</button>\(link)</div>

@@ -175,7 +175,11 @@ struct SettingsCalls: Sendable {
                 )
             return (.principal(person), person.name)
         case .widget(var widget):
-            widget.name = identifier(widget.name, or: "support", taken.union(data.widgets.map(\.name)))
+            widget.name = identifier(
+                widget.name,
+                or: "support",
+                taken.union(data.widgets.map(\.name))
+            )
             return (.widget(widget), widget.name)
         case .reply, .settings: return (entry, "")
         }
