@@ -33,6 +33,13 @@ extension ChannelRoutes {
     }
 
     private func addLines(_ router: ChannelRouter) {
+        route(router, .post, "identity") { request, path in
+            let facts = try await client.visitors.describe(
+                widget: path.require("widget"),
+                identity: chatForm(request)["identity"]
+            )
+            return try Response(json: ["signedAs": facts.signedAs])
+        }
         route(router, .post, "begin") { request, path in
             let form = try await chatForm(request)
             let first = BeginRequest.with {

@@ -44,7 +44,9 @@ function draw() {
     "m5 9 7 7 7-7",
   ]) add(icon, "path", { d, "fill-rule": "evenodd" }, "2000/svg");
   const badge = add(button, "b"), notice = add(root, "p", { role: "status" });
-  let frame, isReady, isOpen = false, wantsFocus, unread = 0, isActive;
+  let frame, isAlive, isReady, isOpen = false, wantsFocus, unread = 0, isActive;
+
+  const tell = message => frame.contentWindow.postMessage({ ...message, identity: script.dataset.identity }, node);
 
   function show() {
     button.className = isOpen ? "open" : "";
@@ -54,7 +56,7 @@ function draw() {
     if (!isReady) return;
     frame.className = isOpen ? "shown" : "";
     if (isOpen && wantsFocus) frame.focus();
-    frame.contentWindow.postMessage({ isOpen, wantsFocus, identity: script.dataset.identity }, node);
+    tell({ isOpen, wantsFocus });
     wantsFocus = false;
     // The mark makes the site's next page load the frame. It exists only while a chat goes on.
     try {
@@ -67,24 +69,25 @@ function draw() {
   function load(tries) {
     frame = add(root, "iframe", { title: given.label, allow: "autoplay", src: `${node}/chat/${encodeURIComponent(name)}/frame` });
     frame.onload = () => {
-      isReady = false;
-      frame.contentWindow.postMessage({}, "*");
       const loaded = frame;
+      isAlive = isReady = false;
+      wantsFocus ||= root.activeElement === frame;
+      tell();
       setTimeout(() => {
-        if (isReady || loaded !== frame) return;
+        if (isAlive || loaded !== frame) return;
         frame = frame.remove();
         if (tries) return load(tries - 1);
         if (isOpen) notice.textContent = given.unavailable;
         isOpen = false;
         show();
-      }, 2000);
+      }, 3000);
     };
   }
 
   function toggle(opens) {
     isOpen = wantsFocus = opens;
     notice.textContent = "";
-    if (opens && !frame) load(2);
+    if (opens && !frame) load(1);
     show();
     if (!opens) button.focus();
   }
@@ -93,7 +96,9 @@ function draw() {
 
   addEventListener("message", ({ source, origin, data }) => {
     if (source !== frame?.contentWindow || origin !== node) return;
-    if (data.closes) return toggle(false);
+    isAlive = true;
+    if (data.closes) toggle(false);
+    if (!("unread" in data)) return;
     ({ unread, isActive } = data);
     isReady = true;
     show();

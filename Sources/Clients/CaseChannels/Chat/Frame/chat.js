@@ -82,6 +82,7 @@ export class Chat {
   }
 
   refused(result) {
+    if (result.field === "identity") this.identity = "";
     giveBack(this.#outbox.takeBack());
     this.#show();
     if (result.field === "address") rejectAddress(result.error);

@@ -3,6 +3,7 @@ import { showCards } from "./cards.js";
 import { Chat, showAgent } from "./chat.js";
 import { inkOn } from "./colour.js";
 import { box } from "./composer.js";
+import { insist } from "./requests.js";
 import { openStorage } from "./storage.js";
 import { $, appendLine, texts, writeTime } from "./thread.js";
 
@@ -18,15 +19,6 @@ function paint(colour) {
   style.setProperty("--from-ink", ink === "#fff" ? "#000" : "#fff");
 }
 
-// The user whom a JWT names. It only selects the stored chat; the cluster checks the signature.
-function userOf(identity) {
-  try {
-    return identity && String(JSON.parse(atob(identity.split(".")[1].replaceAll("-", "+").replaceAll("_", "/"))).sub);
-  } catch {
-    return "?";
-  }
-}
-
 let sound;
 function ring() {
   // A browser plays nothing until the visitor has used the page.
@@ -40,24 +32,35 @@ function ring() {
   tone.stop(now + .5);
 }
 
-let chat, isOpen, news = { unread: 0 };
 const tellSite = message => parent === window || parent.postMessage(message, "*");
+let news = {};
 function report(unread, isActive) {
   if (unread !== news.unread || isActive !== news.isActive) tellSite(news = { unread, isActive });
 }
 
-function hearSite(data) {
+let chat, user, identity;
+// Starts the chat of the user whom the site's JWT names. With a JWT that the cluster refuses, the visitor is a guest.
+async function identify(given) {
+  identity = given;
+  const { signedAs = "" } = given ? await insist("identity", "", { identity }) : {};
+  if (given !== identity) return;
+  if (chat && signedAs !== user) return location.reload();
+  if (chat) return chat.identity = signedAs && identity;
+  openStorage(texts.widget, user = signedAs);
+  chat = new Chat(signedAs && identity, report, ring);
+}
+
+let wasOpen;
+function hearSite({ identity: given = "", isOpen, wantsFocus }) {
   // The loader's first message asks whether the frame is there.
-  if (!("isOpen" in data)) return tellSite(news);
-  const identity = data.identity ?? "", isUnused = !document.body.matches(".begun") && !box.value && !$("#address").value;
-  if (data.isOpen && isOpen === false && isUnused && navigator.onLine && Date.now() - loadedAt > freshMsMax) return location.reload();
-  if (chat && userOf(identity) !== userOf(chat.identity)) return location.reload();
-  if (!chat) openStorage(texts.widget, userOf(identity));
-  chat ??= new Chat(identity, report, ring);
-  chat.identity = identity;
-  chat.isOpen = isOpen = data.isOpen;
+  if (isOpen === undefined) tellSite({});
+  if (given !== identity) identify(given);
+  if (!chat || isOpen === undefined) return;
+  const isUnused = !document.body.matches(".begun") && !box.value && !$("#address").value;
+  if (isOpen && wasOpen === false && isUnused && navigator.onLine && Date.now() - loadedAt > freshMsMax) return location.reload();
+  chat.isOpen = wasOpen = isOpen;
   // A phone's keyboard would cover the conversation.
-  if (data.wantsFocus) (matchMedia("(pointer: coarse)").matches ? $("main") : box).focus();
+  if (wantsFocus) (matchMedia("(pointer: coarse)").matches ? $("main") : box).focus();
 }
 
 // The settings show a sample, and send the colour and the greeting as they are typed.

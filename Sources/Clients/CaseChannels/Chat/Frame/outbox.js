@@ -60,7 +60,7 @@ export class Outbox {
     if (!isRepeated) write(line.id, Object.assign(line, { triedAt: Date.now(), after: this.owner.version() }));
     const { key, text, name = "", address = "" } = line, { identity } = this.owner;
     const result = chat
-      ? await post("lines", chat.token, { key, text, identity, files: line.files.map(file => file.token).join(" ") })
+      ? await post("lines", chat.token, { key, text, files: line.files.map(file => file.token).join(" ") })
       : await post("begin", "", { key, text, identity, name, address });
     // Another tab has had the outcome first.
     if (!read(line.id)) return { status: 200 };
