@@ -6,81 +6,157 @@ import Primitives
 public struct DescribeWidgetRequest: Hashable, Sendable, CallMessage {
     /// The widget's name. Required.
     public var widget: String = ""
+    /// A JWT to verify, as in `BeginRequest`. May be empty.
+    public var identity: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.identity)
         writer.plain(1, self.widget)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.widget = try reader.plain(1)
+        self.identity = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "identity"] }
 }
 
 /// The facts about a widget that anybody may know.
-public struct WidgetFacts: Hashable, Sendable, CallMessage {
+public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var name: String = ""
+        internal var company: String = ""
+        internal var colour: String = ""
+        internal var greeting: String = ""
+        internal var privacyLink: String = ""
+        internal var sites: [String] = []
+        internal var repliesNow: Bool = false
+        internal var opensAtMs: Int64 = 0
+        internal var email: String = ""
+        internal var lineBytesMax: UInt32 = 0
+        internal var sendsEmail: Bool = false
+        internal var language: String = ""
+        internal var signedAs: String = ""
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(13, self.signedAs)
+            writer.plain(12, self.language)
+            writer.plain(11, self.sendsEmail)
+            writer.plain(10, self.lineBytesMax)
+            writer.plain(9, self.email)
+            writer.plain(8, self.opensAtMs)
+            writer.plain(7, self.repliesNow)
+            writer.repeated(6, self.sites)
+            writer.plain(5, self.privacyLink)
+            writer.plain(4, self.greeting)
+            writer.plain(3, self.colour)
+            writer.plain(2, self.company)
+            writer.plain(1, self.name)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.name = try reader.plain(1)
+            self.company = try reader.plain(2)
+            self.colour = try reader.plain(3)
+            self.greeting = try reader.plain(4)
+            self.privacyLink = try reader.plain(5)
+            self.sites = try reader.repeated(6)
+            self.repliesNow = try reader.plain(7)
+            self.opensAtMs = try reader.plain(8)
+            self.email = try reader.plain(9)
+            self.lineBytesMax = try reader.plain(10)
+            self.sendsEmail = try reader.plain(11)
+            self.language = try reader.plain(12)
+            self.signedAs = try reader.plain(13)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The widget's name.
-    public var name: String = ""
+    public var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
     /// The name by which customers know the company. May be empty.
-    public var company: String = ""
+    public var company: String {
+        get { box.value.company }
+        _modify { Box.makeUnique(&box); yield &box.value.company }
+    }
     /// The brand colour as `#rrggbb`, in lower case.
-    public var colour: String = ""
+    public var colour: String {
+        get { box.value.colour }
+        _modify { Box.makeUnique(&box); yield &box.value.colour }
+    }
     /// The text above the conversation. Empty selects a default in the visitor's language.
-    public var greeting: String = ""
+    public var greeting: String {
+        get { box.value.greeting }
+        _modify { Box.makeUnique(&box); yield &box.value.greeting }
+    }
     /// The privacy policy, an `http` or `https` URL. May be empty.
-    public var privacyLink: String = ""
+    public var privacyLink: String {
+        get { box.value.privacyLink }
+        _modify { Box.makeUnique(&box); yield &box.value.privacyLink }
+    }
     /// The sites that may show the widget. Each is a valid source of `frame-ancestors`, such as
     /// `https://shop.example.com` or `https://*.example.com`.
-    public var sites: [String] = []
+    public var sites: [String] {
+        get { box.value.sites }
+        _modify { Box.makeUnique(&box); yield &box.value.sites }
+    }
     /// True if the queue is open, and an available agent has capacity.
-    public var repliesNow: Bool = false
+    public var repliesNow: Bool {
+        get { box.value.repliesNow }
+        _modify { Box.makeUnique(&box); yield &box.value.repliesNow }
+    }
     /// The next opening time while the queue is closed, otherwise 0.
-    package var opensAtMs: Int64 = 0
+    package var opensAtMs: Int64 {
+        get { box.value.opensAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.opensAtMs }
+    }
     /// The queue's email address, to show with a refusal. Empty if it has none.
-    public var email: String = ""
+    public var email: String {
+        get { box.value.email }
+        _modify { Box.makeUnique(&box); yield &box.value.email }
+    }
     /// The size limit of one message, in bytes of UTF-8.
-    public var lineBytesMax: UInt32 = 0
+    public var lineBytesMax: UInt32 {
+        get { box.value.lineBytesMax }
+        _modify { Box.makeUnique(&box); yield &box.value.lineBytesMax }
+    }
     /// True if the help desk can send email, so that a visitor's address is of use.
-    public var sendsEmail: Bool = false
+    public var sendsEmail: Bool {
+        get { box.value.sendsEmail }
+        _modify { Box.makeUnique(&box); yield &box.value.sendsEmail }
+    }
     /// The code of the company's language, such as "sv".
-    public var language: String = ""
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(12, self.language)
-        writer.plain(11, self.sendsEmail)
-        writer.plain(10, self.lineBytesMax)
-        writer.plain(9, self.email)
-        writer.plain(8, self.opensAtMs)
-        writer.plain(7, self.repliesNow)
-        writer.repeated(6, self.sites)
-        writer.plain(5, self.privacyLink)
-        writer.plain(4, self.greeting)
-        writer.plain(3, self.colour)
-        writer.plain(2, self.company)
-        writer.plain(1, self.name)
+    public var language: String {
+        get { box.value.language }
+        _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
+    /// The `sub` of the request's JWT, if it has one. It tells a browser whose chat it may show.
+    public var signedAs: String {
+        get { box.value.signedAs }
+        _modify { Box.makeUnique(&box); yield &box.value.signedAs }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.company = try reader.plain(2)
-        self.colour = try reader.plain(3)
-        self.greeting = try reader.plain(4)
-        self.privacyLink = try reader.plain(5)
-        self.sites = try reader.repeated(6)
-        self.repliesNow = try reader.plain(7)
-        self.opensAtMs = try reader.plain(8)
-        self.email = try reader.plain(9)
-        self.lineBytesMax = try reader.plain(10)
-        self.sendsEmail = try reader.plain(11)
-        self.language = try reader.plain(12)
+    public init(
+    ) {
+        box = Box(Fields())
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 3: "colour", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language"] }
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 3: "colour", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as"] }
 }
 
 /// No options.

@@ -33,7 +33,6 @@ struct ChatFrame: Component {
         let values: KeyValuePairs = [
             "widget": facts.name, "colour": facts.colour, "company": company,
             "replies-now": facts.repliesNow ? "yes" : "",
-            "sends-email": facts.sendsEmail ? "yes" : "",
             "line-bytes-max": "\(facts.lineBytesMax)", "file-bytes-max": "\(Attachment.bytesMax)",
             "greeting": defaultGreeting,
             "you": t("You"),

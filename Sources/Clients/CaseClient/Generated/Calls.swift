@@ -958,12 +958,14 @@ extension CaseClient {
         /// Returns the public facts of a widget. Refused as `not-found` for an unknown name.
         /// - Parameters:
         ///   - widget: The widget's name. Required.
+        ///   - identity: A JWT to verify, as in `BeginRequest`. May be empty.
         ///   - options: The deadline and token of this call.
         public func describe(
             widget: String,
+            identity: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> WidgetFacts {
-            try await client.read(VisitorsMethods.describe, .with { $0.widget = widget }, options)
+            try await client.read(VisitorsMethods.describe, .with { $0.widget = widget; $0.identity = identity }, options)
         }
 
         /// Returns the colour of each widget's button, so that one script can draw any of them.

@@ -28,7 +28,7 @@ let shown = {};
 export function showCards(now = shown) {
   if (now.state !== shown.state) answered.clear();
   const { hasChat, state, isSigned, hasReply } = shown = now, may = action => Boolean(state?.actions.includes(action));
-  const lacksAddress = texts.sendsEmail && (hasChat ? may("comment") && !state.hasAddress && !answered.has(contact) : !isSigned);
+  const lacksAddress = hasChat ? may("comment") && !state.hasAddress && !answered.has(contact) : !isSigned;
   const asks = address.value || (hasChat ? !hasReply : !texts.repliesNow);
   $("#by-email").hidden = !lacksAddress;
   for (const [card, isShown] of [

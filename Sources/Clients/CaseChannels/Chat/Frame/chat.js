@@ -90,8 +90,7 @@ export class Chat {
   }
 
   // The token opens the case no more. The next line begins a new chat.
-  ended(chat) {
-    if (read("chat")?.case !== chat.case) return;
+  ended() {
     for (const key of ["chat", "seen", "draft"]) write(key, null);
     giveBack(this.#outbox.takeBack());
     this.#show();
@@ -113,7 +112,7 @@ export class Chat {
 
   #take(event) {
     this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax);
-    if (event.type === "over") return this.ended(this.#stream.chat);
+    if (event.type === "over") return read("chat")?.case === this.#stream.chat.case ? this.ended() : this.#show();
     if (event.type === "typing") return this.#setTyping(true);
     if (event.type === "line") {
       this.#lines.push(event);

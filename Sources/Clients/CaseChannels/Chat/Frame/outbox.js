@@ -51,13 +51,15 @@ export class Outbox {
   }
 
   async #attempt(line) {
-    const chat = read("chat"), isRepeated = Boolean(line.triedAt);
+    // A key holds for one case. So every attempt goes where the first went, also if another tab has begun a case since.
+    const isRepeated = Boolean(line.triedAt);
+    if (!isRepeated) write(line.id, Object.assign(line, { chat: read("chat"), triedAt: Date.now(), after: this.owner.version() }));
+    const { chat } = line;
     if (chat && Date.now() - line.triedAt > keyMsMax) {
       const isThere = this.owner.hasArrived(line);
       if (isThere) write(line.id, null);
       if (isThere !== false) return { status: isThere ? 200 : 0 };
     }
-    if (!isRepeated) write(line.id, Object.assign(line, { triedAt: Date.now(), after: this.owner.version() }));
     const { key, text, name = "", address = "" } = line, { identity } = this.owner;
     const result = chat
       ? await post("lines", chat.token, { key, text, files: line.files.map(file => file.token).join(" ") })
@@ -68,8 +70,8 @@ export class Outbox {
       if (result.token) write("chat", { token: result.token, case: result.case });
       write(line.id, null);
       this.owner.confirmed({ ...line, version: result.version, case: result.case ?? chat.case });
-    } else if (result.status === 401 && chat) {
-      this.owner.ended(chat);
+    } else if (result.status === 401 && chat?.case === read("chat")?.case) {
+      this.owner.ended();
     } else if (result.status && (result.status !== 429 || (!chat && !isRepeated))) {
       // A line that may have arrived keeps its key while a limit holds it back.
       this.owner.refused(result);

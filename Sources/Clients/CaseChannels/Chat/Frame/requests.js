@@ -37,11 +37,11 @@ export function pause(failures, ms = Math.min(pauseMsMax, pauseMsMin * 1.5 ** fa
   });
 }
 
-// Repeats a post until its outcome is known.
+// Repeats a post until its outcome is known, and no limit holds it back.
 export async function insist(path, token, body) {
   for (let failures = 0; ; failures++) {
     const result = await post(path, token, body);
-    if (result.status) return result;
-    await pause(failures);
+    if (result.status && result.status !== 429) return result;
+    await pause(failures, result.waitMs || undefined);
   }
 }

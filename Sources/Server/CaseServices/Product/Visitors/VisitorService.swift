@@ -40,7 +40,11 @@ struct VisitorService: Sendable {
             (try $0.requiredWidget(request.widget), $0)
         }
         let outlook = await outlooks.outlook(for: widget.queue)
+        let user =
+            request.identity.isEmpty
+            ? nil : try await verify(request.identity, request.widget, state)
         return .with {
+            $0.signedAs = user?.subject ?? ""
             ($0.name, $0.colour, $0.greeting) = (widget.name, widget.colour, widget.greeting)
             ($0.privacyLink, $0.sites) = (widget.privacyLink, widget.sites)
             ($0.company, $0.language) = (state.companyName, state.settings.language)
@@ -130,7 +134,10 @@ struct VisitorService: Sendable {
     private func admit(_ first: FirstMessage, from network: String) async throws -> NewCase {
         let identity =
             first.request.identity.isEmpty
-            ? nil : try await withDirectory { try await verify(first.request, $0) }
+            ? nil
+            : try await withDirectory {
+                try await verify(first.request.identity, first.request.widget, $0)
+            }
         let new = try first.newCase(signed: identity)
         try count(new, as: first.scope, from: network)
         return new
@@ -148,10 +155,11 @@ struct VisitorService: Sendable {
     }
 
     private func verify(
-        _ request: BeginRequest,
+        _ jwt: String,
+        _ widget: String,
         _ state: SystemState
     ) async throws -> SignedIdentity {
-        let sealed = try state.requiredWidget(request.widget).signingKey
+        let sealed = try state.requiredWidget(widget).signingKey
         let key: String
         do {
             key = try await accounts.open(sealed)
@@ -162,7 +170,7 @@ struct VisitorService: Sendable {
             )
         }
         do throws(RequestError) {
-            return try SignedIdentity(request.identity, key: key, at: context.clock.now())
+            return try SignedIdentity(jwt, key: key, at: context.clock.now())
         } catch { throw WireError(error) }
     }
 
