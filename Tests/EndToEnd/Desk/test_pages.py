@@ -69,6 +69,7 @@ def company(node, relay):
     node.ctl("queue", "set", "default", "--display-name", "Поддержка", "--address", "help@example.com", "--acknowledge",
              "--service-level", "first-answer 30m", "--service-level", "solution 8h")
     node.ctl("queue", "add", "billing", "--team", "default", "--display-name", "Счета")
+    node.ctl("widget", "add", "shop", "--greeting", "Привет!")
     node.ctl("reply", "set", "Спасибо", "--text", "Спасибо, {customer}!")
     node.ctl("agent", "add", "mia", "--team", "default", "--display-name", "Мия Эк", "--role", "supervisor", "--admin", "--email", "mia@example.com")
     node.ctl("agent", "add", "eva", "--team", "default", "--display-name", "Ева Линд", "--email", "eva@example.com")

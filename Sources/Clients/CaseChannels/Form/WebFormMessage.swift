@@ -107,7 +107,7 @@ struct WebFormMessage: Sendable {
         case (.invalidArgument, "name"), (.invalidArgument, "subject"), (.invalidArgument, "text"):
             errors[Field(rawValue: error.field) ?? .message] = t("This value is not valid.")
         case (.notFound, _): refusal = t("This form is no longer available.")
-        case (.resourceExhausted, "visitor-cases"), (.resourceExhausted, "widget-cases"):
+        case _ where error.kind == .visitorLimit:
             let minutes = Int(error.retryAfter?.components.seconds ?? 0) / 60 + 1
             let reason =
                 error.field == "visitor-cases"

@@ -132,6 +132,7 @@ extension ChannelRoutes {
             switch error.code {
             case .invalidArgument: .badRequest
             case .notFound: .notFound
+            case _ where error.kind == .visitorLimit: .tooManyRequests
             case .resourceExhausted: .tooManyRequests
             default: .serviceUnavailable
             }

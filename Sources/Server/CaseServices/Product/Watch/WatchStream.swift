@@ -21,6 +21,10 @@ struct WatchFilter {
     /// True if the stream also carries the hints of live chats.
     let wantsHints: Bool
 
+    /// Whether a shard can have changes for this watch. A watch of one case reads no other shard, so
+    /// that visitors' idle chats don't wake the reader threads at every change of the cluster.
+    func follows(shard: Int) -> Bool { only.map { Int($0.shard.rawValue) == shard } ?? true }
+
     /// Decides how to report a change to `actor`. Returns `.gone` if the case no longer matches the
     /// watch's filter, or if the actor may no longer see it.
     func view(of item: FeedItem, for actor: Actor) -> FeedView {
@@ -90,7 +94,7 @@ final class WatchStream: Sendable {
         self.call = call
         self.filter = filter
         state = Mutex(
-            State(position: position, dirty: Set(context.shards.indices))
+            State(position: position, dirty: Set(context.shards.indices.filter(filter.follows)))
         )
     }
 
@@ -130,6 +134,7 @@ final class WatchStream: Sendable {
     func giveWay() { finish(RPCStatus(WireError.watchReplaced)) }
 
     func shardChanged(_ shard: ShardID) {
+        guard filter.follows(shard: Int(shard.rawValue)) else { return }
         let gathers = filter.gatherMilliseconds > 0
         let isFirst = state.withLock { state in
             state.dirty.insert(Int(shard.rawValue))
