@@ -18,7 +18,7 @@ KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread entry_count
-        first_response_at deliveries draft actions is_sample call call_count needs_call_back""",
+        first_response_at deliveries draft actions is_sample visitor call call_count needs_call_back""",
     "Case.outline": "id is_outline title requester created_at closed_at",
     "Requester": "principal? name? address? phone?",
     "NamedValue": "name value",
@@ -45,6 +45,8 @@ KEYS = {
     "BoardLine": "queue team? count=waiting oldest_at obstacle=@obstacleText?",
 
     "SubmitResponse": "id=case_id outcome duplicate key=external_key status",
+    "VisitorReceipt": "id=case_id version token?",
+    "Visitor": "widget signed_as?",
     "RefusedMail": "at from? reason",
     "Mailbox": "address queue imap smtp user provider? connected_at takes_tags smtp_user? uses_relay imports=@importState inbox problem?",
     "EmailPreview": "from_name from_address to_name to_address subject text html",
@@ -59,6 +61,7 @@ KEYS = {
         silence_message?""",
     "Token": "id=token_id principal kind created_at expires_at revoked",
     "Reply": "name text",
+    "Widget": "name queue sites colour greeting? privacy_link? key_made_at",
     "Setting": "name value default=default_value description",
     "DirectoryChange": "number at by role origin? subject name? removed fields",
     "FieldChange": "name before? after?",

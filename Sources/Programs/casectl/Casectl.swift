@@ -45,14 +45,15 @@ struct Casectl: AsyncParsableCommand {
                 subcommands: [
                     CaseCommand.self, WatchCommand.self, DashboardCommand.self, StatsCommand.self,
                     ExportCommand.self, IntakeCommand.self, EmailCommand.self, MailboxCommand.self,
-                    SamplesCommand.self,
+                    ChatCommand.self, SamplesCommand.self,
                 ]
             ),
             CommandGroup(
                 name: "Directory",
                 subcommands: [
                     AgentCommand.self, RequesterCommand.self, TeamCommand.self, QueueCommand.self,
-                    SavedReplyCommand.self, TokenCommand.self, SettingsCommand.self,
+                    WidgetCommand.self, SavedReplyCommand.self, TokenCommand.self,
+                    SettingsCommand.self,
                     AuditCommand.self,
                 ]
             ),

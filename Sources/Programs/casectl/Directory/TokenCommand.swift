@@ -51,10 +51,7 @@ struct TokenCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global, key: keyOption.key) { session in
-                // Check the path first, to avoid issuing a token whose secret can't be saved.
-                if let to, Files.exists(to) {
-                    throw Failure(.badInput, "\(to): already exists", hints: ["name a new file"])
-                }
+                try Files.requireNew(to)
                 let token = try await session.client.directory.issueToken(
                     for: principal,
                     lifetime: lifetime ?? "",

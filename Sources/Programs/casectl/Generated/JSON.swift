@@ -47,6 +47,7 @@ extension Case {
             "draft": draft,
             "actions": actions,
             "is_sample": isSample,
+            "visitor": visitor,
             "call": call,
             "call_count": callCount,
             "needs_call_back": needsCallBack
@@ -326,6 +327,25 @@ extension SubmitResponse: JSONConvertible {
     }
 }
 
+extension VisitorReceipt: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": caseIDText,
+            "version": version,
+            "token": JSONValue.optional(token)
+        ]
+    }
+}
+
+extension Visitor: JSONConvertible {
+    var json: JSONValue {
+        [
+            "widget": widget,
+            "signed_as": JSONValue.optional(signedAs)
+        ]
+    }
+}
+
 extension RefusedMail: JSONConvertible {
     var json: JSONValue {
         [
@@ -478,6 +498,20 @@ extension SavedReply: JSONConvertible {
         [
             "name": name,
             "text": text
+        ]
+    }
+}
+
+extension Widget: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "queue": queue,
+            "sites": sites,
+            "colour": colour,
+            "greeting": JSONValue.optional(greeting),
+            "privacy_link": JSONValue.optional(privacyLink),
+            "key_made_at": Times.json(keyMadeAtMs)
         ]
     }
 }

@@ -99,6 +99,12 @@ enum Files {
         }
     }
 
+    /// Refuses a path that exists. Call it before making a secret that could then not be saved.
+    static func requireNew(_ path: String?) throws(Failure) {
+        guard let path, exists(path) else { return }
+        throw Failure(.badInput, "\(path): already exists", hints: ["name a new file"])
+    }
+
     static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
     static func isDirectory(_ path: String) -> Bool { exists(path + "/") }

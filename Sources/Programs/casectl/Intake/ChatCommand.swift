@@ -1,0 +1,149 @@
+import ArgumentParser
+import CaseClient
+
+/// Commands that act as a site's visitor.
+struct ChatCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "chat",
+        abstract: "Chat as a site's visitor, to try a widget.",
+        discussion: """
+            "begin" needs no token, and gives you the visitor's. The limits for visitors apply.
+
+            EXAMPLES
+              casectl chat begin shop "My parcel is late" --name Ann --to ann.token
+              casectl chat send "The number is 4711" --token-file ann.token
+              casectl chat show --token-file ann.token
+            """,
+        subcommands: [Begin.self, Send.self, Show.self]
+    )
+
+    struct Begin: SessionCommand, TextCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "begin",
+            abstract: "Send the first message, which creates the case."
+        )
+
+        static let textHelp = "The first message."
+        static let isTextRequired = true
+
+        @Argument(help: "The widget's name.") var widget: String
+        @OptionGroup var text: TextOptions<Self>
+
+        @Option(help: "The visitor's name.") var name = ""
+        @Option(help: "The email address that replies go to if the visitor has left.")
+        var address = ""
+        @Option(help: "A JWT that the site has signed for its user.") var identity = ""
+        @Flag(help: "Send the web form instead. It needs an address, and gives no token.")
+        var form = false
+
+        @Option(help: "The chat's secret, 32 random characters or more, to repeat the command.")
+        var key: String?
+
+        @Option(
+            help: "Write the token to a new file that only you can read, instead of showing it."
+        )
+        var to: String?
+
+        @OptionGroup var attached: FileOptions
+        @OptionGroup var global: GlobalOptions
+
+        func validate() throws {
+            guard !form || to == nil else { throw ValidationError("--to: a form gives no token") }
+        }
+
+        func run(_ session: Session) async throws {
+            try Files.requireNew(to)
+            var request = BeginRequest.with {
+                ($0.widget, $0.key, $0.form) = (widget, key ?? session.client.makeKey(), form)
+                ($0.name, $0.address, $0.identity) = (name, address, identity)
+            }
+            request.text = try text.read()
+            let files = try attached.paths.map {
+                (name: $0, content: try Files.read($0, bytesMax: Attachment.bytesMax))
+            }
+            var receipt = try await session.client.visitors.begin(request, attaching: files)
+            if let to {
+                try Files.create(to, with: receipt.token + "\n")
+                receipt.token = ""
+            }
+            try session.show(receipt)
+        }
+    }
+
+    struct Send: AsyncParsableCommand, TextCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "send",
+            abstract: "Send another message, with the visitor's token.",
+            discussion: "If the case is closed, shows its follow-up and the token for that."
+        )
+
+        static let textHelp = "The message."
+        static let isTextRequired = true
+
+        @OptionGroup var text: TextOptions<Self>
+        @OptionGroup var attached: FileOptions
+        @OptionGroup var keyOption: KeyOption
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            let text = try text.read()
+            try await Session.run(global, key: keyOption.key) { session in
+                let id = try await session.visitorsCase()
+                let files = try await session.upload(attached.paths, for: id, session.call)
+                try session.show(
+                    try await session.client.visitors.send(
+                        text,
+                        files: files,
+                        options: session.call
+                    )
+                )
+            }
+        }
+    }
+
+    struct Show: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "show",
+            abstract: "Show the conversation as the visitor reads it. Its replies count as seen.",
+            discussion: "JSON: one entry per line."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let id = try await session.visitorsCase()
+            let pages = HistoryPages(caseID: id, wholeTexts: false, staleness: try .parse([]))
+            var last: UInt64 = 0
+            _ = try await pages.read(session) { entry, _ in
+                last = entry.number
+                guard entry.kind == .created || entry.kind == .comment else { return }
+                var shown = entry
+                let isOwn = entry.kind == .created || entry.role == .requester
+                shown.actor =
+                    isOwn ? "You" : entry.actorName.isEmpty ? entry.actor : entry.actorName
+                try session.show(entry.json, shown.conversation)
+            }
+            try await session.client.cases.markSeen(CaseID(checking: id), through: last)
+        }
+    }
+}
+
+extension Session {
+    /// Returns the id of the one case that the session's token opens.
+    fileprivate func visitorsCase() async throws -> String {
+        let me = try await client.directory.me()
+        guard me.name.hasPrefix("visitor:") else {
+            throw Failure(
+                .notPermitted,
+                "the token is not a visitor's",
+                hints: ["get one with chat begin --to FILE, and pass it with --token-file"]
+            )
+        }
+        return me.onlyCase
+    }
+
+    fileprivate func show(_ receipt: VisitorReceipt) throws {
+        let token = receipt.token.isEmpty ? "" : "token  \(receipt.token)\n"
+        try show(receipt.json, "case   \(receipt.caseIDText)\n" + token)
+    }
+}
