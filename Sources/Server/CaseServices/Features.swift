@@ -94,7 +94,9 @@ package final class Features: Sendable {
 
         let intake = IntakeService(context: context)
         let samples = SampleCustomers(intake: intake, log: log)
-        SampleService(intake: intake).register(in: &router)
+        let sampleChat = SampleChat(context: context, hints: chats, log: log)
+        SampleService(intake: intake, chat: sampleChat).register(in: &router)
+        jobs.append { await sampleChat.run() }
         jobs.append { await samples.run() }
 
         let accounts = MailAccounts(context, relaySecretPath: mailSecretPath)

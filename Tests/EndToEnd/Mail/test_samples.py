@@ -40,6 +40,10 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     until("Ann replies", lambda: "back online" in said(ann)[-1])
     assert mia("case", "show", ann)[0]["status"] == "open" and mia("case", "show", kofi)[0]["status"] == "resolved"
     until("the copy counts as delivered", lambda: not mia("case", "show", ann)[0]["deliveries"])
+    tom = others[-1]
+    mia("case", "comment", tom, "Sorry! When are you at home?")
+    until("Tom answers in the chat", lambda: "Thursday" in said(tom)[-1])
+    assert mia("case", "show", tom)[0]["channel"] == "chat"
     mia("case", "comment", real, "A real reply.")
     until("the real reply", lambda: relay.mails)
     assert [mail["Subject"] for _, mail in relay.mails] == ["Re: A real one"]

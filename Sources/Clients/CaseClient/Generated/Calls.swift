@@ -909,8 +909,9 @@ extension CaseClient {
             try await client.read(IntakeMethods.refused, .with { $0.limit = limit }, options).mails
         }
 
-        /// Adds the sample cases that are missing, and assigns them to the caller. They are emails from
-        /// made-up customers, who reply five seconds after the first response. Requires a supervisor.
+        /// Adds the sample cases that are missing, and assigns them to the caller. They are five emails
+        /// and a chat from made-up customers, who reply soon after the first response. Requires a
+        /// supervisor.
         /// - Parameters:
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The samples that exist after the call. The longest waiting comes first.

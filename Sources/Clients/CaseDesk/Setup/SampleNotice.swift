@@ -19,7 +19,7 @@ struct SampleNotice: Component {
             ? t("No email is really sent.")
             : t("Reply, and \(name) will write back. No email is really sent.")
         let email: HTML? =
-            isAnswered
+            isAnswered && record.channel != .chat
             ? #"<a class="button" href="/email/preview?case=\#(record.id)" data-command>\#(t("See what \(name) received"))</a>"#
             : nil
         return """

@@ -7,7 +7,7 @@ struct SamplesCommand: AsyncParsableCommand {
         commandName: "samples",
         abstract: "Add or remove sample cases, to try the desk with.",
         discussion: """
-            Samples are six emails from made-up customers, who reply five seconds after the first \
+            Samples are five emails and a chat from made-up customers, who reply after the first \
             response. No email of a sample leaves the cluster, and no statistics count it. Needs a \
             supervisor's token.
 

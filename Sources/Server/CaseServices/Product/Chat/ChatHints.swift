@@ -141,7 +141,7 @@ final class ChatHints: Sendable {
         }
     }
 
-    private func pass(_ hint: ChatHint, of record: CaseRecord, by staff: PrincipalID? = nil) {
+    func pass(_ hint: ChatHint, of record: CaseRecord, by staff: PrincipalID? = nil) {
         var outline = CaseOutline(record)
         outline.requester = record.requester.principal
         let passed = PassHint(id: record.id, outline: outline, hint: hint, by: staff)

@@ -12,14 +12,14 @@ struct Sample: Sendable {
         Sample(name: "kofi.mensah", age: .seconds(128 * 60)),
         Sample(name: "elin.akesson", age: .seconds(83 * 60)),
         Sample(name: "priya.nair", age: .seconds(47 * 60)),
-        Sample(name: "tom.okafor", age: .seconds(19 * 60)),
         Sample(name: "lucia.romero", age: .seconds(4 * 60)),
+        SampleChat.sample,
     ]
 
     /// The name of the customer's files, and the start of their address.
     let name: String
-    /// How long the first email has waited when it becomes a case.
-    let age: TimeSpan
+    /// How long the first email has waited when it becomes a case. Nil for the chat, which has none.
+    let age: TimeSpan?
 
     /// The customer's address, in a domain that belongs to no person (RFC 2606).
     var address: String { "\(name)@example.com" }

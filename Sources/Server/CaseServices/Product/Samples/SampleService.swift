@@ -11,6 +11,7 @@ import RPC
 /// nothing to the directory, so erasing the cases removes everything.
 struct SampleService: Sendable {
     let intake: IntakeService
+    let chat: SampleChat
 
     private var context: ServiceContext { intake.context }
 
@@ -29,11 +30,13 @@ struct SampleService: Sendable {
         let scope = try context.scope(actor, IntakeMethods.addSamples.path, request)
         let batch = Hex.encode(scope.digest.bytes.prefix(12))
         for sample in Sample.all where !known.contains(sample.address) {
-            let made = try await sample.write(batch: batch, to: intake)
+            let id =
+                try await sample.age == nil
+                ? chat.begin(batch: batch)
+                : CaseID(field: "case_id", sample.write(batch: batch, to: intake).caseIDText)
             // The caller gets the samples, so that they reach no colleague who has real work. A
             // refusal, as of a repeated call, only leaves the case where it is.
             guard let owner = context.system.machine.state.agentFacts(actor.id) else { continue }
-            let id = try CaseID(field: "case_id", made.caseIDText)
             _ = try await run(.reassign(owner, reason: ""), on: id, by: actor)
             if sample.name == Sample.all[0].name { _ = try await run(.accept, on: id, by: actor) }
         }
