@@ -11,7 +11,7 @@ let packages: [(repository: String, from: Version, products: [String])] = [
     ("apple/swift-argument-parser", "1.8.2", ["ArgumentParser"]),
     ("apple/swift-http-types", "1.8.0", ["HTTPTypes"]),
     ("apple/swift-log", "1.16.2", ["Logging"]),
-    ("apple/swift-nio", "2.101.2", ["NIOCore", "NIOEmbedded", "NIOPosix"]),
+    ("apple/swift-nio", "2.101.2", ["NIOCore", "NIOEmbedded", "NIOHTTP1", "NIOPosix"]),
     ("groue/GRDB.swift", "7.10.0", ["GRDB", "GRDBSQLite"]),
     ("hummingbird-project/hummingbird", "2.28.1", ["Hummingbird", "HummingbirdCore"]),
     ("jpsim/Yams", "6.2.2", ["Yams"]),
@@ -181,7 +181,10 @@ let programs = [
     ),
     program(
         "Sources/Programs/casebench",
-        uses: ["CaseAPI", "CaseClient", "Primitives", "ArgumentParser", "NIOCore", "NIOPosix"]
+        uses: [
+            "CaseAPI", "CaseClient", "Primitives", "ArgumentParser", "NIOCore", "NIOHTTP1",
+            "NIOPosix",
+        ]
     ),
 ]
 

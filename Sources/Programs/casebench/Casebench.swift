@@ -26,11 +26,13 @@ struct Casebench: AsyncParsableCommand {
               casebench lifecycle --in-flight 64
               casebench desk --cases 300000 --in-flight 4
               casebench browsers --browsers 2000 --in-flight 20 --duration 30s
+              casebench chat --chats 200 --idle 1000 --duration 60s
               casebench read --server n1:7400,n2:7400,n3:7400 --ca tls/ca.pem
             """,
         version: "casebench \(ProgramVersion.text)",
         subcommands: [
             CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
+            ChatLoad.self,
         ]
     )
 }
@@ -167,6 +169,68 @@ struct BrowserLoad: AsyncParsableCommand {
                 teams: teams,
                 callers: options.inFlight
             )
+        }
+    }
+}
+
+struct ChatLoad: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "chat",
+        abstract:
+            "The time until a chat rings, and until each of its lines reaches the other side.",
+        discussion: """
+            Visitors and agents use the HTTP routes of the widget and the desk. Each agent holds \
+            two chats. --chats replaces --in-flight. The run lifts the limits for visitors. Each \
+            stream needs a file descriptor here and on the node: see ulimit -n.
+            """
+    )
+
+    @OptionGroup var options: BenchOptions
+
+    @Option(help: ArgumentHelp("The desk's address (plain HTTP).", valueName: "host:port"))
+    var desk: String = "127.0.0.1:7480"
+
+    @Option(help: "The number of chats in which both sides write.")
+    var chats: Int = 200
+
+    @Option(help: "The number of further chats whose frames are open and silent.")
+    var idle: Int = 1_000
+
+    @Option(help: "The number of emails that wait in the chats' queues.")
+    var emails: Int = 500
+
+    @Option(help: "Teams that the agents are spread over, each with its own widget.")
+    var teams: Int = 10
+
+    @Option(help: "The time between two lines of one chat, such as 5s.")
+    var pause: String = "5s"
+
+    private var agents: Int { (chats + 1) / ChatWorkload.chatsPerAgent }
+
+    func validate() throws {
+        guard (1...5_000).contains(chats) else { throw ValidationError("--chats: 1 to 5000") }
+        guard (0...10_000).contains(idle) else { throw ValidationError("--idle: 0 to 10000") }
+        guard (0...100_000).contains(emails) else { throw ValidationError("--emails: 0 to 100000") }
+        guard (1...40).contains(teams) else { throw ValidationError("--teams: 1 to 40") }
+        guard try options.span(pause, "--pause") > .zero else {
+            throw ValidationError("--pause: must be greater than zero")
+        }
+    }
+
+    func run() async throws {
+        let plan = ChatWorkload.Plan(
+            desk: try CaseEndpoint(desk),
+            chats: chats,
+            idle: idle,
+            emails: emails,
+            teams: min(teams, agents),
+            pause: try options.span(pause, "--pause"),
+            payloadBytes: options.payload
+        )
+        var options = options
+        (options.inFlight, options.cases) = (chats, chats)
+        try await options.measure(agents: agents, requesters: 0) {
+            try await ChatWorkload(stage: $0, plan)
         }
     }
 }

@@ -17,13 +17,18 @@ struct Meter: Sendable {
         let begun = ContinuousClock.now
         do {
             let result = try await operation()
-            latencies.record(Self.nanoseconds(ContinuousClock.now - begun))
-            operations += 1
+            record(ContinuousClock.now - begun)
             return result
         } catch {
             errors[error.kindName.isEmpty ? "\(error.code)" : error.kindName, default: 0] += 1
             throw error
         }
+    }
+
+    /// Counts a successful operation that the caller has timed.
+    mutating func record(_ time: Duration) {
+        latencies.record(Self.nanoseconds(time))
+        operations += 1
     }
 
     mutating func merge(_ other: Meter) {

@@ -228,6 +228,55 @@ import Testing
         #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 3)
     }
 
+    /// Returns a centre with a widget, in which only the first agent takes cases, and urgent cases wait.
+    private func centreWithWidget() -> Centre {
+        var centre = Centre(seed: 11)
+        centre.world.cluster.must(.putWidget(WidgetRecord(name: "shop", queue: QueueID("default"))))
+        for agent in Self.agents.dropFirst() {
+            centre.world.cluster.must(.setPresence(agent, .away))
+        }
+        for _ in 0..<5 { centre.make(.new(.urgent)) }
+        return centre
+    }
+
+    private func beginChat(_ centre: inout Centre) -> CaseID {
+        guard case .create(var new) = CaseAction.new(.low, channel: .chat) else {
+            preconditionFailure("new creates")
+        }
+        new.chatWidget = "shop"
+        return centre.make(.create(new))
+    }
+
+    @Test func emailLeavesCapacityForTwoChats() throws {
+        var centre = centreWithWidget()
+        let queue = try #require(centre.world.cluster.state.queue(QueueID("default")))
+        func repliesNow() -> Bool? {
+            centre.world.board?.hasCapacity(forChatIn: queue, centre.world.cluster.state)
+        }
+        centre.world.elect()
+        centre.run(milliseconds: 2_000)
+        #expect(centre.inHand(Self.agents[0]) == 1 && repliesNow() == true)
+        #expect(centre.world.board?.lanes.map(\.obstacle) == [.keptForChat])
+        let chats = [beginChat(&centre), beginChat(&centre)]
+        centre.world.run(milliseconds: 1_000)
+        // One chat rings, and the other will take the remaining capacity.
+        #expect(chats.count { centre[$0]?.isRinging == true } == 1 && repliesNow() == false)
+        centre.run(milliseconds: 2_000)
+        #expect(chats.allSatisfy { centre[$0]?.status == .open } && repliesNow() == false)
+    }
+
+    @Test(arguments: [(1_000, true), (121_000, false)])
+    func chatComesFirstForTwoMinutes(waits milliseconds: Int64, isFirst: Bool) {
+        var centre = centreWithWidget()
+        centre.world.cluster.must(.setPresence(Self.agents[0], .away))
+        centre.world.elect()
+        let chat = beginChat(&centre)
+        centre.world.run(milliseconds: milliseconds)
+        centre.world.cluster.must(.setPresence(Self.agents[0], .available))
+        centre.run(milliseconds: 2_000)
+        #expect(centre.world.offers.map { $0.id == chat } == [isFirst])
+    }
+
     /// A case that returns to its queue because its owner is absent is offered before other cases
     /// of the same priority. A case returned by an AI agent goes to a human.
     @Test func releasedCaseIsOfferedFirst() {

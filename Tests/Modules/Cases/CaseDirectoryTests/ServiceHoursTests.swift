@@ -19,6 +19,17 @@ import Testing
 
     private static let start = Timestamp(millisecondsSince1970: utc(2026, 1, 1) * 1_000)
 
+    @Test func nextOpeningSkipsClosedHoursAndHolidays() throws {
+        // The first of January 2026 is a Thursday.
+        let hours = try Self.hours("mon-fri 08:00-17:00", holidays: ["2026-01-02"])
+        let (morning, evening) = (
+            Self.start + .seconds(9 * 3_600), Self.start + .seconds(17 * 3_600)
+        )
+        #expect(hours.nextOpening(from: morning) == morning)
+        #expect(hours.nextOpening(from: evening) == Self.start + .days(4) + .seconds(8 * 3_600))
+        #expect(OpeningHours().nextOpening(from: evening) == evening)
+    }
+
     @Test func serviceLevelsRoundTripThroughText() {
         for text in ["first-answer 4h", "urgent first-answer 30m", "solution 2d"] {
             #expect(ServiceLevel(text)?.text == text)
