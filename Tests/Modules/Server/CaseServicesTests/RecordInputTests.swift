@@ -60,6 +60,7 @@ struct RecordInputTests {
             let record = """
                 {"chatID": "c", "callID": "c", "widget": "w", "direction": "inbound", "startedAt": "\(at)",
                 "dialledNumber": "\(phone)", "visitor": {"phone": "\(phone)"}, "subject": "\(value("name", "a"))",
+                "event": "answer", "answeringNumber": "\(phone)", "agent": "\(value("name", "a"))",
                 "transcript": "\(value("text", "a"))",
                 "messages": [{"at": "\(at)", "from": "visitor", "text": "\(value("text", "a"))"}]}
                 """
@@ -67,6 +68,7 @@ struct RecordInputTests {
         } _: { record in
             // A refusal is as good as a contact here.
             _ = (try? ChatParser.parse(record), try? CallParser.parse(record))
+            _ = try? CallEventParser.parse(record)
         }
         #expect(grewLinearly)
     }

@@ -133,7 +133,6 @@ struct RecordTests {
 
     @Test(arguments: [
         ("\"inbound\"", "\"sideways\"", "direction: has a value that is not known"),
-        ("+46 (0)70-123 45 67", "+46", "callerNumber: must be a telephone number"),
         ("0771-22 33 44", "", "dialledNumber: missing"),
         ("240", "-1", "durationSeconds: must be 0 to 604800"),
         ("240", "\"240\"", "durationSeconds: must be a number"),

@@ -20,6 +20,9 @@ enum CallParser {
     ) throws(IntakeError) -> IncomingContact {
         let record = try RecordReader.decode(CallRecord.self, from: bytes)
         let id = try RecordReader.id(record.callID, path: "callID")
+        guard !TextHygiene.isBlank(record.dialledNumber) else {
+            throw .missingField(path: "dialledNumber")
+        }
         let caller = CallParty(record.callerNumber, countryCode: countryCode)
         let dialled = CallParty(record.dialledNumber, countryCode: countryCode)
         let customer = record.direction == .inbound ? caller : dialled
