@@ -15,6 +15,9 @@ package struct ChannelRoutes: Sendable {
     let client: CaseClient
     /// The connections for visitors' streams.
     let watches: WatchConnections
+    let calls: CallRelay
+    /// True if the port speaks TLS.
+    let isSecure: Bool
     let now: @Sendable () -> Date
     let logger: Logger
 
@@ -22,11 +25,14 @@ package struct ChannelRoutes: Sendable {
     /// streams that carry the staff's calls. `now` is the node's clock.
     package init(
         beside desk: CaseClient,
+        isSecure: Bool,
         now: @escaping @Sendable () -> Date,
         logger: Logger
     ) throws {
         client = try CaseClient(beside: desk)
         watches = WatchConnections(client)
+        calls = try CallRelay(beside: desk, logger: logger)
+        self.isSecure = isSecure
         self.now = now
         self.logger = logger
     }
@@ -35,9 +41,11 @@ package struct ChannelRoutes: Sendable {
         let open = router.group().add(middleware: ChannelPolicy(logger: logger))
         addChat(open)
         addForm(open)
+        addCalls(open)
     }
 
     package func shutdown() async {
+        await calls.shutdown()
         await watches.shutdown()
         await client.shutdown()
     }

@@ -94,15 +94,16 @@ package final class DeskServer: Service {
         let name = isEverywhere ? configuration.cluster.endpoints[0].host : configuration.host
         let host = name.contains(":") ? "[\(name)]" : name
         let live = LiveUpdates(client: client)
+        channels = try ChannelRoutes(beside: client, isSecure: tls != nil, now: configuration.now, logger: logger)
         let routes = DeskRoutes(
             client: client,
             live: live,
+            callLog: channels.callLog,
             host: host,
             isSecure: tls != nil,
             now: configuration.now,
             logger: logger
         )
-        channels = try ChannelRoutes(beside: client, now: configuration.now, logger: logger)
         let server = try await HTTP1Server.start(
             HTTP1Server.Configuration(
                 host: configuration.host,

@@ -19,6 +19,7 @@ struct DeskRoutes: Sendable {
     static let formBytesMax = 1 << 20
     let client: CaseClient
     let live: LiveUpdates
+    let callLog: CallLog
     /// The name or address under which browsers reach this node.
     let host: String
     let isSecure: Bool
