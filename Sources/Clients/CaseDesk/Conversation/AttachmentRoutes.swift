@@ -28,8 +28,8 @@ extension DeskRoutes {
                 return Self.plain(token)
             }
         }
-        page(router, "cases/:case/entries/:entry/files/:index") { session, _, context in
-            try await download(session, context.parameters)
+        page(router, "cases/:case/entries/:entry/files/:index") { session, request, context in
+            try await download(session, context.parameters, range: request.headers[.range])
         }
         page(router, "cases/:case/entries/:entry/text") { session, _, context in
             Self.plain(try await message(session, context.parameters).entry.text)
@@ -75,7 +75,7 @@ extension DeskRoutes {
     /// Streams a file. The browser displays it only if its content shows that it is an image. Any
     /// other file is sent as a download. That includes PDFs: their scripts can prompt in the desk's
     /// name, and browsers' PDF viewers do not run in a sandbox.
-    private func download(_ session: Session, _ path: Parameters) async throws -> Response {
+    private func download(_ session: Session, _ path: Parameters, range: String?) async throws -> Response {
         let (id, entry, index) = try (
             path.require("case"), path.require("entry", as: UInt64.self),
             path.require("index", as: UInt32.self)
@@ -88,13 +88,17 @@ extension DeskRoutes {
             options: options
         )
         guard let file = first.file else { throw HTTPError(.notFound) }
-        let type = first.viewableType
+        let sound = Sound.mediaType(of: first.content)
+        let type = sound ?? first.viewableType
+        let count = Int(file.byteCount)
+        let part = sound == nil ? nil : Sound.range(range, of: count)
+        let wanted = part ?? 0..<count
         let isPicture = type.hasPrefix("image/")
         let name =
             file.fileName.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
             ?? "file"
-        return Response(
-            status: .ok,
+        var response = Response(
+            status: part == nil ? .ok : .partialContent,
             headers: [
                 .contentType: type.isEmpty ? "application/octet-stream" : type,
                 .contentDisposition:
@@ -103,11 +107,14 @@ extension DeskRoutes {
                 .contentSecurityPolicy: Self.inert
                     + (isPicture ? "; style-src 'unsafe-inline'" : "; sandbox allow-downloads"),
             ],
-            body: ResponseBody(contentLength: Int(file.byteCount)) { [client] writer in
-                var chunk = first
+            body: ResponseBody(contentLength: wanted.count) { [client] writer in
+                var (chunk, offset) = (first, 0)
                 for next in UInt32(1)... {
-                    try await writer.write(ByteBuffer(bytes: chunk.content))
-                    guard chunk.more else { break }
+                    let bytes = chunk.content.prefix(wanted.upperBound - offset)
+                        .dropFirst(max(0, wanted.lowerBound - offset))
+                    try await writer.write(ByteBuffer(bytes: bytes))
+                    offset += chunk.content.count
+                    guard chunk.more, offset < wanted.upperBound else { break }
                     chunk = try await client.cases.file(
                         CaseID(checking: id),
                         entry: entry,
@@ -119,5 +126,8 @@ extension DeskRoutes {
                 try await writer.finish(nil)
             }
         )
+        if sound != nil { response.headers[.acceptRanges] = "bytes" }
+        response.headers[.contentRange] = part.map { "bytes \($0.lowerBound)-\($0.upperBound - 1)/\(count)" }
+        return response
     }
 }

@@ -18,7 +18,7 @@ struct CaseFacts: Component {
     var html: HTML {
         let name = t.customer(of: record)
         let requester = record.requester
-        let ways = [(Icon.mail, requester.address), (.call, requester.phone)]
+        let ways = [(Icon.mail, requester.address)]
             .filter { !$0.1.isEmpty && $0.1 != name }
             .map {
                 #"<li>\#($0.0.html())<span class="cut" title="\#($0.1)">\#($0.1)</span></li>"#
@@ -28,7 +28,7 @@ struct CaseFacts: Component {
         let copy = t("Copy the case number")
         return """
             <div id="customer"><section><div class="who">\(Frame.face(name, isOurs: false, isLarge: true))<b>\(name)</b></div>
-            <ul class="ways">\(ways)</ul>\(identity)\(customer)</section>
+            <ul class="ways">\(ways)\(phone)</ul>\(identity)\(customer)</section>
             <section><h2>\(t("Case"))</h2><dl>\(facts)</dl></section>\(others)
             <small class="row">\(t("Case \(record.id.description)"))<button type="button" class="icon bare with-script" data-copy="\(record.id)" data-copied="\(t("Copied"))"
             data-command aria-label="\(copy)" title="\(copy)">\(Icon.copy.html())</button></small></div>
@@ -48,6 +48,18 @@ struct CaseFacts: Component {
         else { return nil }
         return
             #"<small class="soon">\#(Icon.warning.html()) \#(t("Unverified: the visitor typed these details."))</small>"#
+    }
+
+    /// The customer's number, as a link that a softphone dials. A SIP name is only shown.
+    private var phone: HTML? {
+        let number = record.requester.phone
+        guard !number.isEmpty else { return nil }
+        let isNumber = number.utf8.allSatisfy { "+0123456789".utf8.contains($0) }
+        let shown: HTML =
+            isNumber
+            ? #"<a class="link cut" href="tel:\#(number)" data-command="\#(t("Call the customer"))" title="\#(t("Call the customer"))">\#(number)</a>"#
+            : #"<span class="cut" title="\#(number)">\#(number)</span>"#
+        return "<li>\(Icon.call.html())\(shown)</li>"
     }
 
     private var facts: [(String, HTML)] {

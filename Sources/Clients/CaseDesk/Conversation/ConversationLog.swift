@@ -56,12 +56,20 @@ struct ConversationLog {
         let transitions = Dictionary(
             entries.filter { $0.kind == .status && $0.field == "status" }.map { ($0.version, $0) }
         ) { first, _ in first }
+        let calls = CallEntry.all(in: entries, self)
         var lines: [HTML] = []
         var steps: [Step] = []
         var chat = ChatLines(self)
         for entry in entries {
             let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
             let mark: HTML? = isFirstUnread ? " data-unread" : nil
+            if entry.isOfCall {
+                guard let call = calls[entry.number] else { continue }
+                lines += folded(steps) + [call.html(mark)]
+                steps = []
+                if isFirstUnread { readUpTo = nil }
+                continue
+            }
             let event = EventLine(log: self, entry: entry, transition: transitions[entry.version])
             if chat.contains(entry) {
                 lines += folded(steps) + chat.add(entry)

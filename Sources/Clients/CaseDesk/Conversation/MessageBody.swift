@@ -90,7 +90,7 @@ struct MessageBody {
         )
     }
 
-    private var files: HTML {
+    var files: HTML {
         guard !entry.attachments.isEmpty else { return .nothing }
         let placed = placedPictures
         let items = entry.attachments.enumerated().map { index, file -> HTML in
@@ -99,6 +99,12 @@ struct MessageBody {
             let isShown = isPicture && index < Self.picturesMax && !placed.contains(index)
             let picture: HTML =
                 isShown ? #"<img src="\#(address)" alt="" loading="lazy">"# : .nothing
+            let isSound = entry.call != nil || file.mediaType.hasPrefix("audio/")
+            // The browser loads only a voicemail in advance, to show its length.
+            let player: HTML? =
+                isSound
+                ? #"<audio controls preload="\#(entry.call == nil ? "none" : "metadata")" src="\#(address)" aria-label="\#(file.fileName)"></audio>"#
+                : nil
             // The extension decides what opens a saved file, so it stands apart from the sender's name.
             let ending = file.fileName.split(separator: ".").dropFirst().last.map {
                 "\($0.prefix(Self.endingCharactersMax).uppercased()) · "
@@ -107,7 +113,7 @@ struct MessageBody {
                 file.byteCount < 1_000_000
                 ? "\(file.byteCount / 1_000 + 1) kB" : "\(Double(file.byteCount / 100_000) / 10) MB"
             return """
-                <li><a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
+                <li>\(player)<a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
                 <a class="link" href="\(address)" download aria-label="\(t("Download \(file.fileName)"))">\(t("Download")) · \(ending ?? "")\(size)</a></li>
                 """
         }

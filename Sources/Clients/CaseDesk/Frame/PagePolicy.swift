@@ -28,7 +28,7 @@ struct PagePolicy<Context: RequestContext>: RouterMiddleware {
         response.headers[.contentSecurityPolicy] =
             response.headers[.contentSecurityPolicy]
             ?? "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
-            + "connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+            + "media-src 'self'; connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
         response.headers[.xContentTypeOptions] = "nosniff"
         if let policy = HTTPField.Name("Referrer-Policy") {
             response.headers[policy] = "same-origin"

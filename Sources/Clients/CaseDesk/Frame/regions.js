@@ -95,10 +95,10 @@ function replace(old, fresh, isOwn) {
   for (const { id } of old.querySelectorAll("details[open][id]")) fresh.querySelector(`#${id}`)?.setAttribute("open", "");
   if (old.ariaLive) return patch(old, fresh);
   old.replaceWith(fresh);
-  // Keep the pictures that have loaded, so that an update does not fetch them again.
-  for (const image of fresh.querySelectorAll("img[src]")) {
-    const known = old.querySelector(`img[src="${CSS.escape(image.getAttribute("src"))}"]`);
-    if (known) image.replaceWith(known);
+  // Keep the pictures that have loaded, so that an update does not fetch them again, and the sounds, so that they play on.
+  for (const media of fresh.querySelectorAll("img[src], audio")) {
+    const known = old.querySelector(`${media.localName}[src="${CSS.escape(media.getAttribute("src"))}"]`);
+    if (known) media.replaceWith(known);
   }
   fresh.scrollTop = place;
   for (const name of ["href", "name"]) {

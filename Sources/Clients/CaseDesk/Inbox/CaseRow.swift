@@ -96,7 +96,7 @@ struct CaseRow {
         Double(milliseconds) / 1_000 < now.timeIntervalSince1970
     }
 
-    /// The marks at the end of the second line: priority, alert, escalation and the owner.
+    /// The marks at the end of the second line: calls, priority, alert, escalation and the owner.
     private var marks: HTML {
         let priority: HTML? =
             switch record.priority {
@@ -112,7 +112,10 @@ struct CaseRow {
             isOwners || record.owner.isEmpty
             ? nil
             : #"<span role="img" aria-label="\#(assigned)" title="\#(assigned)">\#(Frame.face(record.ownerName, isOurs: true))</span>"#
-        return #"<span class="marks">\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
+        let count = Int(record.callCount)
+        let calls: HTML? =
+            count > 1 ? "<span>\(t("\(count) call", "\(count) calls", count: count))</span>" : nil
+        return #"<span class="marks">\#(calls)\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
     }
 
     /// The time at the right of the row: the due time if there is one, otherwise the time of the

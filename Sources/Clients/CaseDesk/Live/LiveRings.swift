@@ -10,6 +10,7 @@ struct LiveRings {
 
     private let client: CaseClient
     private let session: Session
+    private let callers: CallerCases
     private var rings: [CaseID: Ring] = [:]
     /// The user's own live chats.
     private var chats: Set<CaseID> = []
@@ -17,8 +18,8 @@ struct LiveRings {
     /// The rings that the browser has, or nil before the first event.
     private var sent: [Ring]?
 
-    init(_ client: CaseClient, _ session: Session) {
-        (self.client, self.session) = (client, session)
+    init(_ client: CaseClient, _ session: Session, _ callers: CallerCases) {
+        (self.client, self.session, self.callers) = (client, session, callers)
     }
 
     var holdsChat: Bool { !chats.isEmpty }
@@ -29,7 +30,7 @@ struct LiveRings {
         let request = DeskRequest.with { $0.lists = Ring.queries(for: session) }
         do throws(CaseClientError) {
             let page = try await client.cases.desk(request, options: .init(token: session.token))
-            for record in page.lists.flatMap(\.cases) { note(record) }
+            for record in page.lists.flatMap(\.cases) { await note(record) }
             isRead = true
         } catch {
             // A list needs every shard. The changes of the others must go on, so try again later.
@@ -38,10 +39,10 @@ struct LiveRings {
     }
 
     /// Takes a case's present state.
-    mutating func note(_ record: Case) {
+    mutating func note(_ record: Case) async {
         chats.remove(record.id)
         if record.isActiveChat, record.owner == session.me.name { chats.insert(record.id) }
-        rings[record.id] = session.ownsCases ? Ring.of(record, session) : nil
+        rings[record.id] = session.ownsCases ? await Ring.of(record, session, callers) : nil
     }
 
     /// Ends the ring of a case that the user can no longer see.

@@ -23,12 +23,14 @@ struct LiveUpdates: Sendable {
     private let cursors = RecentCursors()
     private let rows: LiveRows
     private let counts: LiveCounts
+    private let callers: CallerCases
 
     init(client: CaseClient) {
         self.client = client
         connections = WatchConnections(client)
         rows = LiveRows(client)
         counts = LiveCounts(client)
+        callers = CallerCases(client)
     }
 
     func shutdown() async { await connections.shutdown() }
@@ -44,12 +46,12 @@ struct LiveUpdates: Sendable {
         let client = try connections.take()
         defer { connections.giveBack(client) }
         var cursor = cursor.isEmpty ? cursors.start() : cursor
-        var rings = LiveRings(self.client, session)
+        var rings = LiveRings(self.client, session, callers)
         do {
             while let next = try await watch(client, session, views, after: cursor, &rings, &writer)
             {
                 cursor = next
-                if next.isEmpty { rings = LiveRings(self.client, session) }
+                if next.isEmpty { rings = LiveRings(self.client, session, callers) }
             }
         } catch let error as CaseClientError where error.kind == .watchReplaced {
             try await writer.write(ServerEvent("over").bytes)
@@ -146,7 +148,7 @@ struct LiveUpdates: Sendable {
             if event.gone {
                 rings.forget(try CaseID(checking: event.caseIDText))
             } else if let record = rows.record(event.caseIDText), record.version == event.version {
-                rings.note(record)
+                await rings.note(record)
             }
         }
         for (caseID, why) in alerts(events, session) {

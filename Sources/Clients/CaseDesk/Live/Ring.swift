@@ -32,16 +32,22 @@ struct Ring: Equatable, Sendable {
     var sounds = false
     /// The time of the chat line that the strip tells of. The browser hides it once that is read.
     var lineAtMs: Int64?
+    /// If set, the case opens by itself unless the user is typing, and only once for this value.
+    var opensOnce: String?
 
     /// Returns the ring that a case has for the user, if any.
-    static func of(_ record: Case, _ session: Session) -> Ring? { chat(record, session) }
+    static func of(_ record: Case, _ session: Session, _ callers: CallerCases) async -> Ring? {
+        if let ring = chat(record, session) { return ring }
+        return call(record, session, openCases: await callers.count(beside: record, session))
+    }
 
     /// The lists that hold the cases which ring when a user's stream begins.
     static func queries(for session: Session) -> [ListRequest] {
         [
             ListRequest.with {
                 ($0.owner, $0.statuses, $0.channel) = (session.me.name, [.assigned, .open], .chat)
-            }
+            },
+            ListRequest.with { $0.inCall = true },
         ]
     }
 
@@ -77,11 +83,12 @@ struct Ring: Equatable, Sendable {
     }
 
     func html(_ client: CaseClient) -> HTML {
+        let opens = opensOnce.map { #" data-opens-once="\#($0)""# as HTML }
         let controls = buttons.enumerated().map { html(of: $1, isFirst: $0 == 0, client) }
         let line = lineAtMs.map { #" data-line="\#($0)""# as HTML }
         return """
-            <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")\(line)>\
-            \(Icon.of(record.channel).html())<span><b class="cut">\(title)</b><span class="cut">\(detail)</span></span>\
+            <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")\(line)\(opens)>\
+            \(Icon.of(record.call == nil ? record.channel : .call).html())<span><b>\(title)</b><span class="cut">\(detail)</span></span>\
             <div>\(controls)</div></div>
             """
     }

@@ -9,6 +9,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
     case automaticEmails = "automatic-emails"
     case chat, form
     case visitors = "visitor-limits"
+    case telephone
     case backup, audit
 
     /// The sections that a user may open. Supervisors manage saved replies, and admins everything.
@@ -34,6 +35,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .chat: t("Live chat")
         case .form: t("Web form")
         case .visitors: t("Chat and form limits")
+        case .telephone: t("Telephone")
         case .backup: t("Backup")
         case .audit: t("Audit log")
         }
@@ -59,6 +61,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
             t(
                 "These stop floods of spam. A refused visitor keeps their text, and sees your email address."
             )
+        case .telephone: t("Your phone system reports its calls, and each call gets a case.")
         case .audit: t("Every change to settings, people and tokens is recorded here.")
         }
     }

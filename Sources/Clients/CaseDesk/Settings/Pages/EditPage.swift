@@ -76,7 +76,7 @@ extension SettingsData {
                     after: access(of: $0)
                 )
             }
-        case .mailboxes, .backup, .audit: return nil
+        case .mailboxes, .telephone, .backup, .audit: return nil
         }
     }
 

@@ -32,7 +32,7 @@ struct SettingsCalls: Sendable {
             try await client.cluster.settings(options: options).map { ($0.name, $0.value) }
         ) { $1 }
         data.queues = sorted(try await directory.queues(options: options), by: \.title)
-        if isNeeded(by: .people, .teams, .integrations, .queues, .slas, .audit) {
+        if isNeeded(by: .people, .teams, .integrations, .telephone, .queues, .slas, .audit) {
             data.teams = sorted(try await directory.teams(options: options), by: \.title)
             let staff = try await directory.principals(options: options)
             data.staff = sorted(staff.filter { $0.role != .requester }, by: \.title)
@@ -40,7 +40,7 @@ struct SettingsCalls: Sendable {
         if isNeeded(by: .replies, .audit) {
             data.replies = sorted(try await directory.replies(options: options), by: \.name)
         }
-        if isNeeded(by: .people, .teams, .integrations) {
+        if isNeeded(by: .people, .teams, .integrations, .telephone) {
             data.tokens = try await directory.tokens(options: options).filter {
                 !$0.revoked && $0.expiresAt.map { $0 > session.now } ?? true
             }

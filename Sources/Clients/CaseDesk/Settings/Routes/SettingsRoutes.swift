@@ -23,7 +23,7 @@ extension DeskRoutes {
             return .redirect(to: first?.path ?? Self.home(of: session.me))
         }
         for section in SettingsSection.allCases
-        where ![.mailboxes, .backup, .audit].contains(section) {
+        where ![.mailboxes, .telephone, .backup, .audit].contains(section) {
             get(router, section.path, section, show)
             post(router, section.path, section) { try await save($0, $1, $2, on: \.editPage) }
             guard section.subject != nil else { continue }
@@ -43,6 +43,7 @@ extension DeskRoutes {
         addAccess(to: router)
         addMailboxes(to: router)
         addWidgets(to: router)
+        addTelephone(to: router)
         addBackup(to: router)
         addFormerURLs(to: router)
     }

@@ -1,0 +1,73 @@
+import CaseClient
+import Translations
+import WebPages
+
+/// One phone call in a conversation. Each of its events is an entry, but they are shown as one.
+struct CallEntry {
+    let log: ConversationLog
+    /// The entries of the call's events, oldest first. Never empty.
+    let events: [CaseEntry]
+    /// The call as its last event left it.
+    let call: PhoneCall
+
+    private var t: Language { log.t }
+
+    /// Returns the calls of a history, each under the number of its first entry.
+    static func all(in entries: [CaseEntry], _ log: ConversationLog) -> [UInt64: CallEntry] {
+        var calls: [UInt64: CallEntry] = [:]
+        for events in Dictionary(grouping: entries, by: \.call?.id).values {
+            guard let first = events.first, let call = events.last?.call else { continue }
+            calls[first.number] = CallEntry(log: log, events: events, call: call)
+        }
+        return calls
+    }
+
+    func html(_ mark: HTML?) -> HTML {
+        let author = call.isOutbound ? agent ?? t("Call record") : log.customer
+        let files = events.map { MessageBody(t: t, caseID: log.record.id, entry: $0).files }
+        return """
+            <li class="entry call"\(mark)>\(Frame.face(author, isOurs: call.isOutbound))<header><b>\(author)</b>\(Frame.time(call.startedAtMs))</header>
+            <p class="outcome-of-call" data-state="\(call.state.label)">\(Icon.call.html())<b>\(title)</b>\
+            <span>\(details.joined(separator: " · "))</span></p>\(files)</li>
+            """
+    }
+
+    private var agent: String? { call.agent.isEmpty ? nil : log.name(call.agent) }
+
+    private var title: String {
+        if call.isOutbound { return t("Outgoing call") }
+        return switch call.state {
+        case .missed: call.hasVoicemail ? t("Missed call with voicemail") : t("Missed call")
+        default: t("Incoming call")
+        }
+    }
+
+    private var details: [String] {
+        switch call.state {
+        case .ringing: [t("Ringing")]
+        case .answered: answerer + [t("In progress")]
+        case .ended: answerer + duration
+        default: call.isOutbound ? [t("No answer")] : []
+        }
+    }
+
+    private var answerer: [String] {
+        guard !call.isOutbound else { return [] }
+        if let agent { return [t("Answered by \(agent)")] }
+        return [call.answeringNumber.isEmpty ? t("Answered") : t("Answered at \(call.answeringNumber)")]
+    }
+
+    /// Empty if the phone system reported no hangup, or reported it before the answer.
+    private var duration: [String] {
+        guard call.answeredAtMs > 0, call.endedAtMs > call.answeredAtMs else { return [] }
+        let (minutes, seconds) = ((call.endedAtMs - call.answeredAtMs + 999) / 1_000)
+            .quotientAndRemainder(dividingBy: 60)
+        return [minutes == 0 ? t("\(seconds) s") : t("\(minutes) min \(seconds) s")]
+    }
+}
+
+extension CaseEntry {
+    /// True for the entries that a `CallEntry` shows. A case that a call's event created begins with
+    /// an entry that says nothing.
+    var isOfCall: Bool { call != nil || kind == .created && fact("event") != nil && text.isEmpty }
+}

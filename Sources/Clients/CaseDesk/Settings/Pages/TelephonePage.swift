@@ -1,0 +1,134 @@
+import CaseChannels
+import CaseClient
+import Foundation
+import Translations
+import WebPages
+
+/// Shows the URL to which a phone system posts its events, and the latest of them.
+struct TelephonePage {
+    /// The channel that owns the tokens which this page creates.
+    static let channel = "phone-system"
+
+    let data: SettingsData
+    let lines: [CallLog.Line]
+    let wrongTokenAt: Date?
+    /// A token that was just created. The cluster does not keep it.
+    var secret: String?
+    var notice: HTML = .nothing
+
+    private var t: Language { data.t }
+
+    var html: HTML {
+        SettingsPage(data: data, notice: notice, content: "\(webhook)\(checks)\(events)").html
+    }
+
+    private func url(_ token: String) -> String {
+        let address = data.settings["desk-address"] ?? ""
+        let base = address.isEmpty ? data.origin : address
+        return "\(base.hasSuffix("/") ? String(base.dropLast()) : base)/calls/\(token)"
+    }
+
+    private var webhook: HTML {
+        let owners = data.staff.filter { $0.role == .intake }
+        let owner = owners.first { owner in
+            owner.name.hasPrefix(Self.channel) && data.tokens.contains { $0.principal == owner.name }
+        }
+        let manage = owner.map {
+            #"<a class="button" href="\#(data.url(of: .integrations, named: $0.name))">\#(t("Revoke a URL"))</a>"#
+                as HTML
+        }
+        let create = SettingsPage.button(
+            owner == nil ? t("Create webhook URL") : t("Create another URL"),
+            action: data.url(),
+            look: owner == nil ? "primary" : ""
+        )
+        let shown: HTML =
+            secret.map { secret in
+                """
+                <div class="callout" id="token" role="status"><label for="secret">\(t("Copy this URL now. It is shown only once."))</label>\
+                <div class="row"><input id="secret" readonly value="\(url(secret))">\
+                <button type="button" data-copy="\(url(secret))" data-copied="\(t("Copied"))">\(t("Copy URL"))</button></div></div>
+                """
+            } ?? #"<p><code translate="no">\#(url("TOKEN"))</code></p>"#
+        let sipgate: HTML = #"<code translate="no">?sipgate</code>"#
+        return """
+            <section><h2>\(t("Webhook URL"))</h2>\(shown)\
+            <p class="soft">\(t.markup("Enter it wherever your phone system asks for the URL of Zammad's generic CTI. For sipgate, add \(sipgate) at the end. The guide has recipes for Asterisk and Kamailio."))</p>\
+            <div class="buttons">\(create)\(manage)</div></section>
+            """
+    }
+
+    /// The settings on other pages that decide whether a call finds its customer, queue and agent.
+    private var checks: HTML {
+        let agents = data.staff.filter { $0.role == .agent || $0.role == .supervisor }
+        let (known, all) = (agents.count { !$0.phones.isEmpty }, agents.count)
+        let code = data.settings["country-code"] ?? ""
+        let hasNumbers = data.queues.contains { $0.addresses.contains { $0.hasPrefix("tel:") } }
+        let rows: [(section: SettingsSection, state: String)] = [
+            (
+                .general,
+                code.isEmpty
+                    ? t("Set the country code, so that national numbers are recognised.")
+                    : t("National numbers get the country code +\(code).")
+            ),
+            (
+                .people,
+                t("Agents with a phone number or extension: \(known) of \(all). The agent who answers gets the case.")
+            ),
+            (
+                .queues,
+                hasNumbers
+                    ? t("A call goes to the queue that has the dialled number among its addresses.")
+                    : t("All calls go to the default queue. To route a number, add it to a queue's addresses.")
+            ),
+        ]
+        let items = rows.map {
+            #"<p>\#($0.state) <a class="link" href="\#($0.section.path)">\#($0.section.title(t))</a></p>"#
+                as HTML
+        }
+        return "<section><h2>\(t("Routing"))</h2>\(items)</section>"
+    }
+
+    private var events: HTML {
+        let table = Table(
+            label: t("Latest events"),
+            columns: [t("Time"), t("Event"), t("From"), t("To"), t("Answered at"), t("Result")]
+                .map { .init(title: $0) },
+            rows: lines.map { line in
+                let event = line.event
+                return [Self.time(line.at)]
+                    + [event.name, event.from, event.to, event.answerer].map(SettingsPage.name)
+                    + [result(line.outcome)]
+            },
+            empty: t("No events have arrived yet. Make a test call, and refresh this page.")
+        )
+        let wrong = wrongTokenAt.map {
+            #"<p class="soon">\#(t.markup("A request with a wrong token was refused: \(Self.time($0))"))</p>"#
+                as HTML
+        }
+        return """
+            <section id="events"><h2>\(t("Latest events"))</h2>\
+            <p class="soft">\(t("The last \(CallLog.linesMax) events that this node has received since it started."))</p>\
+            \(wrong)\(table)<div class="buttons"><a class="button" href="\(data.url())">\(t("Refresh"))</a></div></section>
+            """
+    }
+
+    private func result(_ outcome: CallLog.Outcome) -> HTML {
+        switch outcome {
+        case .waiting: return #"<span class="soon">\#(t("Waiting for the cluster"))</span>"#
+        case .ignored: return "\(t("No case needed"))"
+        case .filed(let id):
+            let name = SettingsPage.name(id.description)
+            return data.session.ownsCases
+                ? #"<a class="link" href="/desk/mine/\#(id)">\#(name)</a>"# : name
+        case .refused(let reason):
+            return """
+                <span class="late">\(t("Refused"))</span><br><small lang="en" translate="no">\(reason)</small>
+                """
+        }
+    }
+
+    private static func time(_ date: Date) -> HTML {
+        Frame.time(Int64(date.timeIntervalSince1970 * 1_000), .short)
+    }
+}
