@@ -94,7 +94,12 @@ package final class DeskServer: Service {
         let name = isEverywhere ? configuration.cluster.endpoints[0].host : configuration.host
         let host = name.contains(":") ? "[\(name)]" : name
         let live = LiveUpdates(client: client)
-        channels = try ChannelRoutes(beside: client, isSecure: tls != nil, now: configuration.now, logger: logger)
+        channels = try ChannelRoutes(
+            beside: client,
+            isSecure: tls != nil,
+            now: configuration.now,
+            logger: logger
+        )
         let routes = DeskRoutes(
             client: client,
             live: live,

@@ -130,7 +130,10 @@ package struct CallEvent: Sendable {
 
     private static func object(in body: ByteBuffer) throws -> [String: Value] {
         do {
-            return try JSONDecoder().decode([String: Value].self, from: Data(body.readableBytesView))
+            return try JSONDecoder().decode(
+                [String: Value].self,
+                from: Data(body.readableBytesView)
+            )
         } catch {
             throw HTTPError(.badRequest, message: "the body is not a JSON object")
         }

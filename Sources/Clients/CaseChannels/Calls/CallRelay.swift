@@ -82,7 +82,9 @@ final class CallRelay: Sendable {
             backlog.bytes += voicemail.count
             backlog.tails[lane] = Task { [previous = backlog.tails[lane]] in
                 await previous?.value
-                if let refusal = await deliver(record, voicemail, token, line) { done.yield(refusal) }
+                if let refusal = await deliver(record, voicemail, token, line) {
+                    done.yield(refusal)
+                }
                 done.finish()
                 self.state.withLock {
                     $0.backlogs[isTrusted]?.count -= 1
@@ -126,7 +128,10 @@ final class CallRelay: Sendable {
                 guard error.mayPass else {
                     log.settle(line, as: .refused(error.message))
                     if error.code != .unauthenticated {
-                        logger.warning("a call event was refused", metadata: ["reason": "\(error.kindName)"])
+                        logger.warning(
+                            "a call event was refused",
+                            metadata: ["reason": "\(error.kindName)"]
+                        )
                     }
                     return error
                 }
@@ -147,7 +152,10 @@ final class CallRelay: Sendable {
             return state.count
         }
         if lost > 0 {
-            logger.error("call events are lost: the cluster did not take them", metadata: ["count": "\(lost)"])
+            logger.error(
+                "call events are lost: the cluster did not take them",
+                metadata: ["count": "\(lost)"]
+            )
         }
         await client.shutdown()
     }

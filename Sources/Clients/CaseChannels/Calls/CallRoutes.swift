@@ -33,7 +33,8 @@ extension ChannelRoutes {
         } catch let error as CaseClientError {
             throw refusal(error, of: token)
         }
-        guard request.uri.query?.split(separator: "&").contains(where: Self.isSipgate) == true else {
+        guard request.uri.query?.split(separator: "&").contains(where: Self.isSipgate) == true
+        else {
             return Self.response("{}", "application/json")
         }
         // sipgate sends only newCall, unless the response asks for the later events.
@@ -47,10 +48,14 @@ extension ChannelRoutes {
         let (receivedAt, start) = (now(), ContinuousClock.now)
         let type = request.headers[.contentType] ?? ""
         let length = request.headers[.contentLength].flatMap { Int($0) }
-        let mayBeLarge = type.lowercased().hasPrefix("multipart/") && length ?? .max > CallEvent.bytesMax
+        let mayBeLarge =
+            type.lowercased().hasPrefix("multipart/") && length ?? .max > CallEvent.bytesMax
         try await check(token, within: mayBeLarge ? Self.voicemailTimeout : Self.callTimeout)
         guard calls.trusts(token) || !mayBeLarge else {
-            throw HTTPError(.serviceUnavailable, message: "the cluster can't check the token: try again")
+            throw HTTPError(
+                .serviceUnavailable,
+                message: "the cluster can't check the token: try again"
+            )
         }
         var event = CallEvent()
         do {
@@ -108,7 +113,10 @@ extension ChannelRoutes {
 
     private func refusal(_ error: CaseClientError, of token: String) -> HTTPError {
         guard error.code == .unauthenticated || error.code == .permissionDenied else {
-            return HTTPError(error.code == .invalidArgument ? .badRequest : .conflict, message: error.message)
+            return HTTPError(
+                error.code == .invalidArgument ? .badRequest : .conflict,
+                message: error.message
+            )
         }
         calls.setTrust(in: token, false)
         calls.log.noteWrongToken(at: now())
@@ -120,7 +128,9 @@ extension ChannelRoutes {
     /// The address under which the phone system reached us. A false `Host` misleads only its sender.
     private func origin(of request: Request) -> String {
         func forwarded(_ name: String) -> String? {
-            HTTPField.Name(name).flatMap { request.headers[$0] }.map { String($0.prefix { $0 != "," }) }
+            HTTPField.Name(name).flatMap { request.headers[$0] }.map {
+                String($0.prefix { $0 != "," })
+            }
         }
         let host = forwarded("X-Forwarded-Host") ?? request.head.authority ?? ""
         // A proxy that ends TLS may not say so, and the token must not cross the internet in clear.
@@ -134,6 +144,10 @@ extension ChannelRoutes {
     }
 
     private static func response(_ text: String, _ type: String) -> Response {
-        Response(status: .ok, headers: [.contentType: type], body: .init(byteBuffer: .init(string: text)))
+        Response(
+            status: .ok,
+            headers: [.contentType: type],
+            body: .init(byteBuffer: .init(string: text))
+        )
     }
 }

@@ -75,7 +75,11 @@ extension DeskRoutes {
     /// Streams a file. The browser displays it only if its content shows that it is an image. Any
     /// other file is sent as a download. That includes PDFs: their scripts can prompt in the desk's
     /// name, and browsers' PDF viewers do not run in a sandbox.
-    private func download(_ session: Session, _ path: Parameters, range: String?) async throws -> Response {
+    private func download(
+        _ session: Session,
+        _ path: Parameters,
+        range: String?
+    ) async throws -> Response {
         let (id, entry, index) = try (
             path.require("case"), path.require("entry", as: UInt64.self),
             path.require("index", as: UInt32.self)
@@ -127,7 +131,9 @@ extension DeskRoutes {
             }
         )
         if sound != nil { response.headers[.acceptRanges] = "bytes" }
-        response.headers[.contentRange] = part.map { "bytes \($0.lowerBound)-\($0.upperBound - 1)/\(count)" }
+        response.headers[.contentRange] = part.map {
+            "bytes \($0.lowerBound)-\($0.upperBound - 1)/\(count)"
+        }
         return response
     }
 }

@@ -54,7 +54,9 @@ struct CallEntry {
     private var answerer: [String] {
         guard !call.isOutbound else { return [] }
         if let agent { return [t("Answered by \(agent)")] }
-        return [call.answeringNumber.isEmpty ? t("Answered") : t("Answered at \(call.answeringNumber)")]
+        return [
+            call.answeringNumber.isEmpty ? t("Answered") : t("Answered at \(call.answeringNumber)")
+        ]
     }
 
     /// Empty if the phone system reported no hangup, or reported it before the answer.

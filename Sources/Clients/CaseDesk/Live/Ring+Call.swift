@@ -34,7 +34,8 @@ extension Ring {
             return Ring(
                 record: record,
                 title: t("Did you answer \(name)?"),
-                detail: call.answeringNumber.isEmpty ? "" : t("Answered at \(call.answeringNumber)"),
+                detail: call.answeringNumber.isEmpty
+                    ? "" : t("Answered at \(call.answeringNumber)"),
                 buttons: [Button(label: t("Assign to me"), effect: .take("assign-to-me"))]
             )
         default: return nil

@@ -31,7 +31,8 @@ struct TelephonePage {
     private var webhook: HTML {
         let owners = data.staff.filter { $0.role == .intake }
         let owner = owners.first { owner in
-            owner.name.hasPrefix(Self.channel) && data.tokens.contains { $0.principal == owner.name }
+            owner.name.hasPrefix(Self.channel)
+                && data.tokens.contains { $0.principal == owner.name }
         }
         let manage = owner.map {
             #"<a class="button" href="\#(data.url(of: .integrations, named: $0.name))">\#(t("Revoke a URL"))</a>"#
@@ -73,13 +74,17 @@ struct TelephonePage {
             ),
             (
                 .people,
-                t("Agents with a phone number or extension: \(known) of \(all). The agent who answers gets the case.")
+                t(
+                    "Agents with a phone number or extension: \(known) of \(all). The agent who answers gets the case."
+                )
             ),
             (
                 .queues,
                 hasNumbers
                     ? t("A call goes to the queue that has the dialled number among its addresses.")
-                    : t("All calls go to the default queue. To route a number, add it to a queue's addresses.")
+                    : t(
+                        "All calls go to the default queue. To route a number, add it to a queue's addresses."
+                    )
             ),
         ]
         let items = rows.map {

@@ -24,12 +24,19 @@ extension DeskRoutes {
     }
 
     /// Issues a token to the phone system's channel, which is added first if there is none.
-    private func newWebhookToken(_ calls: SettingsCalls, _ data: SettingsData) async throws -> String {
-        var channel = data.staff.first { $0.role == .intake && $0.name.hasPrefix(TelephonePage.channel) }
+    private func newWebhookToken(
+        _ calls: SettingsCalls,
+        _ data: SettingsData
+    ) async throws -> String {
+        var channel = data.staff.first {
+            $0.role == .intake && $0.name.hasPrefix(TelephonePage.channel)
+        }
         if channel == nil {
             // The identifier follows from the English name, so that it is found in any language.
             let new = Principal.with { ($0.displayName, $0.role) = ("Phone system", .intake) }
-            if case .principal(let added) = try await calls.add(.principal(new), data) { channel = added }
+            if case .principal(let added) = try await calls.add(.principal(new), data) {
+                channel = added
+            }
         }
         let name = try Self.found(channel).name
         return try await client.directory.issueToken(for: name, options: calls.options).secret

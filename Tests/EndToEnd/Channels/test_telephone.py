@@ -1,0 +1,197 @@
+"""The call webhook, and calls at the desk."""
+import json
+import signal
+import xml.etree.ElementTree
+
+import pytest
+from playwright.sync_api import expect
+from telephone import CENTRE, Exchange, leave_voicemail, post, report, tone
+
+from cluster import DESK, NODES, until
+from stage import Screen
+
+ANN = "+46701234567"
+
+
+class Line:
+    """The webhook of a node, and the cases that it has filed."""
+
+    def __init__(self, node):
+        self.node = node
+        node.ctl("agent", "add", "phone-system", "--role", "intake")
+        node.ctl("settings", "set", "country-code", "46")
+        node.ctl("agent", "set", "eva", "--phone", "401")
+        self.token, self.sam = (node.ctl("token", "issue", name)[0]["secret"] for name in ("phone-system", "sam"))
+        self.url = f"{node.address}/calls/{self.token}"
+
+    def cases(self):
+        return self.node.ctl("case", "list", "--channel", "call", token=self.sam)
+
+    def case(self, call, state, **facts):
+        """Waits for the case whose latest call has this ID, state and facts."""
+        wanted = {"id": call, "state": state} | facts
+        return until(f"a call with {wanted}", lambda: next((case for case in self.cases() if wanted.items() <= (case["call"] or {}).items()), None))
+
+    def events(self, case):
+        return [entry["field"] for entry in self.node.ctl("case", "history", case["id"], token=self.sam) if entry["call"]]
+
+
+@pytest.fixture
+def line(node, samples):
+    return Line(node)
+
+
+@pytest.mark.long
+def test_the_webhook_reads_both_dialects_and_says_what_is_wrong(node, line):
+    # sipgate: numbers without a plus, repeated fields, a forwarded call, and its voicemail box as an answer.
+    first = {"callId": "s1", "from": "492111234567", "to": CENTRE[1:], "direction": "in"}
+    status, text = post(f"{line.url}?sipgate", event="newCall", **first, **{"user[]": ["Eva Lind", "Sam Holm"]})
+    response = xml.etree.ElementTree.fromstring(text)
+    assert (status, response.tag, response.attrib) == (200, "Response", dict.fromkeys(("onAnswer", "onHangup"), f"{line.url}?sipgate"))
+    second = first | {"callId": "s2", "origCallId": "s1"}
+    for fields in ({"event": "hangup", "cause": "forwarded"} | first, {"event": "answer", "user": "voicemail"} | second,
+                   {"event": "hangup", "cause": "normalClearing"} | second):
+        assert post(response.get("onHangup"), **fields)[0] == 200
+    case = line.case("s1", "missed")
+    assert (case["requester"]["phone"], line.events(case)) == ("+492111234567", ["newCall", "hangup"])
+    behind_proxy = post(f"{line.url}?sipgate", headers={"Host": "desk.example.com"}, event="newCall", **first)[1]
+    assert 'onAnswer="https://desk.example.com/calls/' in behind_proxy
+
+    # Zammad: JSON, here with numbers in place of texts, and with the token in a header.
+    body = json.dumps({"event": "answer", "callId": 77, "from": "sip:ann@pbx.example", "answeringNumber": 401, "user": ["Eva"], "queue": {}})
+    assert post(f"{node.address}/calls", body.encode(), {"Authorization": f"Bearer {line.token}"}) == (200, "{}")
+    assert line.case("77", "answered")["owner"] == "eva"
+
+    for words, fields in (("event:", {"event": "ring", "callId": "x"}), ("callId:", {"event": "newCall"}), ("file:", {"event": "voicemail", "callId": "x"}),
+                          ("direction:", {"event": "newCall", "callId": "x", "direction": "up"}), ("JSON", {"body": b'{"a":' + b"[" * 9_000})):
+        status, text = post(line.url, **fields)
+        assert status == 400 and words in text, text
+    assert post(line.url, b"a" * 17_000)[0] == 413
+    # A busy node responds before it has checked the token, and drops the event later.
+    for token, status in ((line.token[:-4] + "AAAA", 401), (line.sam, 403)):
+        until(f"status {status}", lambda: post(f"{node.address}/calls/{token}", event="dtmf", callId="x")[0] == status)
+    assert post(f"{node.address}/calls", event="newCall", callId="x")[0] == 401
+    assert len(line.cases()) == 2 and line.token not in node.cluster.log(1)
+
+
+@pytest.mark.long
+def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(node, browser, samples, line, pictures):
+    for subject in ("No light", "Wrong bill"):
+        node.ctl("case", "create", subject, "--requester-name", "Ann Lind", "--requester-phone", ANN, token=line.sam)
+    eva = Screen(browser, samples[0])
+    page, rings = eva.page, eva.page.locator("#rings")
+    report(line.url, "newCall", "c1")
+    eva.see("Ann Lind is calling, 2 open cases", "#rings")
+    pictures(eva, "call-rings")
+    report(line.url, "answer", "c1", answeringNumber="401")
+    first = line.case("c1", "answered")["id"]
+    page.wait_for_url(f"**/desk/mine/{first}")
+    eva.see("Answered by Eva Lind")
+    expect(page.locator("#customer a[href^='tel:']")).to_have_attribute("href", f"tel:{ANN}")
+    pictures(eva, "call-answered")
+    report(line.url, "hangup", "c1")
+    expect(rings).to_be_empty()
+
+    # She is typing when she answers the next call, so only the strip leads to it.
+    eva.write("Ann asked about", "note")
+    report(line.url, "answer", "c2", "0739876543", answeringNumber="401")
+    eva.see("On a call with +46739876543", "#rings")
+    until("the desk has decided", lambda: page.evaluate("localStorage.getItem('call eva') === 'c2'"))
+    report(line.url, "hangup", "c2", "0739876543")
+    expect(rings).to_be_empty()
+    assert page.url.endswith(first)
+    expect(page.locator("#composer textarea")).to_have_value("Ann asked about")
+
+    report(line.url, "answer", "c3", "anonymous", answeringNumber="499")
+    eva.see("Answered at 499", "#rings")
+    pictures(eva, "call-unknown-extension")
+    rings.get_by_role("button", name="Assign to me").click()
+    page.wait_for_url(f"**/desk/mine/{line.case('c3', 'answered')['id']}*")
+    report(line.url, "hangup", "c3", "anonymous")
+
+    for call in ("c4", "c5"):
+        report(line.url, "hangup", call, "0761111111", cause="noAnswer")
+        missed = line.case(call, "missed")["id"]
+    # The recording has more than one chunk of a stored file.
+    sound = tone(100)
+    leave_voicemail(line.url, "c5", sound)
+    line.case("c5", "missed", has_voicemail=True)
+    page.goto(f"{node.address}/desk/all/{missed}")
+    eva.see("2 calls", f"#case-{missed}")
+    eva.see("Missed call with voicemail")
+    expect(page.locator("#log .call")).to_have_count(2)
+    until("the voicemail has loaded", lambda: page.evaluate("document.querySelector('#log audio').duration === 100"))
+    page.evaluate("() => Object.assign(document.querySelector('#log audio'), { loop: true }).play()")
+    node.ctl("case", "note", missed, "Plays on", token=line.sam)
+    eva.see("Plays on")
+    until("the voicemail plays", lambda: page.evaluate("!document.querySelector('#log audio').paused"))
+    pictures(eva, "call-voicemail")
+    address = page.evaluate("document.querySelector('#log audio').src")
+    part = page.request.get(address, headers={"Range": "bytes=1048570-1048589"})
+    assert (part.status, part.headers["content-type"], part.body()) == (206, "audio/wav", sound[1048570:1048590])
+
+
+@pytest.mark.long
+def test_the_settings_page_makes_a_url_and_lists_its_events(node, browser, samples, pictures):
+    node.ctl("agent", "set", "sam", "--admin")
+    sam = Screen(browser, samples[1])
+    sam.page.goto(f"{node.address}/settings/telephone")
+    sam.see("No events have arrived yet", "#events")
+    sam.page.get_by_role("button", name="Create webhook URL").click()
+    url = sam.page.locator("#secret").input_value()
+    pictures(sam, "telephone-url")
+    for number in range(20):
+        assert post(url, event="dtmf", callId=number)[0] == 200
+    report(url, "newCall", "c1", "<b>Ann</b>")
+    assert post(url, event="ring")[0] == 400
+    assert post(f"{node.address}/calls", event="newCall")[0] == 401
+
+    def is_filed():
+        sam.page.goto(f"{node.address}/settings/telephone")
+        return sam.page.locator("#events tbody a").count()
+    until("the event has its case", is_filed)
+    rows = sam.page.locator("#events tbody tr")
+    expect(rows).to_have_count(20)
+    expect(rows.nth(0)).to_contain_text("event: must be newCall")
+    expect(rows.nth(1)).to_contain_text("<b>Ann</b>")
+    sam.see("wrong token", "#events")
+    assert url not in sam.page.content()
+    pictures(sam, "telephone-events")
+
+
+@pytest.mark.long
+def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
+    options = ("--shards", "2", "--initial-members", cluster.members())
+    cluster.start(NODES, *options)
+    until("the admin's token", lambda: list(cluster.work.glob("data-*/admin.token")))
+    cluster.add("phone-system", "--role", "intake")
+    cluster.add("sam", "--role", "supervisor")
+    url = f"http://{cluster.address(1, DESK)}/calls/{cluster.token_file('phone-system').read_text().strip()}"
+    for node in (2, 3):
+        cluster.stop(node, signal.SIGKILL)
+    for event in ("newCall", "hangup"):
+        report(url, event, "c1", ANN)
+    cluster.start([2], *options)
+    until("the missed call", lambda: [case["title"] for case in cluster.ctl("sam", "case", "list", nodes=[1])] == [f"Call back: {ANN}"])
+
+
+@pytest.mark.parametrize("missed", [pytest.param(2, marks=pytest.mark.long), pytest.param(50, marks=pytest.mark.release)])
+def test_real_calls_through_kamailio_end_with_the_right_cases(node, line, missed):
+    with Exchange(node.work, line.url) as exchange:
+        exchange.call("answered", "0739876543", answered_at="401")
+        case = line.case("answered-1", "ended", agent="eva")
+        assert (case["owner"], case["requester"]["phone"], line.events(case)) == ("eva", "+46739876543", ["newCall", "answer", "hangup"])
+
+        exchange.call("abandoned", "anonymous")
+        leave_voicemail(line.url, "abandoned-1", tone(1))
+        assert line.events(line.case("abandoned-1", "missed", has_voicemail=True)) == ["newCall", "hangup", "voicemail"]
+
+        exchange.call("again", ANN, times=missed)
+        case = line.case(f"again-{missed}", "missed")
+        assert (case["title"], case["call_count"], case["needs_call_back"]) == (f"Call back: {ANN}", missed, True)
+
+        exchange.call("internal", "401", to="402", answered_at="402")
+        exchange.call("back", "401", to="0701234567", answered_at="0701234567")
+        back = line.case("back-1", "ended", is_outbound=True, agent="eva")
+        assert (back["id"], back["needs_call_back"]) == (case["id"], False)
+    assert len(line.cases()) == 3
