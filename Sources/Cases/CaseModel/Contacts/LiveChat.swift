@@ -56,6 +56,11 @@ extension CaseRecord {
             chat = LiveChatRecord(widget: new.chatWidget)
         }
         guard var chat else { return }
+        // The case waits for the customer only if a reply is the last thing that happened.
+        if case .statusChanged(_, _, let action, _) = event, action != .comment {
+            chat.setsPending = false
+        }
+        if case .commentAdded = event { chat.setsPending = false }
         // A visitor who has typed Ann's address must not read what Ann writes.
         if entryCount > 0, actor.role == .requester, !actor.isVisitor { chat.isOver = true }
         switch event {

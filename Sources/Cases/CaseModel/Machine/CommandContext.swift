@@ -21,7 +21,7 @@ struct CommandContext {
         switch condition {
         case nil: true
         case .replySetsPending: asksForPending && (!repliesInChat || command.chat?.hasLeft == true)
-        case .replyAwaitsPending: record.chat?.setsPending == true && record.waitsSince == nil
+        case .replyAwaitsPending: record.chat?.setsPending == true
         case .answerIsMissing:
             if case .deliveryFailed(let report) = command.action {
                 record.misses(report)

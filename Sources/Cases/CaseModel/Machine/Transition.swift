@@ -74,7 +74,7 @@ package struct Transition: Hashable, Sendable {
         /// queue must ask for pending. In a live chat, the visitor must also have left.
         case replySetsPending
         /// The last chat reply would have made the case pending if the visitor had not seemed to be
-        /// there, and the visitor has not written since.
+        /// there, and neither a message nor a change of status has followed.
         case replyAwaitsPending
         /// A mail could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing

@@ -16,7 +16,8 @@ import Testing
                 "centre-name=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
                 "setup-checklist=on",
-                "mail-rate=0", "mail-return-tags=on", "automatic-mails=4", "acknowledgements=200",
+                "chat-email-delay=2m", "mail-rate=0", "mail-return-tags=on", "automatic-mails=4",
+                "acknowledgements=200",
                 "trusted-mail-server=", "mail-domains=", "mail-forms=", "erase-after=never",
             ]
         )

@@ -194,6 +194,7 @@ enum Fixture {
         case .thanks: return .thanks
         case .remind: return .remind
         case .noAnswer: return .noAnswer
+        case .emailReplies: return .emailReplies
         case .markRead: return .markRead
         case .update: return .update(FieldUpdate(title: "Broken lamp, hall"))
         case .addTag: return .addTag("hall")
@@ -267,6 +268,14 @@ extension CaseRecord {
         let since = Fixture.now + .days(-7)
         record.noReply = NoReplyWait(since: since, remindAt: Fixture.now, mailDomain: "example.com")
         record.dueAt = Fixture.now
+        return record
+    }
+
+    /// A copy of this case as a chat in which a reply has waited too long to be seen.
+    var withUnseenReply: CaseRecord {
+        var record = self
+        record.chat = LiveChatRecord(widget: "shop", lastReply: 1, emailAt: Fixture.now)
+        if status == .resolved { record.dueAt = nil }
         return record
     }
 

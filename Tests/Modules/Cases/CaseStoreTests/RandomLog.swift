@@ -11,11 +11,19 @@ struct RandomLog {
     private(set) var naive: NaiveShard
     private(set) var answers: [ShardResult?] = []
     private var random: SeededGenerator
+    private let hasChats: Bool
     private var sent: [ShardCommand] = []
 
     var entries: [Entry] { maker.entries }
 
-    init(seed: UInt64, count: Int, retention: StoreRetention = StoreRetention()) {
+    /// With `hasChats`, the log begins in the newest version and many of its cases are live chats.
+    init(
+        seed: UInt64,
+        count: Int,
+        retention: StoreRetention = StoreRetention(),
+        hasChats: Bool = false
+    ) {
+        self.hasChats = hasChats
         random = SeededGenerator(seed: seed)
         let limits = NaiveShard.Limits(
             keyLifetime: retention.keyLifetime,
@@ -64,6 +72,8 @@ struct RandomLog {
     }
 
     private mutating func draw() -> ShardCommand {
+        if hasChats, naive.version < .newest { return .raiseVersion(.newest) }
+        if hasChats, chance(of: 35) { return drawChat() }
         if chance(of: 6), !sent.isEmpty { return pick(sent) }
         switch Int.random(in: 0..<100, using: &random) {
         case 0..<14: return onCase(drawCreation())
@@ -158,6 +168,40 @@ struct RandomLog {
             .submitSurvey(Survey(rating: 4, text: "fine")), .automaticReply(CaseMessage(text: "a")),
             .attachInteraction(mail, text: "a"),
         ])
+    }
+
+    /// Begins a chat, replies in it, or does what its visitor does.
+    private mutating func drawChat() -> ShardCommand {
+        let chats = naive.cases.filter { $0.isLiveChat && $0.status.isLive }
+        guard !chats.isEmpty, !chance(of: 15) else {
+            let address = chance(of: 70) ? "kim@example.org" : ""
+            var new = NewCase(
+                requester: Requester(principal: PrincipalID("visitor:1"), address: address),
+                channel: .chat,
+                firstMessage: CaseMessage(text: "Hello"),
+                queue: People.queue
+            )
+            new.chatWidget = "shop"
+            return onCase(command(People.mail, .create(new)))
+        }
+        let record = pick(chats)
+        var visitor = Actor(id: record.requester.principal, role: .requester)
+        (visitor.onlyCase, visitor.isVisitor) = (record.id, true)
+        let line = CaseAction.comment(CaseMessage(text: "line \(sent.count)"))
+        switch Int.random(in: 0..<10, using: &random) {
+        case 0..<4:
+            var reply = command(People.boss, line, on: record.id)
+            reply.setsPending = true
+            return onCase(reply)
+        case 4: return onCase(command(visitor, line, on: record.id))
+        case 5:
+            let update = FieldUpdate(requesterAddress: "lee@example.org")
+            return onCase(command(visitor, .update(update), on: record.id))
+        case 6: return .sweep(epoch: naive.epoch, asOf: naive.now, limit: 6)
+        default:
+            let number = UInt64.random(in: 0...record.entryCount + 3, using: &random)
+            return .markSeen(record.id, through: number)
+        }
     }
 
     private mutating func drawClaim() -> ShardCommand {

@@ -114,6 +114,8 @@ final class TimerCheck {
             }
             epochs[shard] = epoch
         }
+        var result = result
+        result.changes = world.chats.applied(command.command, result.changes)
         for item in result.changes { note(item, isGiven: command.command.isGift) }
         if case .onCase(let inner, let scope) = command.command {
             onCase(inner, scope, result)
@@ -353,7 +355,7 @@ extension ShardCommand {
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail:
+            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail, .markSeen:
             nil
         }
     }

@@ -6,7 +6,7 @@ import Primitives
 /// permission for the command.
 enum Conversation {
     private static let team = TeamID("default")
-    private static let queue = QueueFacts(id: QueueID("default"), team: team)
+    static let queue = QueueFacts(id: QueueID("default"), team: team)
     private static let agents = [PrincipalID("anna"), leaver.id].map {
         Actor(id: $0, role: .agent, teams: [team])
     }
@@ -146,7 +146,7 @@ enum Conversation {
         )
     }
 
-    private static func make(
+    static func make(
         _ actor: Actor,
         _ id: CaseID?,
         _ action: CaseAction,

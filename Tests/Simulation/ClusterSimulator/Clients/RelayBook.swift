@@ -33,7 +33,7 @@ final class RelayBook {
     }
 
     func check() {
-        for id in world.book.caseIDs {
+        for id in world.book.caseIDs + world.chats.caseIDs {
             guard
                 let replica = world.leader(of: GroupID(shard: id.shard))
                     as? ReplicaHost<CheckedShard>
@@ -44,6 +44,7 @@ final class RelayBook {
                     if try reader.record(id)?.isErased == true { return }
                     let entries = try reader.entries(of: id, limit: 1_000, includeStaff: true)
                     check(id, entries.map(\.event))
+                    world.chats.check(id, entries)
                 }
             } catch {
                 world.fail("the mails of case \(id) can't be looked at: \(error)")

@@ -58,6 +58,8 @@ package enum Encounter: String, CaseIterable, Sendable {
     case mailSent = "answer taken by the relay"
     case mailPostponed = "answer to be tried again"
     case mailRefused = "answer refused by the relay"
+    case chatReplySeen = "chat reply seen in time"
+    case chatRepliesEmailed = "unseen chat replies emailed"
     case caseDeleted = "case deleted"
     case ownerLeft = "shard notified of a removed owner"
     case readServed = "linearizable read served"

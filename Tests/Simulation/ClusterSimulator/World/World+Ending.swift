@@ -105,7 +105,8 @@ extension World {
                     + "its leader \(status.id) has \(status.lastIndex)"
             }
         }
-        return unfinishedMembership ?? unfinishedNotices ?? relay.unfinished ?? undispatched
+        return unfinishedMembership ?? unfinishedNotices ?? chats.unfinished ?? relay.unfinished
+            ?? undispatched
     }
 
     /// Checks that all replicas have equal rows, all histories are linearizable, and every

@@ -59,6 +59,7 @@ package final class World: @unchecked Sendable {
     /// The latest typing activity known to the coordinator, keyed by agent and case.
     var typings: [String: Typing] = [:]
     private(set) lazy var relay = RelayBook(self)
+    private(set) lazy var chats = ChatBook(self)
     private(set) var clients: [SimulatedClient] = []
     var random: SeededGenerator
     private var queue = EventQueue()

@@ -96,6 +96,9 @@ package struct WorldOptions: Sendable {
     var ownerLeaves = false
     /// Whether staff replies are sent by mail.
     var sendsMail = false
+    /// Whether clients also chat. No world that gives cases out does, because offers of chats would
+    /// take capacity that `TimerCheck` does not count.
+    var hasChats: Bool { sendsMail && !givesCasesOut }
     /// Whether agents are offered cases, claim some themselves, and finish them.
     var givesCasesOut = false
     /// The mean interval between membership changes or leadership transfers.

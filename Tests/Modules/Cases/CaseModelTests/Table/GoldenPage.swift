@@ -19,7 +19,7 @@
 ///
 /// `R=` means that R may act and the status stays. `R>open` means that the status becomes open.
 /// `thanks` is tested on cases whose customer wrote after a solution. `remind` and `no-answer` are
-/// tested on cases that got no reply. `report-call` is tested with a colleague's answer.
+/// tested on cases that got no reply, and `email-replies` on chats with an unseen reply. `report-call` is tested with a colleague's answer.
 ///
 /// Anything not listed is refused. Other requesters, agents of other teams, AI agents of other
 /// queues and admins are always refused.
@@ -49,6 +49,7 @@ enum GoldenPage {
           helped              S=
           follow-queue        SYS=
           take-back           A>open S>open
+          email-replies       SYS=
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS= IN= C=
@@ -79,6 +80,7 @@ enum GoldenPage {
           call-for-help       SYS=
           helped              S=
           follow-queue        SYS=
+          email-replies       SYS=
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS= IN= C=
@@ -113,6 +115,7 @@ enum GoldenPage {
           call-for-help       SYS=
           helped              S= B=
           follow-queue        SYS=
+          email-replies       SYS=
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS>open IN= C>open
@@ -149,6 +152,7 @@ enum GoldenPage {
           call-for-help       SYS=
           helped              S= B=
           follow-queue        SYS=
+          email-replies       SYS=
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS= IN= C=
@@ -184,6 +188,7 @@ enum GoldenPage {
           call-for-help       SYS=
           helped              S= B=
           follow-queue        SYS=
+          email-replies       SYS=
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS>open IN= C>open
@@ -220,6 +225,7 @@ enum GoldenPage {
           call-for-help       SYS=
           helped              S= B=
           follow-queue        SYS=
+          email-replies       SYS=
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS>open IN= C>open E=
@@ -247,6 +253,7 @@ enum GoldenPage {
           link                staff=
           attach-interaction  staff=
           follow-queue        SYS=
+          email-replies       SYS=
           delivered           SYS=
           delivery-failed     SYS>open IN= C>open
           mark-sender         A= O= B= S=
@@ -263,6 +270,7 @@ enum GoldenPage {
           link                SYS= IN= C=
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
+          email-replies       SYS=
           delivered           SYS=
           delivery-failed     SYS= IN= C=
           split               A= O= B= S=
@@ -276,6 +284,7 @@ enum GoldenPage {
           link                SYS= IN= C=
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted SYS>deleted
+          email-replies       SYS=
           delivered           SYS=
           delivery-failed     SYS= IN= C=
           split               A= O= B= S=

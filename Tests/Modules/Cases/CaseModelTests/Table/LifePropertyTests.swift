@@ -50,6 +50,8 @@ private struct Life {
     var waits: Wait?
     var lastWord = Timestamp.zero
     var answersUnderWay = 0
+    /// Whether a chat reply waits for its timer. No visitor sees one here.
+    var isReplyUnseen = false
     /// The case's version after its last change, ignoring bookkeeping such as delivery reports.
     /// Commands that expect an older version must be refused.
     var lastChange: UInt64 = 0
@@ -80,6 +82,8 @@ private struct Life {
             var command = Fixture.command(chance?.action ?? randomAction(by: who), by: who)
             command.target = record?.id
             if who == .correspondent { command.actor.onlyCase = record?.id }
+            command.actor.isVisitor =
+                who == .requester && record?.isLiveChat == true && record?.version != 20
             command.salt = values.bytes(CaseLimits.saltBytes)
             if values.flag() { command.actor.sendsIn = command.actor.queues }
             command.reopenWindow = values.pick([.days(7), .days(1), .seconds(10)])
@@ -103,6 +107,9 @@ private struct Life {
     ) -> (action: CaseAction, who: Fixture.Who, at: Timestamp)? {
         let mover = Fixture.Who.allCases.first { $0.actor.id == record.moved?.by }
         if let mover { return (.takeBack, mover, now) }
+        if let emailAt = record.chat?.emailAt, record.status != .deleted {
+            return (.emailReplies, .system, max(now, emailAt))
+        }
         if let remindAt = record.noReply?.remindAt { return (.remind, .system, max(now, remindAt)) }
         if record.noReply != nil, let dueAt = record.dueAt {
             return (.noAnswer, .system, max(now, dueAt))
@@ -142,7 +149,7 @@ private struct Life {
         chain = []
         waits = nil
         lastWord = .zero
-        answersUnderWay = 0
+        (answersUnderWay, isReplyUnseen) = (0, false)
         ownerGone = false
         candidateGone = false
         nextID = CaseID.next(after: nextID, at: now, in: ShardID(3))
@@ -153,6 +160,7 @@ private struct Life {
         new.tags = ["\(Self.secret)-tag"]
         new.fields = [NamedValue("risk", Self.secret)]
         new.links = [CaseLinkRecord(kind: .relatedTo, other: Fixture.otherID)]
+        if who == .thirdParty { new.chatWidget = "shop" }
         var command = Fixture.command(.create(new), by: who)
         command.actor.sendsIn = command.actor.queues
         execute(command)
@@ -219,14 +227,15 @@ private struct Life {
             demand(closedAt < boundary && boundary <= now, "early", step)
         }
         // Invariant 7: a staff command based on a stale version is never accepted.
-        if let expected = command.expectedVersion, role.isStaff {
+        let isChatLine = action == .comment && before?.isLiveChat == true
+        if let expected = command.expectedVersion, role.isStaff, !isChatLine {
             let known = lastChange...(before?.version ?? 0)
             demand(known.contains(expected), "stale", step)
         }
         let isMark = [
             .delivered, .deliveryFailed, .serviceLevel, .draft, .callForHelp, .helped, .followQueue,
             .review,
-            .remind, .markRead, .reportCall,
+            .remind, .markRead, .emailReplies, .reportCall,
         ].contains(action)
         if !isMark || before?.status != record.status { lastChange = record.version }
         // Invariant 9: actors can act only on cases that they may see.
@@ -235,7 +244,7 @@ private struct Life {
         let afterEnd: Set<ActionName> = [
             .split, .review,
             .archive, .submitSurvey, .link, .delete, .erase, .automaticReply, .delivered,
-            .deliveryFailed, .markRead, .reportCall,
+            .deliveryFailed, .markRead, .emailReplies, .reportCall,
         ]
         if before?.status == .closed || before?.status == .archived {
             demand(afterEnd.contains(action), "a change after the end", step)
@@ -268,6 +277,10 @@ private struct Life {
     ) {
         for event in step.events {
             switch event {
+            case .commentAdded(let message, false) where message.chat != nil: isReplyUnseen = true
+            case .repliesUnseen(_, let mail):
+                isReplyUnseen = false
+                if mail == nil { lastWord = now } else { answersUnderWay += 1 }
             case .commentAdded(_, false) where command.actor.role.isStaff:
                 if event.outgoingMail == nil { lastWord = now } else { answersUnderWay += 1 }
             case .deliveryEnded(let report) where report.isAwaited && answersUnderWay > 0:
@@ -288,7 +301,11 @@ private struct Life {
             waits = (now, command.reopenWindow, before?.entryCount ?? 0)
         }
         let due = waits.map { max($0.since, lastWord) + $0.window }
-        demand(step.record.dueAt == (answersUnderWay > 0 ? nil : due), "the 7 days", step)
+        demand(
+            step.record.dueAt == (answersUnderWay > 0 || isReplyUnseen ? nil : due),
+            "the 7 days",
+            step
+        )
     }
 
     private mutating func checkSilence(_ step: CaseStep) {

@@ -53,6 +53,7 @@ enum LifecyclePage {
 
             The *owner* is the person who has the case. An *agent* belongs to the case's team. The *system* is the timers and
             automatic assignment. A *channel* delivers email, chats and calls. The *email link* is in our emails to the customer.
+            A *chat visitor* may also do what the email link allows.
             Where several rows fit, the first one applies. A case that would return to an owner who has been removed becomes New.
 
             \(table(rows.filter { $0.to != .same }))
@@ -83,7 +84,8 @@ enum LifecyclePage {
     // MARK: - Words
 
     private static let people: [(Relationship, String)] = [
-        (.requester, "customer"), (.link, "email link"), (.owner, "owner"), (.teamAgent, "agent"),
+        (.requester, "customer"), (.link, "email link"), (.visitor, "chat visitor"),
+        (.owner, "owner"), (.teamAgent, "agent"),
         (.supervisor, "supervisor"), (.mover, "whoever transferred it"), (.reviewer, "reviewer"),
         (.aiAgent, "AI agent"), (.aiOwner, "AI agent that owns it"),
         (.aiSender, "AI agent that may send"), (.system, "system"), (.intake, "channel"),
@@ -125,6 +127,7 @@ enum LifecyclePage {
         case .reportCall: "Event of a phone call"
         case .thanks: "No reply needed"
         case .noAnswer: "No reply came"
+        case .emailReplies: "Email unseen chat replies"
         case .callForHelp: "Alert supervisors"
         case .helped: "Dismiss alert"
         case .serviceLevel: "SLA warning or breach"
@@ -151,7 +154,9 @@ enum LifecyclePage {
 
     private static func text(_ condition: Transition.Condition) -> String {
         switch condition {
-        case .replySetsPending: "Unless the reply or the queue says to keep it open."
+        case .replySetsPending:
+            "Unless the reply or the queue says to keep it open, or a chat's visitor is there."
+        case .replyAwaitsPending: "If the last reply left it open only for the visitor's sake."
         case .answerIsMissing: "If the customer is left without a reply."
         case .silenceSolves: "If the customer was told so."
         case .aiAgentOwns: "If an AI agent owns it."
@@ -180,6 +185,7 @@ enum LifecyclePage {
         case .closedBeforeBoundary: "In the nightly run."
         case .trashTimeOver: "After \(CaseLimits.trashTime.milliseconds / 86_400_000) days."
         case .ownDetailsOnly: "Only the title and their contact details."
+        case .addressAndNameOnly: "Only their name and address, unless they are signed in."
         case .contactStays: "An AI agent can't change contact details."
         case .linkFromFollowUp: "Only to a later case."
         case .once: "Once."

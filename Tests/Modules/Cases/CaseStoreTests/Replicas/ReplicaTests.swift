@@ -30,7 +30,16 @@ import Testing
     @Test(arguments: Seeds.scaled(1...24))
     func resultsAndRowsMatchANaiveModel(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
-        let log = RandomLog(seed: seed, count: 400, retention: Self.retention)
+        let log = RandomLog(
+            seed: seed,
+            count: 400,
+            retention: Self.retention,
+            hasChats: seed.isMultiple(of: 4)
+        )
+        if seed.isMultiple(of: 4) {
+            let chats = log.naive.cases.compactMap(\.chat)
+            #expect(chats.contains { $0.seenThrough + $0.emailedThrough > 0 }, "SIM_SEED=\(seed)")
+        }
         let store = try open(directory, "one")
         var random = SeededGenerator(seed: seed ^ 0xABCD)
         var rest = log.entries[...]

@@ -30,7 +30,7 @@ import Testing
         try walkEnds(fixture, run)
         let byCoordinator: Set<ActionName> = [
             .closeByTimer, .archive, .release, .serviceLevel, .followQueue, .remind,
-            .noAnswer,
+            .noAnswer, .emailReplies,
         ]
         // Check that every action was run, except those added here. `SplitTests` covers `split`,
         // which does not fit this test because its receipt names a new case.
