@@ -1,0 +1,150 @@
+"""Chats go on, without a lost or doubled line, while nodes die behind the guide's HAProxy configuration."""
+import concurrent.futures
+import itertools
+import os
+import re
+import shutil
+import signal
+import subprocess
+import threading
+import time
+
+import grpc
+import pytest
+
+from cluster import DESK, NODES, OPERATIONS, ROOT, until
+from rig import get
+from shop import Shop, Visitor
+
+CHATS, LINES = int(os.environ.get("CASECLUSTER_CHATS", 20)), 50
+KILL_SECONDS, LINE_SECONDS, OFFLINE_SECONDS, GAP_SECONDS_MAX = 10, 2, 60, 3
+
+# Notes when each line is written and when it appears, in the frame and on its clock.
+WATCH = """() => {
+  window.shown = [];
+  new MutationObserver(changes => {
+    for (const { addedNodes } of changes) for (const line of addedNodes) shown.push([line.querySelector(".bubble").textContent, Date.now() / 1000]);
+  }).observe(document.querySelector("#log"), { childList: true });
+}"""
+WRITE = """async ([texts, seconds]) => {
+  for (const text of texts) {
+    (window.written ??= {})[text] = Date.now() / 1000;
+    document.querySelector("#text").value = text;
+    document.querySelector("#composer").requestSubmit();
+    await new Promise(done => setTimeout(done, seconds * 1000));
+  }
+}"""
+
+
+@pytest.fixture
+def balancer(cluster):
+    """Three nodes behind HAProxy. Returns its port for browsers."""
+    cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
+    text = re.search("```haproxy\n(.*?)```", (ROOT / "Deploy/Guide/operations/load-balancers.md").read_text(), re.S)[1]
+    text = re.sub(r"case(\d):74(\d0) port 7490", lambda found: f"{cluster.address(int(found[1]), int(found[2]))} port {cluster.port + OPERATIONS + int(found[1])}", text)
+    (cluster.work / "haproxy").write_text(text.replace(":443", cluster.address(0, DESK)).replace(":7400", cluster.address(0)))
+    until("all nodes are ready", lambda: all(is_ready(cluster, node) for node in NODES))
+    process = subprocess.Popen([shutil.which("haproxy") or "/usr/sbin/haproxy", "-f", cluster.work / "haproxy"])
+    until("HAProxy listens", lambda: get(f"http://{cluster.address(0, DESK)}/widget.js"))
+    yield cluster.port + DESK
+    process.kill()
+    process.wait()
+
+
+def is_ready(cluster, node):
+    return get(f"http://{cluster.address(node, OPERATIONS)}/readyz")
+
+
+def kill_in_turn(cluster, done):
+    """Returns the number of kills."""
+    for kills, node in enumerate(itertools.cycle(NODES)):
+        due = time.monotonic() + KILL_SECONDS
+        cluster.stop(node, signal.SIGKILL)
+        time.sleep(KILL_SECONDS / 3)
+        cluster.start([node])
+        until(f"node {node} is back", lambda: is_ready(cluster, node))  # noqa: B023
+        if done.wait(due - time.monotonic()):
+            return kills + 1
+
+
+class Agent:
+    """Replies over gRPC through the balancer, and repeats a call under its key as the desk does."""
+
+    def __init__(self, cluster, protocol):
+        cluster.add("sam", "--role", "supervisor")
+        self.messages, self.written = protocol("v1.cases_pb2"), {}
+        channel = grpc.insecure_channel(cluster.address(0), [("grpc.enable_http_proxy", 0), ("grpc.initial_reconnect_backoff_ms", 100)])
+        self.cases = protocol("v1.cases_pb2_grpc").CasesStub(channel)
+        self.token = [("authorization", f"Bearer {cluster.token_file('sam').read_text().strip()}")]
+
+    def reply(self, case, texts, seconds):
+        for text in texts:
+            self.written[text] = time.time()
+            request = self.messages.ExecuteRequest(idempotency_key=text, case_id=case, comment={"text": text})
+            until(text, lambda: self.attempt(request))  # noqa: B023
+            time.sleep(max(0, self.written[text] + seconds - time.time()))
+
+    def attempt(self, request):
+        try:
+            return self.cases.Execute(request, metadata=self.token, timeout=1)
+        except grpc.RpcError as error:
+            assert error.code() in (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.DEADLINE_EXCEEDED), error
+
+
+@pytest.mark.release
+def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer, browser, protocol):
+    sam = Agent(cluster, protocol)
+    cluster.ctl("admin", "settings", "set", "visitor-cases", str(CHATS))
+    cluster.ctl("admin", "settings", "set", "visitor-lines", "100")
+    with Shop(balancer) as shop:
+        cluster.ctl("admin", "widget", "add", "shop", "--site", shop.address)
+        visitors = [Visitor(browser, viewport={"width": 320, "height": 480}).open(shop.address) for _ in range(CHATS)]
+    frames = [visitor.page.main_frame.child_frames[0] for visitor in visitors]
+    for chat, visitor in enumerate(visitors):
+        visitor.say(f"Lamp {chat} is dark")
+        visitor.has(f"Lamp {chat} is dark")
+        frames[chat].evaluate(WATCH)
+    titles = {case["title"]: case["id"] for case in cluster.ctl("sam", "case", "list")}
+    cases = [titles[f"Lamp {chat} is dark"] for chat in range(CHATS)]
+
+    def texts(author, chat, numbers):
+        return [f"{author} {chat}.{number}" for number in numbers]
+
+    def converse(numbers, seconds, meanwhile=lambda: None):
+        """Both sides write while nodes die. Returns each line's delay in seconds, from the end of `meanwhile` at the earliest."""
+        done = threading.Event()
+        with concurrent.futures.ThreadPoolExecutor(CHATS + 1) as threads:
+            killer = threads.submit(kill_in_turn, cluster, done)
+            try:
+                replies = []
+                for chat, frame in enumerate(frames):
+                    frame.evaluate(f"given => {{ ({WRITE})(given); }}", [texts("visitor", chat, numbers), seconds])
+                    replies.append(threads.submit(sam.reply, cases[chat], texts("agent", chat, numbers), seconds))
+                online = meanwhile() or [0] * CHATS
+                for reply in replies:
+                    reply.result()
+                for frame in frames:
+                    until("all lines are shown", lambda: frame.evaluate("shown.length") >= 2 * numbers.stop)  # noqa: B023
+            finally:
+                done.set()
+        delays = []
+        for chat, frame in enumerate(frames):
+            shown, written = frame.evaluate("shown"), frame.evaluate("written") | sam.written
+            stored = [entry["text"] for entry in cluster.ctl("sam", "case", "history", cases[chat]) if entry["kind"] == "comment"]
+            assert [text for text, _ in shown] == stored
+            for author in "visitor", "agent":
+                assert [text for text in stored if text.startswith(author)] == texts(author, chat, range(numbers.stop))
+            delays += [at - max(written[text], online[chat]) for text, at in shown[2 * numbers.start:]]
+        delays.sort()
+        print(f"{len(delays)} lines, {killer.result()} kills: median {delays[len(delays) // 2]:.2f} s, longest {delays[-1]:.2f} s")
+        return delays
+
+    def come_back():
+        time.sleep(OFFLINE_SECONDS)
+        return [visitor.context.set_offline(False) or time.time() for visitor in visitors]
+
+    online = converse(range(LINES), LINE_SECONDS)
+    for visitor in visitors:
+        visitor.context.set_offline(True)
+    offline = converse(range(LINES, LINES + 5), OFFLINE_SECONDS / 6, come_back)
+    assert max(online + offline) <= GAP_SECONDS_MAX

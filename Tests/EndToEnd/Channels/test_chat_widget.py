@@ -1,0 +1,240 @@
+"""The chat widget in a browser, on a site that has another host than the node and a strict Content Security Policy."""
+import base64
+
+import pytest
+from axe_playwright_python.base import AXE_SCRIPT
+from playwright.sync_api import expect
+
+from cluster import until
+from shop import Shop, Visitor, jwt
+
+PIXEL = base64.b64decode("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==")
+
+
+class Sam:
+    """A supervisor who answers chats."""
+
+    def __init__(self, node):
+        node.ctl("agent", "add", "sam", "--role", "supervisor", "--display-name", "Sam Holm")
+        self.node, self.token = node, node.ctl("token", "issue", "sam")[0]["secret"]
+
+    def do(self, *words):
+        return self.node.ctl("case", *words, token=self.token)
+
+    def case(self, title):
+        return until(title, lambda: [case["id"] for case in self.do("list") if case["title"] == title])[0]
+
+    def read(self, case):
+        return [entry["text"] for entry in self.do("history", case) if entry["kind"] in ("created", "comment")]
+
+
+@pytest.fixture
+def sam(node):
+    return Sam(node)
+
+
+@pytest.fixture
+def shop(node):
+    with Shop(node.address.rpartition(":")[2]) as shop:
+        node.ctl("widget", "add", "shop", "--site", shop.address, "--colour", "#ffd400", "--privacy-link", f"{shop.address}/privacy")
+        yield shop
+
+
+def inner(visitor):
+    return until("the frame", lambda: visitor.page.main_frame.child_frames)[0]
+
+
+def stored(frame):
+    return frame.evaluate("[document.cookie, ...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter(Boolean)")
+
+
+def check_accessibility(frame):
+    frame.evaluate(AXE_SCRIPT)
+    found = frame.evaluate("axe.run({ iframes: false, preload: false })")["violations"]
+    assert not [(violation["id"], violation["nodes"][0]["html"]) for violation in found]
+    assert frame.evaluate("document.documentElement.scrollWidth <= innerWidth")
+
+
+def tab_to(visitor, target, key="Shift+Tab"):
+    expect(target).to_be_visible()
+    for _ in range(12):
+        if target.evaluate("element => element === document.activeElement && document.hasFocus()"):
+            return
+        visitor.page.keyboard.press(key)
+    pytest.fail(f"the keyboard does not reach {target}")
+
+
+@pytest.mark.short
+def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, shop, sam):
+    ann = Visitor(browser, viewport={"width": 320, "height": 568})
+    requests, keyboard = [], ann.page.keyboard
+    ann.context.on("request", lambda request: request.url.startswith(shop.desk) and requests.append(request))
+
+    def sent_bytes():
+        return sum(request.sizes()["responseBodySize"] + request.sizes()["responseHeadersSize"] for request in requests)
+
+    ann.page.goto(f"{shop.address}/hostile")
+    expect(ann.button).to_be_in_viewport(ratio=1)
+    expect(ann.button).to_have_css("background-color", "rgb(255, 212, 0)")
+    expect(ann.button).to_have_css("color", "rgb(0, 0, 0)")
+    assert len(requests) == 1 and sent_bytes() <= 3_000
+    check_accessibility(ann.page.main_frame)
+    keyboard.press("Tab")
+    keyboard.press("Enter")
+    expect(ann.box).to_be_focused()
+    expect(ann.page.locator("iframe")).to_have_css("width", "320px")
+    assert sent_bytes() <= 40_000
+
+    # No agent is available, so the frame asks for an address.
+    ann.see("We reply as soon as we can", "header")
+    check_accessibility(inner(ann))
+    keyboard.type("My lamp <b>flickers</b>")
+    tab_to(ann, ann.frame.get_by_role("textbox", name="Email address"))
+    keyboard.type("ann@\n")
+    ann.see("Enter an email address", "#contact")
+    keyboard.type("example.com\n")
+    expect(ann.box).to_be_focused()
+    assert not stored(ann.page.main_frame) and not stored(inner(ann))
+    keyboard.press("Enter")
+    case = sam.case("My lamp <b>flickers</b>")
+    assert sam.do("show", case)[0]["requester"]["address"] == "ann@example.com"
+
+    keyboard.press("Escape")
+    expect(ann.button).to_be_focused()
+    sam.do("resolve", case, "Tighten the bulb.")
+    expect(ann.button).to_have_accessible_name("Chat with us. Unread messages: 1")
+    keyboard.press("Enter")
+    ann.has("My lamp <b>flickers</b>", "Tighten the bulb.")
+    ann.see("Sam Holm", "h1")
+    until("the reply is seen", lambda: sam.do("show", case)[0]["chat"]["seen_through"])
+    expect(ann.box).to_be_focused()
+    tab_to(ann, ann.frame.get_by_role("button", name="Yes, this solved it"))
+    check_accessibility(inner(ann))
+    keyboard.press("Enter")
+    ann.see("How did we do?")
+    expect(ann.box).to_be_focused()
+    tab_to(ann, ann.frame.get_by_role("radio", name="Very good"))
+    keyboard.press("ArrowLeft")
+    ann.page.emulate_media(color_scheme="dark")
+    check_accessibility(inner(ann))
+    keyboard.press("Enter")
+    ann.see("Thank you for your rating.")
+    assert sam.do("show", case)[0]["survey"]["rating"] == 4
+
+    expect(ann.box).to_be_focused()
+    keyboard.type("Now the switch is stuck\nsince today\n")
+    ann.has("My lamp <b>flickers</b>", "Tighten the bulb.", "Now the switch is stuck", "since today")
+    assert sam.read(sam.case("Now the switch is stuck")) == ["Now the switch is stuck", "since today"]
+    assert not ann.context.cookies() and not [request.url for request in requests if "cc" in request.url.partition("?")[2]]
+
+
+@pytest.mark.long
+def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(node, browser, shop, sam):
+    ann, lost = Visitor(browser).open(shop.address), set()
+
+    def lose_first_response(route):
+        request = route.request
+        if request.post_data in lost:
+            return route.continue_()
+        lost.add(request.post_data)
+        route.fetch(url=request.url.replace("desk.test", "127.0.0.1"))
+        route.abort()
+
+    ann.page.route(lambda url: url.endswith(("/begin", "/lines")), lose_first_response)
+    ann.say(*(lines := ["The lamp is dark", "yes", "yes"]))
+    ann.has(*lines)
+    case = sam.case("The lamp is dark")
+    ann.page.unroute_all(behavior="wait")
+
+    # An unsent line and a draft outlive the page, and the chat opens by itself on the next one.
+    ann.page.route("**/lines", lambda route: route.abort())
+    ann.say("before the next page")
+    ann.see("Sending…")
+    ann.box.fill("A draft")
+    ann.page.goto(f"{shop.address}/cart")
+    ann.page.unroute_all(behavior="wait")
+    ann.has(*(lines := [*lines, "before the next page"]))
+    expect(ann.box).to_have_value("A draft")
+
+    # Seven streams would use up the browser's six connections.
+    tabs = [Visitor(ann.context) for _ in range(6)]
+    for tab in tabs:
+        tab.page.goto(shop.address)
+        tab.has(*lines)
+    tabs[2].say("from another tab")
+    ann.has(*(lines := [*lines, "from another tab"]))
+    for tab in tabs[1:]:
+        tab.page.close()
+    node.kill()
+    ann.say("while the node is down", "and after that")
+    ann.see("Reconnecting")
+    node.start()
+    ann.has(*(lines := [*lines, "while the node is down", "and after that"]))
+    sam.do("comment", case, "Is it plugged in?")
+    for tab in ann, tabs[0]:
+        tab.has(*lines, "Is it plugged in?")
+    assert sam.read(case) == [*lines, "Is it plugged in?"]
+
+
+@pytest.mark.long
+def test_attachments_an_address_and_limits_work_without_storage(node, browser, shop, sam):
+    node.ctl("queue", "set", "default", "--address", "help@example.com")
+    node.ctl("settings", "set", "visitor-cases", "1")
+    ann = Visitor(browser)
+    ann.context.add_init_script("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('denied'); } })")
+    ann.open(shop.address).say("x" * 5_000)
+    ann.see("This is too long", "#alert")
+    ann.say("See the photo")
+    case = sam.case("See the photo")
+    with ann.page.expect_file_chooser() as chooser:
+        ann.frame.get_by_role("button", name="Attach files").click()
+    chooser.value.set_files([{"name": "lamp.png", "mimeType": "image/png", "buffer": PIXEL},
+                             {"name": "kvitto å.txt", "mimeType": "text/plain", "buffer": b"paid" * 300_000}])
+    ann.say("Here")
+    ann.has("See the photo", "Here")
+    expect(ann.frame.locator("#log img")).to_have_js_property("naturalWidth", 1)
+    with ann.page.expect_download() as download:
+        ann.frame.get_by_role("button", name="kvitto å.txt").click()
+    assert download.value.path().read_bytes() == b"paid" * 300_000
+
+    ann.frame.get_by_role("textbox", name="Email address").fill("ann@example.com")
+    ann.frame.get_by_role("button", name="Save").click()
+    ann.see("Replies that you miss here go to ann@example.com.")
+    assert sam.do("show", case)[0]["requester"]["address"] == "ann@example.com"
+
+    bob = Visitor(browser).open(shop.address)
+    bob.say("One chat too many")
+    bob.see("Too many chats were started from your network. Try again in a few minutes. You can also email us at help@example.com.")
+    expect(bob.box).to_have_value("One chat too many")
+
+    # A chat whose token has ended gives the text back, and does not begin another by itself.
+    ann.page.route("**/lines", lambda route: route.abort())
+    ann.say("Too late")
+    ann.see("Sending…")
+    node.ctl("widget", "remove", "shop")
+    ann.see("This chat has ended here")
+    expect(ann.box).to_have_value("Too late")
+
+
+@pytest.mark.long
+def test_only_a_listed_site_and_a_valid_jwt_show_a_chat(node, browser, shop, sam):
+    node.ctl("widget", "add", "other")
+    key, other_key = (node.ctl("widget", "key", name)[0]["key"] for name in ("shop", "other"))
+    ann = Visitor(browser).open(f"{shop.address}/?identity={jwt(key)}")
+    ann.say("My door code is 1234")
+    ann.has("My door code is 1234")
+    assert sam.do("show", sam.case("My door code is 1234"))[0]["requester"]["name"] == "Ann Berg"
+    ann.page.goto(f"{shop.address}/?identity={jwt(key, name='Ann B')}")
+    ann.has("My door code is 1234")
+    ann.button.click()
+
+    # All of these are in Ann's own browser, which has her token.
+    for identity in ["", jwt(key, exp=1), jwt(key, "none"), jwt(other_key), jwt(key, sub="18", email="bob@example.com")]:
+        ann.open(f"{shop.address}/?identity={identity}")
+        expect(ann.frame.locator("body.begun")).to_have_count(0)
+
+    stranger = Visitor(browser)
+    stranger.page.goto(shop.address.replace("shop.test", "unlisted.test"))
+    stranger.button.click()
+    expect(stranger.page.get_by_role("status")).to_have_text("The chat is not available right now. Please try again later.")
+    stranger.open(f"{shop.desk}/chat/shop").see("Hi! How can we help?")
