@@ -2,16 +2,16 @@
 import { box, complain } from "./composer.js";
 import { insist, makeKey } from "./requests.js";
 import { read } from "./storage.js";
-import { $, appendNote, scrollToEnd, texts } from "./thread.js";
+import { find, appendNote, scrollToEnd, texts } from "./thread.js";
 
-const contact = $("#contact"), address = $("#address"), question = $("#question"), rating = $("#rating");
+const contact = find("#contact"), address = find("#address"), question = find("#question"), rating = find("#rating");
 // The visitor's own choice to show or hide the question for the address.
 let wantsContact;
 // The cards that were answered since the last state. They stay hidden until the next one.
 const answered = new Set();
 
 export function rejectAddress(text) {
-  $("#address-error").textContent = text;
+  find("#address-error").textContent = text;
   address.setAttribute("aria-invalid", Boolean(text));
   if (text) address.focus();
 }
@@ -20,7 +20,7 @@ export function rejectAddress(text) {
 export function contactDetails() {
   if (contact.hidden) return {};
   rejectAddress(address.validity.typeMismatch ? texts.badAddress : "");
-  return address.validity.typeMismatch ? null : { name: $("#name").value.trim(), address: address.value };
+  return address.validity.typeMismatch ? null : { name: find("#name").value.trim(), address: address.value };
 }
 
 let shown = {};
@@ -30,7 +30,7 @@ export function showCards(now = shown) {
   const { hasChat, state, isSigned, hasReply } = shown = now, may = action => Boolean(state?.actions.includes(action));
   const lacksAddress = hasChat ? may("comment") && !state.hasAddress && !answered.has(contact) : !isSigned;
   const asks = address.value || (hasChat ? !hasReply : !texts.repliesNow);
-  $("#by-email").hidden = !lacksAddress;
+  find("#by-email").hidden = !lacksAddress;
   for (const [card, isShown] of [
     [contact, lacksAddress && (wantsContact ?? asks)], [question, may("accept-solution")], [rating, may("submit-survey")],
   ]) {
@@ -38,7 +38,7 @@ export function showCards(now = shown) {
     if (hides && card.contains(document.activeElement)) box.focus();
     card.hidden = hides;
   }
-  $("#by-email").setAttribute("aria-expanded", !contact.hidden);
+  find("#by-email").setAttribute("aria-expanded", !contact.hidden);
 }
 
 // Posts a card's fields until the outcome is known. Returns the error, if any.
@@ -54,7 +54,7 @@ async function submit(card, path, button) {
   return result;
 }
 
-$("#by-email").onclick = () => {
+find("#by-email").onclick = () => {
   wantsContact = contact.hidden;
   showCards();
   scrollToEnd();

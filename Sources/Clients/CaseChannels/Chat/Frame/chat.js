@@ -5,7 +5,7 @@ import { Outbox, unsent } from "./outbox.js";
 import { insist } from "./requests.js";
 import { read, write } from "./storage.js";
 import { Stream } from "./stream.js";
-import { $, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
+import { find, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
 
 // A confirmed line that the stream has not brought within this time shows that its connection is dead.
 const echoMsMax = 2000;
@@ -16,8 +16,8 @@ const ringMs = 120000;
 const quietFailuresMax = 4;
 
 export function showAgent(name) {
-  $("h1").textContent = name || texts.company;
-  for (const avatar of [$("header .avatar"), $("#typing .avatar")]) avatar.dataset.initial = initialOf(name || texts.company);
+  find("h1").textContent = name || texts.company;
+  for (const avatar of [find("header .avatar"), find("#typing .avatar")]) avatar.dataset.initial = initialOf(name || texts.company);
   document.body.classList.toggle("answered", Boolean(name));
 }
 
@@ -101,12 +101,12 @@ export class Chat {
   #setTrouble(part, hasTrouble) {
     this.#troubles[hasTrouble ? "add" : "delete"](part);
     const text = this.#troubles.size ? texts.offline : "";
-    if ($("#trouble").textContent !== text) $("#trouble").textContent = text;
+    if (find("#trouble").textContent !== text) find("#trouble").textContent = text;
   }
 
   #setTyping(isTyping) {
     clearTimeout(this.#typingTimer);
-    $("#typing").hidden = !isTyping;
+    find("#typing").hidden = !isTyping;
     if (isTyping) this.#typingTimer = setTimeout(() => this.#setTyping(false), typingMs);
   }
 
@@ -150,9 +150,9 @@ export class Chat {
     this.#confirmed = this.#confirmed.filter(line => line.case === chat?.case && line.version > version);
     // The stream may bring a line before its confirmation comes.
     showWaiting([...this.#confirmed, ...queued.filter(line => !this.#echoes(line))]);
-    document.body.classList.toggle("begun", Boolean(chat || queued.length || $("#log").firstChild));
+    document.body.classList.toggle("begun", Boolean(chat || queued.length || find("#log").firstChild));
     document.body.classList.toggle("has-chat", Boolean(chat));
-    $("#attach").hidden = !this.#state?.actions.includes("comment");
+    find("#attach").hidden = !this.#state?.actions.includes("comment");
     const replies = this.#lines.filter(line => !line.mine), seen = read("seen");
     const unseen = replies.filter(line => seen?.case !== chat.case || line.number > seen.number);
     showCards({ hasChat: Boolean(chat), state: this.#state, isSigned: Boolean(this.identity), hasReply: replies.length > 0 });

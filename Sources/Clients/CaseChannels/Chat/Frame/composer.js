@@ -1,11 +1,11 @@
 // The box in which the visitor writes, with its attachments.
 import { insist, post } from "./requests.js";
 import { read, write } from "./storage.js";
-import { $, copyOf, texts } from "./thread.js";
+import { find, copyOf, texts } from "./thread.js";
 
 const typingMs = 3000, filesMax = 20;
-const form = $("#composer"), picker = $("#picker"), chips = $("#chips");
-export const box = $("#text");
+const form = find("#composer"), picker = find("#picker"), chips = find("#chips");
+export const box = find("#text");
 // The chosen files. Each has a `token` once it is uploaded.
 let files = [];
 // True if the visitor pressed Send during an upload.
@@ -15,7 +15,7 @@ let sendsAfterUpload = false;
 export function complain(text = "", email = "") {
   const link = Object.assign(document.createElement("a"), { href: `mailto:${email}`, target: "_blank", textContent: email });
   const [before, after] = texts.emailUs.split("{}");
-  $("#alert").replaceChildren(...(email ? [`${text} ${before}`, link, after] : text ? [text] : []));
+  find("#alert").replaceChildren(...(email ? [`${text} ${before}`, link, after] : text ? [text] : []));
 }
 
 function changed() {
@@ -87,7 +87,7 @@ export function startComposer(send) {
     box.focus();
   };
   const attachAll = list => { complain(); [...list].forEach(attach); };
-  $("#attach").onclick = () => picker.click();
+  find("#attach").onclick = () => picker.click();
   picker.onchange = () => { attachAll(picker.files); picker.value = ""; box.focus(); };
   box.onpaste = event => event.clipboardData.getData("text") || attachAll(event.clipboardData.files);
   // Without these, the browser would replace the chat by the dropped file.

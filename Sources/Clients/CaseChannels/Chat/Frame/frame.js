@@ -5,7 +5,7 @@ import { inkOn } from "./colour.js";
 import { box } from "./composer.js";
 import { insist } from "./requests.js";
 import { openStorage } from "./storage.js";
-import { $, appendLine, texts, writeTime } from "./thread.js";
+import { find, appendLine, texts, writeTime } from "./thread.js";
 
 // The header says whether anybody is there, so a frame that is older than this is loaded again when it opens.
 const freshMsMax = 60000;
@@ -56,11 +56,11 @@ function hearSite({ identity: given = "", isOpen, wantsFocus }) {
   if (isOpen === undefined) tellSite({});
   if (given !== identity) identify(given);
   if (!chat || isOpen === undefined) return;
-  const isUnused = !document.body.matches(".begun") && !box.value && !$("#address").value;
+  const isUnused = !document.body.matches(".begun") && !box.value && !find("#address").value;
   if (isOpen && wasOpen === false && isUnused && navigator.onLine && Date.now() - loadedAt > freshMsMax) return location.reload();
   chat.isOpen = wasOpen = isOpen;
   // A phone's keyboard would cover the conversation.
-  if (wantsFocus) (matchMedia("(pointer: coarse)").matches ? $("main") : box).focus();
+  if (wantsFocus) (matchMedia("(pointer: coarse)").matches ? find("main") : box).focus();
 }
 
 // The settings show a sample, and send the colour and the greeting as they are typed.
@@ -73,7 +73,7 @@ function preview() {
   addEventListener("message", ({ origin, data }) => {
     if (origin !== location.origin) return;
     if (/^#[0-9a-f]{6}$/i.test(data.colour)) paint(data.colour);
-    $("#greeting .bubble").textContent = data.greeting || texts.greeting;
+    find("#greeting .bubble").textContent = data.greeting || texts.greeting;
   });
 }
 
@@ -84,7 +84,7 @@ if (location.search === "?preview") preview();
 else if (parent === window) hearSite({ isOpen: true, wantsFocus: true });
 else {
   addEventListener("message", ({ source, data }) => source === parent && hearSite(Object(data)));
-  $("#close").hidden = false;
-  $("#close").onclick = () => tellSite({ closes: true });
+  find("#close").hidden = false;
+  find("#close").onclick = () => tellSite({ closes: true });
   addEventListener("keydown", event => event.key === "Escape" && !event.isComposing && tellSite({ closes: true }));
 }

@@ -2,14 +2,14 @@
 // reads each once. Lines on their way stand below it.
 import { request } from "./requests.js";
 
-export const $ = selector => document.querySelector(selector);
+export const find = selector => document.querySelector(selector);
 export const texts = document.body.dataset;
-export const copyOf = id => $(`#${id}-template`).content.firstElementChild.cloneNode(true);
+export const copyOf = id => find(`#${id}-template`).content.firstElementChild.cloneNode(true);
 export const initialOf = name => [...name.trim()][0]?.toUpperCase() ?? "";
 
 // Lines of one author within this time form a group, with one name and one time.
 const groupMs = 5 * 60000;
-const scroller = $("main"), log = $("#log"), waiting = $("#waiting");
+const scroller = find("main"), log = find("#log"), waiting = find("#waiting");
 
 // The view follows the newest line, unless the visitor has scrolled up.
 let isAtEnd = true;
@@ -24,7 +24,7 @@ scroller.onscroll = () => {
   lastTop = scrollTop;
 };
 const sizes = new ResizeObserver(() => isAtEnd && scrollToEnd());
-for (const element of [scroller, $("#thread")]) sizes.observe(element);
+for (const element of [scroller, find("#thread")]) sizes.observe(element);
 
 // Writes a time with as much of its date as the reader needs.
 export function writeTime(element, ms) {
@@ -57,7 +57,7 @@ function drawFile(file, path, token) {
     try {
       Object.assign(document.createElement("a"), { href: local ?? await fetchFile(), download: file.name }).click();
     } catch {
-      $("#alert").textContent = texts.noDownload;
+      find("#alert").textContent = texts.noDownload;
     }
   };
   if (path && file.isPicture) {
