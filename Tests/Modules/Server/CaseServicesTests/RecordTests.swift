@@ -34,7 +34,7 @@ struct RecordTests {
         #expect(contact.sender.address == ContactAddress(kind: .email, value: "anna@example.com"))
         #expect(contact.sender.isVerified)
         #expect(contact.recipients == [ContactAddress(kind: .widget, value: "webb-support")])
-        #expect(contact.title == "Hej!")
+        #expect(contact.title == "Var är paketet?")
         #expect(
             contact.text == """
                 [08:15:31] Anna Öberg (visitor): Hej!

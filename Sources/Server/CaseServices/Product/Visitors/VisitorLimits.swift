@@ -28,7 +28,7 @@ final class VisitorLimits: Sendable {
         self.milliseconds = milliseconds
     }
 
-    /// Counts a new case, or returns the refusal and counts nothing.
+    /// Counts a new case, unless a limit refuses it.
     /// - Parameters:
     ///   - id: identifies the case, so that a retry is counted once.
     ///   - network: the visitor's network address.
@@ -36,6 +36,7 @@ final class VisitorLimits: Sendable {
     ///   - signedAs: the site's id of a signed-in user, or empty. Such a user has a limit of their
     ///     own instead of the widget's, so that strangers cannot lock customers out.
     ///   - settings: has the limits.
+    /// - Returns: nil if the case is admitted.
     func admitCase(
         _ id: SHA256Digest,
         from network: String,

@@ -1,0 +1,62 @@
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+@Suite struct WidgetTests {
+    private var cluster = TestCluster.founded()
+
+    init() { cluster.must(.raiseClusterVersion(5)) }
+
+    @Test mutating func aWidgetIsStoredInCanonicalFormAndKeepsItsKey() throws {
+        var widget = WidgetRecord(name: "shop", queue: QueueID(""), signingKey: [7])
+        cluster.must(.putWidget(widget))
+        widget.sites = [
+            "Shop.Example.com/cart", "https://shop.example.com:443", "http://localhost:8080",
+            "*.example.org",
+        ]
+        (widget.colour, widget.signingKey) = ("#0A7D55", [])
+        cluster.must(.putWidget(widget))
+        let stored = try #require(try cluster.reloaded().widget("shop"))
+        #expect(
+            stored.sites == [
+                "http://localhost:8080", "https://*.example.org", "https://shop.example.com",
+            ]
+        )
+        #expect(stored.colour == "#0a7d55" && stored.queue == QueueID("default"))
+        #expect(stored.signingKey == [7] && stored.withoutSecrets.signingKey.isEmpty)
+    }
+
+    /// Pages and the header `Content-Security-Policy` repeat these values.
+    @Test(arguments: [
+        ("name", "a/b"), ("name", "Shop"), ("name", ""), ("sites", "*"), ("sites", "*.com"),
+        ("sites", "https:"), ("sites", ""), ("sites", "a.example; script-src *"),
+        ("sites", "a.example b.example"), ("sites", "ftp://a.example"), ("sites", "a.example:99999"),
+        ("sites", "eve@a.example"), ("colour", "red"), ("colour", "#fff;}x"),
+        ("privacy_link", "javascript:alert(1)"),
+    ])
+    mutating func aValueThatCouldChangeAPageIsRefused(field: String, value: String) {
+        var widget = WidgetRecord(name: "shop", queue: QueueID("default"))
+        switch field {
+        case "name": widget.name = value
+        case "sites": widget.sites = [value]
+        case "colour": widget.colour = value
+        default: widget.privacyLink = value
+        }
+        guard case .refused(.invalid("widget.\(field)", _)) = cluster.apply(.putWidget(widget))
+        else {
+            Issue.record("the value was not refused for its field")
+            return
+        }
+    }
+
+    @Test mutating func aWidgetsQueueCannotBeRemoved() {
+        let queue = WorkQueue(id: QueueID("sales"), team: TeamID("default"))
+        cluster.must(.putQueue(queue), .putWidget(WidgetRecord(name: "shop", queue: queue.id)))
+        let refused = cluster.apply(.removeQueue(queue.id))
+        #expect(refused == .refused(.inUse(field: "queue.id", id: "sales", by: "widget shop")))
+        cluster.must(.removeWidget("shop"), .removeQueue(queue.id))
+    }
+}

@@ -1,0 +1,244 @@
+import CaseAPI
+import Foundation
+import Primitives
+import RPC
+import TestSupport
+import Testing
+
+@testable import CaseServer
+
+/// Goal: a visitor gets their own chat and nothing of anybody's, whatever they type or sign.
+@Suite(.timeLimit(.minutes(2))) struct VisitorTests {
+    private let key = String(repeating: "5f", count: 16)
+
+    @Test func aRepeatedBeginReturnsTheChatAndOnlyItsKeyDoes() async throws {
+        let node = try await RunningNode.start()
+        try await node.addWidget()
+        try await node.set("visitor-cases", to: "2")
+        let first = try await node.begin { $0.key = key }
+        let form = try await node.begin { ($0.key, $0.form, $0.address) = (key, true, "a@b.example") }
+        #expect(form.caseIDText != first.caseIDText && form.token.isEmpty)
+        // The address is at its limit by now.
+        let again = try await node.begin { ($0.key, $0.language) = (key, "sv") }
+        #expect(again.caseIDText == first.caseIDText)
+        let entries = try await node.history(first.caseIDText, token: again.token)
+        #expect(entries.map(\.text) == ["My parcel is late"] && entries[0].chat.isEmpty)
+        let other = await refusal { try await node.begin("Something else") { $0.key = key } }
+        #expect(other?.detail.kind == "key-reused")
+        try await node.stop()
+    }
+
+    @Test func badFieldsAreRefusedByNameAndCountForNothing() async throws {
+        let node = try await RunningNode.start()
+        try await node.addWidget()
+        try await node.putQueue("default") { $0.addresses = ["help@example.com"] }
+        try await node.set("visitor-cases", to: "1")
+        let changes: [(field: String, (inout BeginRequest) -> Void)] = [
+            ("widget", { $0.widget = "other" }), ("key", { $0.key = String(key.dropLast()) }),
+            ("text", { $0.text = " \n\u{0}" }),
+            ("text", { $0.text = String(repeating: "ö", count: 2_049) }),
+            ("name", { $0.name = String(repeating: "n", count: 321) }),
+            ("address", { $0.address = "ann@example.com\r\nBcc: eve@example.com" }),
+            ("address", { $0.address = "help+1@example.com" }), ("address", { $0.form = true }),
+            ("files", { $0.files = ["AAAA"] }),
+        ]
+        for (field, change) in changes {
+            #expect(await refusal { try await node.begin("Hi", change) }?.detail.field == field)
+        }
+        try await node.begin(String(repeating: "ö", count: 2_048))
+        try await node.stop()
+    }
+
+    @Test func aTypedAddressAndAValidJWTOpenOneChatOnly() async throws {
+        let node = try await RunningNode.start()
+        let signingKey = try await node.addWidget()
+        let ann = try await node.add("ann", .requester)
+        let secret = try await node.create("Ann's secret", token: ann).caseIDText
+        let typed = try await node.begin { ($0.name, $0.address) = ("Ann", "ann@example.com") }
+        let signed = try await node.begin { ($0.name, $0.identity) = ("Eve", jwt(key: signingKey)) }
+        let hers = try await node.call(CasesMethods.list, token: ann).cases
+        #expect(Set(hers.map(\.idText)) == [secret, signed.caseIDText])
+        let record = try await node.get(signed.caseIDText, token: signed.token)
+        #expect(record.requester.name == "Ann Lind" && record.visitor?.signedAs == "u7")
+        for (own, other) in [(typed, signed), (signed, typed)] {
+            try await node.send("Any news?", token: own.token)
+            for id in [secret, other.caseIDText] {
+                #expect(await refusal { try await node.get(id, token: own.token) }?.code == .notFound)
+            }
+            for method in ["Cases/List", "Cases/Create", "Cases/Count", "Directory/SignIn"] {
+                let refused = await refusal {
+                    try await node.reply(method, MeRequest(), token: own.token)
+                }
+                #expect(refused?.code == .permissionDenied, "\(method)")
+            }
+        }
+        #expect(await refusal { try await node.send("Hi", token: ann) }?.code == .permissionDenied)
+        try await node.stop()
+    }
+
+    @Test func aJWTThatDoesNotVerifyCreatesNothing() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        let former = try await node.addWidget()
+        let (key, othersKey) = try await (node.addWidget(), node.addWidget("other"))
+        try await node.call(DirectoryMethods.putWidget) { $0.widget.name = "keyless" }
+        let person = #""sub":"u7","email":"ann@example.com","name":"Ann""#
+        let unsigned = jwt(key: key, header: #"{"alg":"none"}"#)
+        let bad = [
+            jwt(key: key, claims: "{\(person),\"exp\":1700000000}"),
+            jwt(key: key, claims: "{\(person)}"),
+            jwt(key: key, claims: "{\(person),\"exp\":4102444800,\"nbf\":4102444000}"),
+            jwt(key: key, claims: #"{"email":"ann@example.com","name":"Ann","exp":4102444800}"#),
+            unsigned, String(unsigned.dropLast(43)), jwt(key: othersKey), jwt(key: former),
+            jwt(key: ""), "a.b", String(repeating: ".", count: 5_000),
+        ]
+        for (widget, identity) in bad.map({ ("shop", $0) }) + [("keyless", jwt(key: ""))] {
+            let refused = await refusal {
+                try await node.begin { ($0.widget, $0.identity) = (widget, identity) }
+            }
+            #expect(refused?.detail.field == "identity", "\(identity)")
+        }
+        #expect(try await node.call(CasesMethods.list, token: boss).cases.isEmpty)
+        // Changing a widget keeps its key, which no list or log shows.
+        try await node.call(DirectoryMethods.putWidget) {
+            ($0.widget.name, $0.widget.greeting) = ("shop", "Hello")
+        }
+        try await node.begin { $0.identity = jwt(key: key) }
+        let shown = try await (node.call(DirectoryMethods.listWidgets), node.call(DirectoryMethods.changes))
+        #expect(!"\(shown)".contains(key))
+        let byStaff = await refusal {
+            try await node.call(DirectoryMethods.newSigningKey, token: boss) { $0.widget = "shop" }
+        }
+        #expect(byStaff?.code == .permissionDenied)
+        try await node.stop()
+    }
+
+    @Test func theTokenEndsWithAnotherCustomerOrWithoutTheWidget() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        try await node.addWidget()
+        let (first, second) = try await (node.begin { $0.key = key }, node.begin())
+        let update = UpdateAction.with {
+            ($0.requesterName, $0.requesterAddress) = ("Ann", "ann@example.com")
+        }
+        _ = try await node.execute(first.caseIDText, .update(update), token: boss)
+        #expect(await refusal { try await node.send("Hi", token: first.token) }?.code == .notFound)
+        #expect(await refusal { try await node.begin { $0.key = key } }?.code == .notFound)
+        try await node.send("Hi", token: second.token)
+        try await node.call(DirectoryMethods.removeWidget) { $0.name = "shop" }
+        let refused = await refusal { try await node.get(second.caseIDText, token: second.token) }
+        #expect(refused?.code == .unauthenticated)
+        try await node.stop()
+    }
+
+    @Test func theTitleFollowsTheFirstTopicUnlessStaffHaveSetOne() async throws {
+        let node = try await RunningNode.start()
+        let boss = try await node.add("sanna", .supervisor)
+        try await node.addWidget()
+        let (chat, renamed) = try await (node.begin("Hi") { $0.name = "Ann" }, node.begin("Hello!"))
+        var titles: [String] = []
+        for line in ["4711", "My parcel is late", "It has a lamp in it"] {
+            try await node.send(line, token: chat.token)
+            titles.append(try await node.get(chat.caseIDText, token: boss).title)
+        }
+        #expect(titles == ["Chat with Ann", "My parcel is late", "My parcel is late"])
+        _ = try await node.execute(renamed.caseIDText, .update(.with { $0.title = "VIP" }), token: boss)
+        try await node.send("My parcel is late", token: renamed.token)
+        #expect(try await node.get(renamed.caseIDText, token: boss).title == "VIP")
+        try await node.stop()
+    }
+
+    @Test func linesAfterClosingMakeOneFollowUpAndArriveOnce() async throws {
+        let node = try await RunningNode.start()
+        try await node.addWidget()
+        let chat = try await node.begin { $0.address = "ann@example.com" }
+        let file = try await node.call(CasesMethods.upload, token: chat.token) {
+            ($0.caseIDText, $0.fileName, $0.content) = (chat.caseIDText, "a.txt", [65])
+        }.token
+        _ = try await node.execute(chat.caseIDText, .close(.init()), token: chat.token)
+        var receipts: [VisitorReceipt] = []
+        for _ in 0..<2 {
+            async let words = node.send("It broke again", key: "a", token: chat.token)
+            async let picture = node.send("", key: "b", files: [file], token: chat.token)
+            receipts += try await [words, picture]
+        }
+        let next = receipts[0]
+        #expect(Set(receipts.map(\.caseIDText)) == [next.caseIDText])
+        #expect(receipts[..<2].map(\.version) == receipts[2...].map(\.version))
+        let said = try await node.history(next.caseIDText, token: next.token)
+            .filter { $0.kind == .created || $0.kind == .comment }
+            .map { $0.text + $0.attachments.map(\.fileName).joined() }
+        #expect(said.sorted() == ["It broke again", "a.txt"])
+        let record = try await node.get(next.caseIDText, token: next.token)
+        #expect(record.title == "It broke again" && record.requester.address == "ann@example.com")
+        #expect(record.links.map(\.caseIDText) == [chat.caseIDText])
+        let old = try await node.get(chat.caseIDText, token: chat.token)
+        #expect(old.links.map(\.caseIDText) == [next.caseIDText])
+        // Closing one's own case is no way around the limit.
+        try await node.set("visitor-cases", to: "2")
+        _ = try await node.execute(next.caseIDText, .close(.init()), token: next.token)
+        let third = await refusal { try await node.send("And again", token: next.token) }
+        #expect(third?.detail.field == "visitor-cases")
+        try await node.stop()
+    }
+
+    @Test func everyCommandOfAVisitorCountsAsALineAndARetryDoesNot() async throws {
+        let node = try await RunningNode.start()
+        try await node.addWidget()
+        try await node.set("visitor-lines", to: "2")
+        let (chat, other) = try await (node.begin(), node.begin())
+        func comment(_ text: String) async -> Refused? {
+            await refusal {
+                try await node.execute(chat.caseIDText, .comment(.with { $0.text = text }), token: chat.token)
+            }
+        }
+        #expect(await comment(String(repeating: "x", count: 4_097))?.detail.kind == "too-long")
+        #expect(await comment("One") == nil)
+        let two = try await node.send("Two", key: "2", token: chat.token)
+        let refused = try #require(await refusal { try await node.send("Three", token: chat.token) })
+        #expect(refused.detail.kind == "visitor-limit" && refused.detail.retryAfterMs > 0)
+        #expect(await comment("Three")?.detail.field == "visitor-lines")
+        #expect(try await node.send("Two", key: "2", token: chat.token) == two)
+        try await node.send("One", token: other.token)
+        try await node.stop()
+    }
+
+    @Test func anUploadPermitServesOnlyTheFilesOfItsFirstMessage() async throws {
+        let node = try await RunningNode.start()
+        try await node.addWidget()
+        try await node.set("visitor-cases", to: "1")
+        var request = BeginRequest.with { ($0.widget, $0.key) = ("shop", key) }
+        let permit = try await node.visit(VisitorsMethods.prepareUploads, request).token
+        let file = try await node.call(CasesMethods.upload, token: permit) {
+            ($0.createKey, $0.fileName, $0.content) = ("first", "a.txt", [65])
+        }.token
+        let stolen = await refusal { try await node.begin(from: "203.0.113.2") { $0.files = [file] } }
+        #expect(stolen?.detail.field == "files")
+        request.files = [file]
+        let chat = try await node.visit(VisitorsMethods.begin, request)
+        let entries = try await node.history(chat.caseIDText, token: chat.token)
+        #expect(entries.first?.attachments.map(\.fileName) == ["a.txt"])
+        let read = await refusal { try await node.get(chat.caseIDText, token: permit) }
+        #expect(read?.code == .permissionDenied)
+        request.key = UUID().uuidString
+        let second = await refusal { try await node.visit(VisitorsMethods.prepareUploads, request) }
+        #expect(second?.detail.kind == "visitor-limit")
+        try await node.stop()
+    }
+
+    @Test func everyNodeKnowsTheWidgetItsKeyAndItsTokens() async throws {
+        let rig = try await ClusterRig.start(shards: 1)
+        let admin = try rig.adminToken()
+        try await rig.nodes[0].call(DirectoryMethods.putWidget, token: admin) {
+            $0.widget.name = "shop"
+        }
+        let signingKey = try await rig.nodes[0].call(DirectoryMethods.newSigningKey, token: admin) {
+            $0.widget = "shop"
+        }.key
+        for (node, next) in zip(rig.nodes, rig.nodes.dropFirst() + rig.nodes) {
+            let chat = try await node.begin { $0.identity = jwt(key: signingKey) }
+            #expect(try await next.send("Any news?", token: chat.token).caseIDText == chat.caseIDText)
+        }
+        try await rig.stop()
+    }
+}

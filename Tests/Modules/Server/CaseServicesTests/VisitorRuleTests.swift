@@ -1,0 +1,83 @@
+import CaseDirectory
+import Primitives
+import TestSupport
+import Testing
+
+@testable import CaseServices
+
+struct ChatTitleTests {
+    @Test(arguments: [
+        "Hi", "hello!!", "Hi there 👋", "Hej Eva", "Dear Mr van Dyk,", "Is anybody there?",
+        "Hi, I have a question", "Hej! Är det någon där?", "4711", "+46 70-123 45 67", "???",
+        "ann@example.com", "",
+    ])
+    func aGreetingOrANumberIsNoTitle(text: String) { #expect(ChatTitle.of(text) == nil) }
+
+    @Test(arguments: [
+        ("Hi\r\n\r\nMy parcel  is late\nThanks", "My parcel is late"), ("Refund", "Refund"),
+        ("Hi, where is order 4711?", "Hi, where is order 4711?"), ("荷物が届きません", "荷物が届きません"),
+        (String(repeating: "very long ", count: 99), String(repeating: "very long ", count: 9) + "very…"),
+    ])
+    func theFirstTopicIsTheTitle(text: String, title: String) { #expect(ChatTitle.of(text) == title) }
+
+    /// The bound on what is read is also the bound on the cost.
+    @Test func onlyTheStartOfAMessageIsRead() {
+        #expect(ChatTitle.of(String(repeating: "Hi\n", count: 300_000) + "Refund") == nil)
+    }
+}
+
+struct SignedIdentityTests {
+    /// Signed with Python's `hmac`.
+    private static let jwt = """
+        eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.\
+        eyJzdWIiOjcsImVtYWlsIjoiYXNhQGV4YW1wbGUuY29tIiwibmFtZSI6Ilx1\
+        MDBjNXNhIiwiZXhwIjoxODAwMDAwMDAwfQ.\
+        TflTO_pxPjP3W1B1qkl_VoUrquQj96hy7QfZCAI65Fo
+        """
+
+    @Test func aSitesJWTHoldsUntilItsLastMillisecond() throws {
+        let end = Timestamp.zero + .seconds(1_800_000_000)
+        let user = try SignedIdentity(Self.jwt, key: "secret", at: end + TimeSpan(milliseconds: -1))
+        #expect([user.subject, user.email, user.name] == ["7", "asa@example.com", "Åsa"])
+        #expect(throws: RequestError("identity", "has expired")) {
+            try SignedIdentity(Self.jwt, key: "secret", at: end)
+        }
+    }
+}
+
+struct VisitorLimitsTests {
+    private let now = Locked<Int64>(0)
+    private let limits: VisitorLimits
+    private var settings = ClusterSettings()
+
+    init() throws {
+        limits = VisitorLimits { [now] in now.withLock { $0 } }
+        try settings.set("visitor-cases", to: "2")
+        try settings.set("widget-cases", to: "3")
+    }
+
+    /// Returns the setting that refuses the case and the seconds to wait, or "ok".
+    private func begin(_ id: String, at seconds: Int64, from network: String, as user: String = "") -> String {
+        now.withLock { $0 = seconds * 1_000 }
+        let digest = SHA256Digest(hashing: Array(id.utf8))
+        return limits.admitCase(digest, from: network, widget: "shop", signedAs: user, settings)
+            .map { "\($0.detail.field) \($0.detail.retryAfterMs / 1_000)" } ?? "ok"
+    }
+
+    @Test func noPeriodAdmitsMoreThanTheLimit() {
+        #expect(begin("a", at: 0, from: "x") == "ok")
+        #expect(begin("b", at: 100, from: "x") == "ok")
+        #expect(begin("c", at: 599, from: "x") == "visitor-cases 1")
+        #expect(begin("a", at: 599, from: "x") == "ok")
+        #expect(begin("c", at: 600, from: "x") == "ok")
+        #expect(begin("d", at: 601, from: "x") == "visitor-cases 99")
+    }
+
+    @Test func strangersCannotLockSignedVisitorsOut() {
+        for id in ["a", "b", "c"] { #expect(begin(id, at: 0, from: id) == "ok") }
+        for id in ["d", "e", "f"] { #expect(begin(id, at: 0, from: "x") == "widget-cases 3600") }
+        #expect(begin("g", at: 0, from: "x", as: "ann") == "ok")
+        #expect(begin("h", at: 0, from: "y", as: "ann") == "ok")
+        #expect(begin("i", at: 0, from: "z", as: "ann") == "visitor-cases 600")
+    }
+}
