@@ -33,7 +33,8 @@ import Testing
     @Test(arguments: [
         ("name", "a/b"), ("name", "Shop"), ("name", ""), ("sites", "*"), ("sites", "*.com"),
         ("sites", "https:"), ("sites", ""), ("sites", "a.example; script-src *"),
-        ("sites", "a.example b.example"), ("sites", "ftp://a.example"), ("sites", "a.example:99999"),
+        ("sites", "a.example b.example"), ("sites", "ftp://a.example"),
+        ("sites", "a.example:99999"),
         ("sites", "eve@a.example"), ("colour", "red"), ("colour", "#fff;}x"),
         ("privacy_link", "javascript:alert(1)"),
     ])

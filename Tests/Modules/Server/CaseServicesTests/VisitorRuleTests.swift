@@ -16,9 +16,14 @@ struct ChatTitleTests {
     @Test(arguments: [
         ("Hi\r\n\r\nMy parcel  is late\nThanks", "My parcel is late"), ("Refund", "Refund"),
         ("Hi, where is order 4711?", "Hi, where is order 4711?"), ("荷物が届きません", "荷物が届きません"),
-        (String(repeating: "very long ", count: 99), String(repeating: "very long ", count: 9) + "very…"),
+        (
+            String(repeating: "very long ", count: 99),
+            String(repeating: "very long ", count: 9) + "very…"
+        ),
     ])
-    func theFirstTopicIsTheTitle(text: String, title: String) { #expect(ChatTitle.of(text) == title) }
+    func theFirstTopicIsTheTitle(text: String, title: String) {
+        #expect(ChatTitle.of(text) == title)
+    }
 
     /// The bound on what is read is also the bound on the cost.
     @Test func onlyTheStartOfAMessageIsRead() {
@@ -57,7 +62,12 @@ struct VisitorLimitsTests {
     }
 
     /// Returns the setting that refuses the case and the seconds to wait, or "ok".
-    private func begin(_ id: String, at seconds: Int64, from network: String, as user: String = "") -> String {
+    private func begin(
+        _ id: String,
+        at seconds: Int64,
+        from network: String,
+        as user: String = ""
+    ) -> String {
         now.withLock { $0 = seconds * 1_000 }
         let digest = SHA256Digest(hashing: Array(id.utf8))
         return limits.admitCase(digest, from: network, widget: "shop", signedAs: user, settings)

@@ -42,7 +42,8 @@ struct VisitorService: Sendable {
         let outlook = await outlooks.outlook(for: widget.queue)
         let user =
             request.identity.isEmpty
-            ? nil : try await withDirectory { try await verify(request.identity, request.widget, $0) }
+            ? nil
+            : try await withDirectory { try await verify(request.identity, request.widget, $0) }
         return .with {
             $0.signedAs = user?.subject ?? ""
             ($0.name, $0.colour, $0.greeting) = (widget.name, widget.colour, widget.greeting)

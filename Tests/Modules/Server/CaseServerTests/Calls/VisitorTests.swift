@@ -16,7 +16,9 @@ import Testing
         try await node.addWidget()
         try await node.set("visitor-cases", to: "2")
         let first = try await node.begin { $0.key = key }
-        let form = try await node.begin { ($0.key, $0.form, $0.address) = (key, true, "a@b.example") }
+        let form = try await node.begin {
+            ($0.key, $0.form, $0.address) = (key, true, "a@b.example")
+        }
         #expect(form.caseIDText != first.caseIDText && form.token.isEmpty)
         // The address is at its limit by now.
         let again = try await node.begin { ($0.key, $0.language) = (key, "sv") }
@@ -63,7 +65,9 @@ import Testing
         for (own, other) in [(typed, signed), (signed, typed)] {
             try await node.send("Any news?", token: own.token)
             for id in [secret, other.caseIDText] {
-                #expect(await refusal { try await node.get(id, token: own.token) }?.code == .notFound)
+                #expect(
+                    await refusal { try await node.get(id, token: own.token) }?.code == .notFound
+                )
             }
             for method in ["Cases/List", "Cases/Create", "Cases/Count", "Directory/SignIn"] {
                 let refused = await refusal {
@@ -104,7 +108,9 @@ import Testing
             ($0.widget.name, $0.widget.greeting) = ("shop", "Hello")
         }
         try await node.begin { $0.identity = jwt(key: key) }
-        let shown = try await (node.call(DirectoryMethods.listWidgets), node.call(DirectoryMethods.changes))
+        let shown = try await (
+            node.call(DirectoryMethods.listWidgets), node.call(DirectoryMethods.changes)
+        )
         #expect(!"\(shown)".contains(key))
         let byStaff = await refusal {
             try await node.call(DirectoryMethods.newSigningKey, token: boss) { $0.widget = "shop" }
@@ -142,7 +148,11 @@ import Testing
             titles.append(try await node.get(chat.caseIDText, token: boss).title)
         }
         #expect(titles == ["Chat with Ann", "My parcel is late", "My parcel is late"])
-        _ = try await node.execute(renamed.caseIDText, .update(.with { $0.title = "VIP" }), token: boss)
+        _ = try await node.execute(
+            renamed.caseIDText,
+            .update(.with { $0.title = "VIP" }),
+            token: boss
+        )
         try await node.send("My parcel is late", token: renamed.token)
         #expect(try await node.get(renamed.caseIDText, token: boss).title == "VIP")
         try await node.stop()
@@ -189,13 +199,19 @@ import Testing
         let (chat, other) = try await (node.begin(), node.begin())
         func comment(_ text: String) async -> Refused? {
             await refusal {
-                try await node.execute(chat.caseIDText, .comment(.with { $0.text = text }), token: chat.token)
+                try await node.execute(
+                    chat.caseIDText,
+                    .comment(.with { $0.text = text }),
+                    token: chat.token
+                )
             }
         }
         #expect(await comment(String(repeating: "x", count: 4_097))?.detail.kind == "too-long")
         #expect(await comment("One") == nil)
         let two = try await node.send("Two", key: "2", token: chat.token)
-        let refused = try #require(await refusal { try await node.send("Three", token: chat.token) })
+        let refused = try #require(
+            await refusal { try await node.send("Three", token: chat.token) }
+        )
         #expect(refused.detail.kind == "visitor-limit" && refused.detail.retryAfterMs > 0)
         #expect(await comment("Three")?.detail.field == "visitor-lines")
         #expect(try await node.send("Two", key: "2", token: chat.token) == two)
@@ -212,7 +228,9 @@ import Testing
         let file = try await node.call(CasesMethods.upload, token: permit) {
             ($0.createKey, $0.fileName, $0.content) = ("first", "a.txt", [65])
         }.token
-        let stolen = await refusal { try await node.begin(from: "203.0.113.2") { $0.files = [file] } }
+        let stolen = await refusal {
+            try await node.begin(from: "203.0.113.2") { $0.files = [file] }
+        }
         #expect(stolen?.detail.field == "files")
         request.files = [file]
         let chat = try await node.visit(VisitorsMethods.begin, request)
@@ -237,7 +255,9 @@ import Testing
         }.key
         for (node, next) in zip(rig.nodes, rig.nodes.dropFirst() + rig.nodes) {
             let chat = try await node.begin { $0.identity = jwt(key: signingKey) }
-            #expect(try await next.send("Any news?", token: chat.token).caseIDText == chat.caseIDText)
+            #expect(
+                try await next.send("Any news?", token: chat.token).caseIDText == chat.caseIDText
+            )
         }
         try await rig.stop()
     }

@@ -41,7 +41,11 @@ extension MailTests {
             let email = try await submit(scene, "1@kund.example")
             _ = try await awaitDeliveries(scene, email.caseIDText, 1)
             #expect(try await node.call(CasesMethods.mails, token: scene.agent).count == 0)
-            #expect(scene.relay.commands.filter { $0.hasPrefix("RCPT") } == ["RCPT TO:<rolf@kund.example>"])
+            #expect(
+                scene.relay.commands.filter { $0.hasPrefix("RCPT") } == [
+                    "RCPT TO:<rolf@kund.example>"
+                ]
+            )
         }
     }
 
@@ -69,10 +73,18 @@ extension MailTests {
             } else {
                 let link = "ccl_" + (try #require(mail.text.firstMatch(of: /#ccl_([\w-]+)/)).1)
                 _ = try await node.execute(id, .acceptSolution(.init()), token: link)
-                _ = try await node.execute(id, .submitSurvey(.init(rating: 1, text: "Call 070-123")), token: link)
+                _ = try await node.execute(
+                    id,
+                    .submitSurvey(.init(rating: 1, text: "Call 070-123")),
+                    token: link
+                )
             }
-            #expect(await refusal { try await node.history(id, token: chat.token) }?.code == .notFound)
-            #expect(await refusal { try await node.send("Hi", token: chat.token) }?.code == .notFound)
+            #expect(
+                await refusal { try await node.history(id, token: chat.token) }?.code == .notFound
+            )
+            #expect(
+                await refusal { try await node.send("Hi", token: chat.token) }?.code == .notFound
+            )
             while let bytes = try await events.next() {
                 let event = try WatchEvent(decoding: bytes, from: .response)
                 #expect(!event.actor.contains("rolf"))

@@ -9,7 +9,9 @@ extension RunningNode {
     /// Adds a widget, and returns its signing key.
     @discardableResult
     func addWidget(_ name: String = "shop", queue: String = "") async throws -> String {
-        try await call(DirectoryMethods.putWidget) { ($0.widget.name, $0.widget.queue) = (name, queue) }
+        try await call(DirectoryMethods.putWidget) {
+            ($0.widget.name, $0.widget.queue) = (name, queue)
+        }
         return try await call(DirectoryMethods.newSigningKey) { $0.widget = name }.key
     }
 
@@ -51,7 +53,9 @@ extension RunningNode {
         files: [String] = [],
         token: String
     ) async throws -> VisitorReceipt {
-        let line = SendLineRequest.with { ($0.text, $0.idempotencyKey, $0.files) = (text, key, files) }
+        let line = SendLineRequest.with {
+            ($0.text, $0.idempotencyKey, $0.files) = (text, key, files)
+        }
         return try await visit(VisitorsMethods.send, line, token: token)
     }
 }
