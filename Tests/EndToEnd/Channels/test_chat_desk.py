@@ -1,0 +1,151 @@
+"""An agent holds chats at the desk. The visitors use the widget's routes, without its frame."""
+import http.client
+import json
+import re
+import secrets
+import subprocess
+import threading
+import urllib.parse
+import urllib.request
+
+import pytest
+from playwright.sync_api import expect
+
+from cluster import BIN, DESK, until
+from stage import Screen
+
+COUNT_TONES = """
+  window.tones = 0;
+  const start = OscillatorNode.prototype.start;
+  OscillatorNode.prototype.start = function (...times) { window.tones++; start.apply(this, times); };"""
+
+
+class Visitor:
+    def __init__(self, node, text, **details):
+        self.address, self.headers, self.events = f"{node.address}/chat/shop", {}, []
+        begun = json.loads(self.post("begin", text=text, **details))
+        self.case, self.headers = begun["case"], {"Authorization": f"Bearer {begun['token']}"}
+
+    def post(self, path, **values):
+        body = urllib.parse.urlencode({"key": secrets.token_hex(16), **values}).encode()
+        return urllib.request.urlopen(urllib.request.Request(f"{self.address}/{path}", body, self.headers), timeout=30).read()
+
+    def stream(self):
+        return urllib.request.urlopen(urllib.request.Request(f"{self.address}/events?after=0", headers=self.headers))
+
+    def listen(self):
+        def read(stream):
+            try:
+                for line in stream:
+                    if line.startswith(b"data:"):
+                        self.events.append(json.loads(line[5:]))
+            except (OSError, http.client.HTTPException):
+                pass  # The node stops when the test ends.
+        threading.Thread(target=read, args=[self.stream()], daemon=True).start()
+        until("the visitor's stream has begun", lambda: self.got("state"))
+
+    def got(self, kind):
+        return [event for event in self.events if event["type"] == kind]
+
+
+@pytest.fixture
+def eva(node, browser, samples):
+    node.ctl("widget", "add", "shop", "--queue", "support")
+    screen = Screen(browser, samples[0])
+    screen.set_availability("Available")
+    screen.see("4", "#count-mine")
+    return screen
+
+
+def test_an_agent_holds_several_chats(node, eva, pictures):
+    page, keyboard = eva.page, eva.page.keyboard
+    field = page.locator("#composer textarea")
+    page.evaluate(f"() => {{ {COUNT_TONES} }}")
+
+    ann = Visitor(node, "My parcel has not come", name="Ann Lind", address="ann@example.org")
+    ann.listen()
+    eva.see("Chat from Ann Lind", "#rings")
+    until("the chat rings", lambda: page.evaluate("tones"))
+    pictures(eva, "chat-rings")
+    page.locator("#rings").get_by_role("button", name="Accept").click()
+    expect(field).to_be_focused()
+    eva.see("Unverified", "#customer")
+
+    # Lines that are typed faster than they are stored arrive once and in order.
+    lines = ["Hi Ann!", "Let me look.", "One\nmoment"]
+    keyboard.type("Hi Ann!\nLet me look.\nOne")
+    keyboard.press("Shift+Enter")
+    keyboard.type("moment\nIt left")
+    until("Ann has the lines", lambda: len(ann.got("line")) == 4)
+    assert [line["text"].replace("\r", "") for line in ann.got("line")[1:]] == lines
+    until("Ann is told that Eva types", lambda: ann.got("typing"))
+    expect(page.locator(".log .line.us")).to_have_text([re.compile(r"\s".join(line.split()) + "$") for line in lines])
+    eva.see("Not seen yet")
+    eva.see("Open", "#moves .facts")
+    expect(page.locator("#undo")).to_have_count(0)
+
+    # The visitor's news leaves the draft, and the lines that are there, alone.
+    page.locator("#log .line").first.evaluate("line => line.isKept = true")
+    ann.post("seen", number=ann.got("line")[-1]["number"])
+    eva.see("Seen", "#log .receipt")
+    until("Eva is told that Ann types", lambda: ann.post("typing") is not None and page.locator("#visitor .typing").is_visible())
+    pictures(eva, "chat-typing")
+    ann.post("lines", text="It is order 1042")
+    eva.see("It is order 1042")
+    keyboard.type(" our store")
+    expect(field).to_have_value("It left our store")
+    expect(page.locator("#notice")).to_be_hidden()
+    assert page.locator("#log .line").first.evaluate("line => line.isKept")
+
+    # Declining stays in the open chat. Accepting works from the text field.
+    Visitor(node, "Do you sell lamps?", name="Cy")
+    page.locator("#rings .ring", has_text="Chat from Cy").get_by_role("button", name="Decline").click()
+    Visitor(node, "Can I pay by invoice?", name="Bo Ek")
+    eva.see("Chat from Bo Ek", "#rings")
+    expect(field).to_have_value("It left our store")
+    field.focus()
+    keyboard.press("Alt+a")
+    eva.see("Can I pay by invoice?")
+    expect(field).to_be_focused()
+    expect(page.locator("#rings .ring:visible")).to_have_count(0)
+
+    # A line in another chat leads back to it, and to its draft.
+    ann.post("lines", text="Are you there?")
+    expect(page.locator(f"#ring-{ann.case}")).to_contain_text("Are you there?")
+    pictures(eva, "chat-other-line")
+    keyboard.press("Alt+a")
+    expect(field).to_have_value("It left our store")
+    expect(field).to_be_focused()
+    keyboard.press("Enter")
+    until("Ann has the reply", lambda: ann.got("line")[-1]["text"] == "It left our store")
+
+    # An offer is on a page that loads while it rings.
+    Visitor(node, "Are you open today?", name="Di")
+    eva.see("Chat from Di", "#rings")
+    page.goto(f"{node.address}/board")
+    eva.see("Chat from Di", "#rings")
+
+
+@pytest.mark.long
+def test_the_desk_says_that_a_visitor_has_left(node, eva, pictures):
+    node.ctl("settings", "set", "chat-email-delay", "5s")
+    bo = Visitor(node, "Can I pay by invoice?", name="Bo")
+    with bo.stream() as stream:
+        next(line for line in stream if b'"state"' in line)
+        eva.page.locator("#rings").get_by_role("button", name="Accept").click()
+        expect(eva.page.locator("#composer textarea")).to_be_focused()
+    eva.page.keyboard.type("Yes, you can.\n")
+    eva.see("Bo has left, and gave no email address.", "#visitor", seconds=40)
+    eva.see("Not seen, no address")
+    pictures(eva, "chat-left")
+    with bo.stream():
+        expect(eva.page.locator("#visitor")).not_to_contain_text("has left")
+
+
+@pytest.mark.long
+def test_the_benchmark_gets_every_line_through(node):
+    subprocess.run([
+        f"{BIN}/casebench", "chat", "--plaintext", "--server", node.cluster.address(1),
+        "--admin-token-file", node.cluster.token_file("admin"), "--desk", node.cluster.address(1, DESK),
+        "--chats", "6", "--idle", "4", "--emails", "10", "--teams", "2", "--pause", "500ms", "--warm-up", "0s", "--duration", "2s",
+    ], check=True)
