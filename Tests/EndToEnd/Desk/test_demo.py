@@ -6,6 +6,7 @@ import re
 import subprocess
 
 import pytest
+from playwright.sync_api import expect
 
 from cluster import BIN, ROOT, are_free
 from stage import Screen
@@ -26,6 +27,10 @@ def test_the_demos_links_sign_in_and_ctrl_c_cleans_up(cluster, browser, pictures
         eva.page.locator("#cases li a", has_text="Warranty").click()
         eva.see("router")
         pictures(eva, "demo")
+        visitor = browser.new_page()
+        visitor.goto(re.search(r"http\S+/chat/shop", output.decode())[0])
+        visitor.get_by_role("button").click()
+        expect(visitor.frame_locator("iframe").get_by_text("Hello! How can we help?")).to_be_visible()
         mia.see("Try with samples", "main")
         assert outbox.is_dir()
         os.write(keyboard, b"\x03")
