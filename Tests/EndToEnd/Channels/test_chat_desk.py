@@ -9,6 +9,7 @@ import urllib.parse
 import urllib.request
 
 import pytest
+from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import BIN, DESK, until
@@ -51,6 +52,7 @@ class Visitor:
 @pytest.fixture
 def eva(node, browser, samples):
     node.ctl("widget", "add", "shop", "--queue", "support")
+    node.ctl("queue", "set", "support", "--offer-time", "1h")
     screen = Screen(browser, samples[0])
     screen.set_availability("Available")
     screen.see("4", "#count-mine")
@@ -98,8 +100,12 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     assert page.locator("#log .line").first.evaluate("line => line.isKept")
 
     # Declining stays in the open chat. Accepting works from the text field.
-    Visitor(node, "Do you sell lamps?", name="Cy")
+    cy = Visitor(node, "Do you sell lamps?", name="Cy")
     page.locator("#rings .ring", has_text="Chat from Cy").get_by_role("button", name="Decline").click()
+    sam = node.ctl("token", "issue", "sam")[0]["secret"]
+    until("the chat is declined", lambda: any(entry["action"] == "decline" for entry in node.ctl("case", "history", cy.case, token=sam)))
+    # It would ring again after a minute.
+    node.ctl("case", "close", cy.case, "Gone", token=sam)
     Visitor(node, "Can I pay by invoice?", name="Bo Ek")
     eva.see("Chat from Bo Ek", "#rings")
     expect(field).to_have_value("It left our store")
@@ -107,11 +113,11 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     keyboard.press("Alt+a")
     eva.see("Can I pay by invoice?")
     expect(field).to_be_focused()
-    expect(page.locator("#rings .ring:visible")).to_have_count(0)
+    expect(page.locator("#rings .read")).to_have_count(2)
 
     # A line in another chat leads back to it, and to its draft.
     ann.post("lines", text="Are you there?")
-    expect(page.locator(f"#ring-{ann.case}")).to_contain_text("Are you there?")
+    expect(page.locator(f"#ring-{ann.case}:not(.read)")).to_contain_text("Are you there?")
     pictures(eva, "chat-other-line")
     keyboard.press("Alt+a")
     expect(field).to_have_value("It left our store")
@@ -122,6 +128,8 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     # An offer is on a page that loads while it rings.
     Visitor(node, "Are you open today?", name="Di")
     eva.see("Chat from Di", "#rings")
+    pictures(eva, "chat-third")
+    assert not [fault for fault in Axe().run(page).response["violations"] if fault["impact"] in ("serious", "critical")]
     page.goto(f"{node.address}/board")
     eva.see("Chat from Di", "#rings")
 

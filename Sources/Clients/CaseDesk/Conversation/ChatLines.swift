@@ -21,7 +21,7 @@ struct ChatLines {
         guard log.record.chat != nil, [.created, .comment].contains(entry.kind) else {
             return false
         }
-        if entry.replyState != nil { return true }
+        if entry.kind == .created || entry.replyState != nil { return true }
         return entry.role == .requester && entry.fact("channel") != "email"
             && entry.linkSentTo.isEmpty
     }
@@ -29,13 +29,14 @@ struct ChatLines {
     /// Renders a line, after the note that the replies before it may need.
     mutating func add(_ entry: CaseEntry) -> [HTML] {
         let continues = previous.map {
-            $0.actor == entry.actor && entry.atMs - $0.atMs <= Self.pauseMillisecondsMax
+            $0.isByStaff == entry.isByStaff && (!$0.isByStaff || $0.actor == entry.actor)
+                && entry.atMs - $0.atMs <= Self.pauseMillisecondsMax
         }
         // A visitor who has written since has evidently seen the replies.
         let isEvident = previous?.replyState == .seen && entry.replyState != .sent
         let note = isEvident || previous?.replyState == entry.replyState ? [] : end()
         previous = entry
-        let (author, isOurs) = (log.author(entry), entry.role != .requester)
+        let (author, isOurs) = (log.author(entry), entry.isByStaff)
         let role: HTML? = entry.role == .aiAgent ? "<span>\(t("AI agent"))</span>" : nil
         let header: HTML =
             continues == true
@@ -74,11 +75,15 @@ struct VisitorStatus: Component {
 
     var html: HTML {
         guard let chat = record.chat, chat.isLive else { return #"<p id="visitor" hidden></p>"# }
-        let (name, address) = (t.customer(of: record), record.requester.address)
+        let name = t.customer(of: record)
         let left =
-            address.isEmpty
-            ? t("\(name) has left, and gave no email address.")
-            : t("\(name) has left. Replies are emailed to \(address).")
+            if record.requester.address.isEmpty {
+                t("\(name) has left, and gave no email address.")
+            } else if record.answersTo.isEmpty {
+                t("\(name) has left.")
+            } else {
+                t("\(name) has left. Replies are emailed to \(record.answersTo).")
+            }
         return """
             <p id="visitor"><span class="soon" role="status">\(chat.hasLeft ? left : "")</span>\
             <span class="typing">\(t("\(name) is typing…"))</span></p>

@@ -45,6 +45,7 @@ struct StepResult: Component {
         case .delete where record == nil:
             (t("Moved to Trash. A supervisor can restore it."), nil)
         case .delete: (t("Moved to Trash"), "restore")
+        case .accept where record?.isActiveChat == true: nil
         case .assignToMe, .accept, .reassign: owner.map { (t("Assigned to \($0)"), nil) }
         case .decline: (t("Returned to the queue"), nil)
         case .escalate: (t("Case escalated"), record?.owner == "" ? "assign-to-me" : nil)

@@ -61,8 +61,8 @@ struct LiveRings {
 }
 
 extension Ring {
-    /// Rings with a tone come first, because they must be answered in time. New lines come last.
+    /// Rings with a tone come first, because they must be answered in time. Accepted chats come last.
     fileprivate var order: (Int, Int64, CaseID) {
-        (sounds ? 0 : lineAtMs == nil ? 1 : 2, lineAtMs ?? record.createdAtMs, record.id)
+        (sounds ? 0 : lineAtMs == nil ? 1 : 2, record.createdAtMs, record.id)
     }
 }

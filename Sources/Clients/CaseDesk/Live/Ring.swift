@@ -30,7 +30,8 @@ struct Ring: Equatable, Sendable {
     var buttons: [Button] = []
     /// True if a tone repeats while the strip shows.
     var sounds = false
-    /// The time of the chat line that the strip tells of. The browser hides it once that is read.
+    /// For an accepted chat, the time of the visitor's unanswered line, or 0. The browser shrinks the
+    /// strip to a tab once the line is read.
     var lineAtMs: Int64?
     /// If set, the case opens by itself unless the user is typing, and only once for this value.
     var opensOnce: String?
@@ -67,18 +68,18 @@ struct Ring: Equatable, Sendable {
         )
     }
 
-    /// Tells an agent who holds several chats that a visitor has written in one of them.
+    /// Keeps an accepted chat at hand, wherever the list has it, and shows its visitor's new line.
     private static func line(_ record: Case, _ session: Session) -> Ring? {
         let now = Int64(session.now.timeIntervalSince1970 * 1_000)
-        guard record.isActiveChat, let last = record.lastMessage, last.customers,
+        guard record.isActiveChat, let last = record.lastMessage,
             last.atMs + CaseLimits.chatIdleTime.milliseconds > now
         else { return nil }
         return Ring(
             record: record,
             title: session.t.customer(of: record),
-            detail: last.text,
+            detail: last.customers ? last.text : "",
             buttons: [Button(label: session.t("Open", context: "verb"), effect: .open)],
-            lineAtMs: last.atMs
+            lineAtMs: last.customers ? last.atMs : 0
         )
     }
 
@@ -103,7 +104,7 @@ struct Ring: Equatable, Sendable {
         }
         return switch button.effect {
         case .open:
-            #"<a class="button" href="/desk/mine/\#(record.id)"\#(key)>\#(button.label)</a>"#
+            #"<a class="button" href="/desk/mine/\#(record.id)" aria-label="\#(button.label): \#(title)"\#(key)>\#(button.label)</a>"#
         case .take(let action): form(action, nil)
         case .dismiss(let action): form(action, " data-stays")
         }

@@ -19,23 +19,26 @@ export function showRings(text) {
     if (!known) strip.dispatchEvent(new Event("ring:came", { bubbles: true }));
     previous = known ?? strip;
   }
-  hideRead();
+  markRead();
   ring();
 }
 
-// A strip for a new line is hidden once its chat has been in sight. The browser remembers the latest such lines for all
-// its tabs.
+// The strip of an accepted chat shrinks once its line has been in sight. The browser remembers the latest such lines for
+// all its tabs.
 const readMax = 50, readName = `read lines ${document.documentElement.dataset.reader}`;
-function hideRead() {
+function markRead() {
   const read = JSON.parse(localStorage.getItem(readName) ?? "[]");
   for (const strip of document.querySelectorAll("#rings [data-line]")) {
     const { case: id, line } = strip.dataset, name = `${id} ${line}`;
-    if (!read.includes(name) && !document.hidden && opened(document).case === id) {
+    const isOpen = opened(document).case === id;
+    if (line !== "0" && !read.includes(name) && !document.hidden && isOpen) {
       read.push(name);
       localStorage.setItem(readName, JSON.stringify(read.slice(-readMax)));
     }
-    strip.hidden = read.includes(name);
+    const link = strip.querySelector("a"), isRead = strip.classList.toggle("read", line === "0" || read.includes(name));
+    link.ariaCurrent = isOpen ? "true" : null;
+    if (isRead) for (const name of ["data-key", "title"]) link.removeAttribute(name);
   }
 }
-for (const kind of ["case:shown", "visibilitychange"]) document.addEventListener(kind, hideRead);
-addEventListener("storage", ({ key }) => key === readName && hideRead());
+for (const kind of ["case:shown", "visibilitychange"]) document.addEventListener(kind, markRead);
+addEventListener("storage", ({ key }) => key === readName && markRead());
