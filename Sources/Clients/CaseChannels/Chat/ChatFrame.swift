@@ -73,7 +73,7 @@ struct ChatFrame: Component {
         let greeting = facts.greeting.isEmpty ? defaultGreeting : facts.greeting
         return """
             <main tabindex="0" aria-label="\(t("Conversation"))"><div id="thread">\
-            <div id="greeting" class="line theirs"><p class="bubble" dir="auto">\(greeting)</p></div>\
+            <div id="greeting" class="line theirs"><span class="avatar" aria-hidden="true"></span><p class="bubble" dir="auto">\(greeting)</p></div>\
             <div id="log" role="log" aria-label="\(t("Messages"))"></div><div id="waiting"></div>\
             <p id="progress"><small id="sending">\(t("Sending…"))</small><small id="sent">\(t("Sent"))</small></p>\
             <div id="typing" class="line theirs" hidden><span class="avatar" aria-hidden="true"></span>\
@@ -87,7 +87,7 @@ struct ChatFrame: Component {
     private var contact: HTML {
         """
         <form id="contact" class="card" novalidate hidden><h2>\(t("Get replies by email"))</h2>\
-        <small>\(t("If you leave before we reply, we email you."))</small>\
+        <small>\(t("If you leave, we reply by email."))</small>\
         <input id="name" autocomplete="name" maxlength="80" \(labelled(t("Your name (optional)")))>\
         <div class="row"><input id="address" name="address" type="email" autocomplete="email" maxlength="254" \
         aria-describedby="address-error" \(labelled(t("Email address")))>\

@@ -91,7 +91,7 @@ export class Chat {
 
   // The token opens the case no more. The next line begins a new chat.
   ended() {
-    for (const key of ["chat", "seen", "draft"]) write(key, null);
+    for (const key of ["chat", "seen"]) write(key, null);
     giveBack(this.#outbox.takeBack());
     this.#show();
   }

@@ -22,12 +22,13 @@ function changed() {
   box.style.height = "auto";
   box.style.height = `${box.scrollHeight}px`;
   form.classList.toggle("filled", Boolean(box.value.trim() || files.length));
-  if (read("chat")) write("draft", box.value || null);
+  if (read("chat") || read("draft")) write("draft", box.value || null);
 }
 
 // Puts lines that were not sent back into the box, before the text that is there.
 export function giveBack(lines) {
   box.value = [...lines.map(line => line.text), box.value].filter(Boolean).join("\n");
+  if (lines.length) write("draft", box.value);
   changed();
 }
 

@@ -5,7 +5,7 @@ import { inkOn } from "./colour.js";
 import { box } from "./composer.js";
 import { insist } from "./requests.js";
 import { openStorage } from "./storage.js";
-import { find, appendLine, texts, writeTime } from "./thread.js";
+import { appendLine, find, initialOf, texts, writeTime } from "./thread.js";
 
 // The header says whether anybody is there, so a frame that is older than this is loaded again when it opens.
 const freshMsMax = 60000;
@@ -79,6 +79,7 @@ function preview() {
 
 paint(texts.colour);
 showAgent("");
+find("#greeting .avatar").dataset.initial = initialOf(texts.company);
 for (const time of document.querySelectorAll("header time")) writeTime(time, Date.parse(time.dateTime));
 if (location.search === "?preview") preview();
 else if (parent === window) hearSite({ isOpen: true, wantsFocus: true });
