@@ -18,11 +18,7 @@ extension CaseClient {
         }
         adjust(&principal)
         try await directory.put(principal)
-        // A call that the client had to repeat, as in an election, gets no secret.
-        while true {
-            let secret = try await directory.issueToken(for: name).secret
-            if !secret.isEmpty { return secret }
-        }
+        return try await directory.issueToken(for: name).secret
     }
 
     /// Stops the coordinator from automatically offering the default queue's cases to agents.

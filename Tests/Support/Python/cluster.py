@@ -187,13 +187,7 @@ class Cluster:
         self.issue(name)
 
     def issue(self, name):
-        """On a busy machine casectl may repeat its call, and a repeated call shows no secret. Another token helps then."""
-        def is_issued():
-            try:
-                return self.ctl("admin", "token", "issue", name, "--to", f"{name}.token")
-            except Refused as error:
-                assert "was issued before" in str(error), error
-        until(f"a token for {name}", is_issued)
+        self.ctl("admin", "token", "issue", name, "--to", f"{name}.token")
 
     def versions(self):
         """The cluster's version, and the version that each node knows; None for a node that is down."""

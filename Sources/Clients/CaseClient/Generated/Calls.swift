@@ -159,23 +159,6 @@ extension CaseClient {
             try await client.command(DirectoryMethods.removeQueue, .with { $0.name = name }, options).directoryVersion
         }
 
-        /// Issues a token. The secret is returned only once.
-        /// - Parameters:
-        ///   - principal: The token's owner. Required.
-        ///   - lifetime: The lifetime, for example 30d or 12h. Empty means unlimited, or 7d for a one-time sign-in
-        ///     token.
-        ///   - signsInOnce: If true, the token is valid only for a single sign-in to the web UI.
-        ///   - options: The idempotency key, deadline and token of this call.
-        @discardableResult
-        public func issueToken(
-            for principal: String,
-            lifetime: String = "",
-            signsInOnce: Bool = false,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> IssueTokenResponse {
-            try await client.command(DirectoryMethods.issueToken, .with { $0.principal = principal; $0.lifetime = lifetime; $0.signsInOnce = signsInOnce }, options)
-        }
-
         /// Removes a widget, which ends the tokens of its visitors. Their cases stay.
         /// - Parameters:
         ///   - name: A principal's, team's or queue's name, or a token's id. Required.

@@ -35,6 +35,20 @@ import Testing
         }
     }
 
+    @Test func aTokenWhoseSecretWasLostIsReplaced() async throws {
+        let script = [
+            try ScriptedServer.Answer.failure(.unavailable),
+            try .reply(IssueTokenResponse.with { $0.tokenID = "lost" }),
+            try .reply(DirectoryReceipt()),
+            try .reply(IssueTokenResponse.with { $0.secret = "second" }),
+        ]
+        try await withScript(script) { client, server in
+            #expect(try await client.directory.issueToken(for: "eva").secret == "second")
+            let revoked = try NameRequest(decoding: server.received[2].message, from: .response)
+            #expect(server.received[2].path.hasSuffix("RevokeToken") && revoked.name == "lost")
+        }
+    }
+
     @Test func twoCommandsCarryTwoKeys() async throws {
         try await withScript([try .reply(Self.receipt())]) { client, server in
             try await client.cases.execute(.accept, on: Self.caseID)

@@ -77,7 +77,8 @@ final class ScriptedServer: Sendable {
         var router = RPCRouter()
         let paths = [
             "Cases/Create", "Cases/Execute", "Cases/Get", "Cases/List", "Cases/History",
-            "Directory/ListTeams", "Intake/Submit", "Cluster/Status",
+            "Directory/ListTeams", "Intake/Submit", "Cluster/Status", "Directory/IssueToken",
+            "Directory/RevokeToken",
         ]
         for path in paths {
             router.unary("/casecluster.v1.\(path)") { call in scripted.answer(call) }
