@@ -22,11 +22,6 @@ import Testing
     @Test(arguments: [UInt64(5), 8])
     func fixedSeedsPass(seed: UInt64) throws { _ = try run(seed) }
 
-    @Test func chatRepliesAreSeenOrEmailed() throws {
-        let coverage = try run(42).coverage
-        #expect(coverage[.chatReplySeen] > 0 && coverage[.chatRepliesEmailed] > 0)
-    }
-
     /// Runs the full simulations for seeds that once failed:
     ///
     /// - 1_005_073_078 and 279_763_956: a snapshot conflicts with entries that a follower

@@ -18,7 +18,7 @@ extension CaseEntry {
         let named = interaction.first { $0.name == "from" }?.value ?? writer
         let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
         let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
-        var text = "\n\(Times.text(atMs))  \(sender)\(mark)\n"
+        var text = "\n\(Times.text(atMs))  \(sender)\(mark)\(fate)\n"
         for line in self.text.split(separator: "\n", omittingEmptySubsequences: false) {
             text += line.isEmpty ? "\n" : "    \(line)\n"
         }
@@ -26,6 +26,17 @@ extension CaseEntry {
             text += "    [\(attachments.map(\.fileName).joined(separator: ", "))]\n"
         }
         return printable(text, keepLines: true)
+    }
+
+    /// Says what has become of a reply in a live chat. Empty for other entries.
+    private var fate: String {
+        switch replyState {
+        case nil: ""
+        case .sent: " (not seen yet)"
+        case .seen: " (seen)"
+        case .emailed: " (emailed)"
+        case .noAddress: " (not seen, no address)"
+        }
     }
 
     /// Reasons to doubt that a mail comes from its claimed sender.

@@ -49,7 +49,7 @@ final class SimulatedClient {
         if let shard = world.book.untoldShard { return tellRules(to: shard) }
         let ids = world.book.caseIDs
         if home != nil { return poll(ids) }
-        if world.options.hasChats, world.clusterVersion >= 5, world.chance(15) {
+        if world.options.hasChats, world.chance(15) {
             let (shard, command) = world.chats.next(words: nextWords())
             return attempt(shard, until: world.now + 3_000_000, command) { [self] _ in rest() }
         }

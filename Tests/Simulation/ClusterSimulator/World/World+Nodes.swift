@@ -15,10 +15,11 @@ extension World {
     func start(_ node: SimulatedNode) {
         guard node.state == .down else { return }
         node.clock.glitch = 0
-        // Every simulation includes a rolling upgrade: node 1 runs the oldest version until it
-        // restarts.
+        // A simulation includes a rolling upgrade: node 1 runs the oldest version until it
+        // restarts. Chats need the newest version, so their worlds begin in it.
         node.versionKnown =
-            node.id == NodeID(1) && node.versionKnown == nil ? .oldestSupported : .newest
+            node.id == NodeID(1) && node.versionKnown == nil && !options.hasChats
+            ? .oldestSupported : .newest
         do {
             node.process = try NodeProcess(self, node)
             node.state = .up
