@@ -89,19 +89,19 @@ extension ChannelRoutes {
         else {
             throw CaseClientError(code: .unauthenticated, kind: "", message: "there is no token")
         }
-        let sender: Principal
+        let isIntake: Bool
         do {
-            sender = try await HTTP1Connection.identify { (me: Principal) in
-                .init(me.role == .intake ? .staff : .anonymous, name: me.name)
+            isIntake = try await HTTP1Connection.identify { (isIntake: Bool) in
+                .init(isIntake ? .staff : .anonymous, name: "call webhook")
             } _: {
-                try await client.directory.me(options: .init(deadline: timeout, token: token))
+                try await hasIntakeRole(.init(deadline: timeout, token: token))
             }
         } catch let error as CaseClientError {
             guard error.mayPass else { throw error }
             return
         }
         // A URL ends up in the logs of proxies and phone systems, so its token must not read cases.
-        guard sender.role == .intake else {
+        guard isIntake else {
             throw CaseClientError(
                 code: .permissionDenied,
                 kind: ErrorKind.wrongRole.rawValue,
@@ -109,6 +109,17 @@ extension ChannelRoutes {
             )
         }
         calls.setTrust(in: token, true)
+    }
+
+    /// The role intake may only submit, so it is the one role that is refused its own entry.
+    private func hasIntakeRole(_ options: CaseCallOptions) async throws(CaseClientError) -> Bool {
+        do {
+            _ = try await client.directory.me(options: options)
+            return false
+        } catch {
+            guard error.kind == .wrongRole else { throw error }
+            return true
+        }
     }
 
     private func refusal(_ error: CaseClientError, of token: String) -> HTTPError {
