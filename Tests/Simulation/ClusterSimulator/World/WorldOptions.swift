@@ -98,7 +98,7 @@ package struct WorldOptions: Sendable {
     var sendsMail = false
     /// Whether clients also chat. No world that gives cases out does, because offers of chats would
     /// take capacity that `TimerCheck` does not count.
-    var hasChats: Bool { sendsMail && !givesCasesOut }
+    var hasChats = false
     /// Whether agents are offered cases, claim some themselves, and finish them.
     var givesCasesOut = false
     /// The mean interval between membership changes or leadership transfers.
@@ -215,7 +215,8 @@ package struct WorldOptions: Sendable {
     /// choice uses `seed % n` instead of the random generator, so that all other seeds, including
     /// those in regression tests, still produce the same simulations.
     private mutating func seekWhatIsRare() {
-        sendsMail = [3, 7, 10, 15].contains(seed % 16)
+        hasChats = [6, 20, 22, 50].contains(seed % 64)
+        sendsMail = hasChats || [3, 7, 10, 15].contains(seed % 16)
         switch seed % 32 {
         case 3, 10, 19, 26:
             (fullEvery, fullTime) = (4_000_000, 3_000_000...8_000_000)
