@@ -7,6 +7,11 @@ from playwright.sync_api import expect, sync_playwright
 from office import furnish
 from stage import Floor, Node, Screen
 
+# Replaces Playwright's list, which also has ThirdPartyStoragePartitioning. Unlike in a user's browser, the chat's frame then has no storage.
+DISABLED = ("AimEnabled,AvoidCorsURLLoaderRestartOnRedirect,AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,"
+            "HttpsFirstBalancedModeAutoEnable,HttpsUpgrades,LensOverlay,MediaRouter,NetworkTimeServiceQuerying,OptimizationHints,"
+            "PaintHolding,PreconnectToSearch,SuppressFullscreenFromUnfocusedView")
+
 
 @pytest.fixture(scope="session")
 def chromium():
@@ -15,7 +20,7 @@ def chromium():
     expect.set_options(timeout=20_000)
     with sync_playwright() as playwright:
         yield playwright.chromium.launch(executable_path=shutil.which("chromium"),
-                                         args=["--no-sandbox", "--host-resolver-rules=MAP *.test 127.0.0.1"])
+                                         args=["--no-sandbox", "--host-resolver-rules=MAP *.test 127.0.0.1", f"--disable-features={DISABLED}"])
 
 
 @pytest.fixture

@@ -3,7 +3,7 @@ import { contactDetails, rejectAddress, showCards } from "./cards.js";
 import { complain, giveBack, startComposer } from "./composer.js";
 import { Outbox, unsent } from "./outbox.js";
 import { insist } from "./requests.js";
-import { read, write } from "./storage.js";
+import { outlivesPage, read, write } from "./storage.js";
 import { Stream } from "./stream.js";
 import { find, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
 
@@ -158,7 +158,7 @@ export class Chat {
     showCards({ hasChat: Boolean(chat), state: this.#state, isSigned: Boolean(this.identity), hasReply: replies.length > 0 });
     if (unseen.length && this.#isVisible) this.#reportSeen(chat, unseen.at(-1).number);
     const isActive = queued.length > 0 || (Boolean(chat) && (!this.#state?.hasEnded || unseen.length > 0));
-    this.report(this.#isOpen ? 0 : unseen.length, isActive);
+    this.report(this.#isOpen ? 0 : unseen.length, isActive && outlivesPage());
   }
 
   // A reply that is not reported as seen leaves by email.

@@ -20,6 +20,8 @@ export function read(key) {
   }
 }
 
+export const outlivesPage = () => !memory.has("chat");
+
 // Null removes the key.
 export function write(key, value) {
   memory.delete(key);
