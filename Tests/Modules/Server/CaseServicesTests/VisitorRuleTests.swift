@@ -27,7 +27,7 @@ struct ChatTitleTests {
 
     /// The bound on what is read is also the bound on the cost.
     @Test func onlyTheStartOfAMessageIsRead() {
-        #expect(ChatTitle.of(String(repeating: "Hi\n", count: 300_000) + "Refund") == nil)
+        #expect(ChatTitle.of(String(repeating: "Hi!\n", count: 250_000) + "Refund") == nil)
     }
 }
 

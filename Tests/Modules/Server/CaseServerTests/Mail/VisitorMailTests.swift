@@ -8,16 +8,17 @@ import Testing
 
 /// Tests what the owner of an address gets when a stranger has typed it.
 extension MailTests {
+    /// A short run makes a quarter of the calls.
     @Test func tenThousandBeginsFromOneAddressMakeTenCasesAndNoEmail() async throws {
         try await withNode { scene in
             let node = scene.node
             try await node.addWidget(queue: "help")
-            let callers = 50
+            let (callers, rounds) = (50, Seeds.scaled(1...200))
             let outcomes = try await withThrowingTaskGroup(of: [String].self) { group in
                 for caller in 0..<callers {
                     group.addTask {
                         var kinds: [String] = []
-                        for _ in 0..<10_000 / callers {
+                        for _ in rounds {
                             // The addresses of one /64 are one address.
                             let refused = await refusal {
                                 try await node.begin("Cheap pills", from: "2001:db8::\(caller)") {
@@ -33,7 +34,7 @@ extension MailTests {
                     for kind in kinds { counts[kind, default: 0] += 1 }
                 }
             }
-            #expect(outcomes == ["created": 10, "visitor-cases": 9_990])
+            #expect(outcomes == ["created": 10, "visitor-cases": callers * rounds.count - 10])
             try await node.begin(from: "2001:db8:0:1::1")
             let cases = try await node.call(CasesMethods.list, token: scene.agent).cases
             #expect(cases.count == 11)
