@@ -69,7 +69,9 @@ final class FeedWindows: Sendable {
                 // caller needs.
                 guard reaches(window) else { return nil }
             }
-            let rest = window.items.drop { $0.position <= position }
+            // Search from the end, where nearly all watchers are.
+            let last = window.items.lastIndex { $0.position <= position }
+            let rest = window.items.dropFirst(last.map { $0 + 1 } ?? 0)
             return .items(Array(rest.prefix(WatchService.batchMax)))
         }
         return try known ?? read(position)
