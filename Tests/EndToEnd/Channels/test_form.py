@@ -13,6 +13,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
+import mailsystem
 from cluster import ROOT, until
 from stage import Screen
 
@@ -61,8 +62,10 @@ def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, 
     page, text = context.new_page(), "The lamp <b>flickers</b>.\nSince Monday."
 
     def send(*sizes):
-        page.get_by_label("Attachments").set_input_files(
-            [{"name": f"lampa å{number}.txt", "mimeType": "text/plain", "buffer": b"\r\n-" * (size // 3)} for number, size in enumerate(sizes)])
+        files = [node.work / f"lampa å{number}.txt" for number in range(len(sizes))]
+        for file, size in zip(files, sizes):
+            file.write_bytes(b"\r\n-" * (size // 3))
+        page.get_by_label("Attachments").set_input_files(files)
         page.get_by_role("button", name="Send message").click()
 
     page.goto(f"{node.address}/form/shop")
@@ -99,7 +102,7 @@ def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, 
     node.ctl("case", "take", case["id"], token=sam)
     node.ctl("case", "comment", case["id"], "Tighten the bulb.", token=sam)
     until("the reply is sent", lambda: relay.mails)
-    assert ["Tighten the bulb." in str(mail) for mail in relay.mails] == [True], "a typed address gets no acknowledgement"
+    assert [(name, "Tighten the bulb." in mailsystem.text(mail)) for name, mail in relay.mails] == [("ann", True)], "a typed address gets no acknowledgement"
 
 
 def test_a_visitor_is_limited_by_an_address_that_only_a_trusted_proxy_can_name(node, sam):
