@@ -32,7 +32,7 @@ def site():
             pass
 
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Page) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=[0.05], daemon=True).start()
         server.shop, server.stranger = (f"http://{name}.test:{server.server_port}" for name in ("shop", "stranger"))
         yield server
         server.shutdown()
@@ -82,7 +82,7 @@ def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, 
     assert "ccl_" not in page.content() + page.url and not context.cookies()
     [first] = [entry for entry in node.ctl("case", "history", case["id"], token=sam) if entry["text"]]
     assert (case["title"], first["text"]) == ("The lamp <b>flickers</b>.", text)
-    assert [(file["file_name"], int(file["byte_count"])) for file in first["attachments"]] == [("lampa å0.txt", 30_000), ("lampa å1.txt", 300)]
+    assert [(file["file_name"], int(file["bytes"])) for file in first["attachments"]] == [("lampa å0.txt", 30_000), ("lampa å1.txt", 300)]
 
     # The guide's sample, on a site that is not listed, and then on the shop.
     site.page = re.search("```html\n(.*?)```", (ROOT / "Deploy/Guide/form.md").read_text(), re.S)[1] \
@@ -98,6 +98,9 @@ def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, 
             assert len(node.ctl("case", "list", token=sam)) == 1
     expect(page).to_have_url(f"{site.shop}/thanks")
     assert len(node.ctl("case", "list", token=sam)) == 2
+
+    # Of three attempts, two are in the same hour.
+    assert len({post(node, "Sent again").headers["Location"] for _ in range(3)}) < 3
 
     node.ctl("case", "take", case["id"], token=sam)
     node.ctl("case", "comment", case["id"], "Tighten the bulb.", token=sam)
@@ -178,5 +181,6 @@ def test_an_admin_sets_chat_and_form_up_without_a_terminal(node, browser, sam, s
     assert visitor.reload().status == 404
     press("Restore")
     assert visitor.reload().status == 200
+    assert node.ctl("widget", "list")[0]["colour"] == "#ffdd00"
     go("Audit log")
     expect(page.locator(".audit li", has_text="created a signing key")).to_have_count(1)

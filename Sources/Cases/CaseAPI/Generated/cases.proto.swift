@@ -1761,7 +1761,8 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
     public var resumeToken: String = ""
     /// Starts at the oldest retained change. Requires an empty resume token.
     public var fromStart: Bool = false
-    /// Watches only this case. If empty, watches all cases that the caller may see.
+    /// Watches only this case; its resume tokens serve only for this case. If empty, watches all cases
+    /// that the caller may see.
     package var caseIDText: String = ""
     /// Watches only the cases that match this filter. A case that stops matching is reported as
     /// `gone`. The filter must not set a sort order, paging, a tag, search words or a time.
@@ -1801,7 +1802,8 @@ public struct WatchRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "from_start", 3: "case_id", 4: "list", 5: "gather_ms", 6: "desk", 95: "hints"] }
 
-    /// Watches only this case. If empty, watches all cases that the caller may see.
+    /// Watches only this case; its resume tokens serve only for this case. If empty, watches all cases
+    /// that the caller may see.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }

@@ -546,7 +546,7 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         get { box.value.origin }
         _modify { Box.makeUnique(&box); yield &box.value.origin }
     }
-    /// The kind of entry that changed: settings, team, queue, principal, token, reply or node.
+    /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget or node.
     public var subject: String {
         get { box.value.subject }
         _modify { Box.makeUnique(&box); yield &box.value.subject }
@@ -663,7 +663,8 @@ public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
 public struct RestoreRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The kind of entry: "team", "queue", "reply" or "principal". Required.
+    /// The kind of entry: "team", "queue", "reply", "widget" or "principal". Required. A widget comes
+    /// back without its signing key.
     public var subject: String = ""
     /// The entry's name. Required.
     public var name: String = ""

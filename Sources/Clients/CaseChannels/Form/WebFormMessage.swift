@@ -65,7 +65,11 @@ struct WebFormMessage: Sendable {
 
     /// Notes every mistake at once, because a refused form can't keep its files.
     mutating func check(_ t: Language, messageBytesMax: Int) {
-        if ContactURI.mail(self[.email]) == nil { errors[.email] = Self.badAddress(t) }
+        // `ann@gmail` is a valid address, but a reply to it would be lost.
+        let hasDomain = self[.email].split(separator: "@").last?.contains(".") == true
+        if !hasDomain || ContactURI.mail(self[.email]) == nil {
+            errors[.email] = Self.badAddress(t)
+        }
         for field in [Field.email, .message] where self[field].isEmpty {
             errors[field] = t("This field is required.")
         }

@@ -273,7 +273,8 @@ extension CaseClient {
         /// Restores a removed queue, team, saved reply or staff member with all of its data except tokens.
         /// Supervisors may restore saved replies.
         /// - Parameters:
-        ///   - subject: The kind of entry: "team", "queue", "reply" or "principal". Required.
+        ///   - subject: The kind of entry: "team", "queue", "reply", "widget" or "principal". Required. A widget comes
+        ///     back without its signing key.
         ///   - name: The entry's name. Required.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.

@@ -171,7 +171,7 @@ struct ChecklistPage {
 
     /// Many help desks use only email, so these don't count as steps.
     private var channels: HTML {
-        let all: [(Icon, SettingsSection)] = [(.chat, .chat), (.web, .form)]
+        let all: [(Icon, SettingsSection)] = [(.chat, .chat), (.web, .form), (.call, .telephone)]
         let boxes = all.map { icon, section -> HTML in
             """
             <div class="box">\(icon.html())<span><b>\(section.title(t))</b><br><small>\(section.summary(t))</small></span>\

@@ -21,6 +21,8 @@ extension SettingsData {
             \.name,
             hint: t("It becomes part of the links, and can't be changed later.")
         )
+        let shared: HTML =
+            #"<p class="soft">\#(t("The chat and the web form share these settings."))</p>"#
         return Editor(
             subject: widget ?? new,
             entry: SettingsEntry.widget,
@@ -28,7 +30,7 @@ extension SettingsData {
             groups: widget == nil
                 ? [.init(properties: placement + [name])]
                 : [
-                    .init(title: t("Appearance"), properties: appearance),
+                    .init(title: t("Appearance"), properties: appearance, footer: shared),
                     .init(title: t("Sites and queue"), properties: placement),
                 ]
         )
@@ -42,7 +44,7 @@ extension SettingsData {
                 LineList(),
                 \.sites,
                 hint: t(
-                    "Only these may show the chat and the form. One on each line, such as \("https://www.example.com"). \("https://*.example.com") covers all subdomains."
+                    "Only these may show the chat and the form. One on each line, such as \("https://www.example.com"), exactly as in the browser's address bar. \("https://*.example.com") covers all subdomains."
                 ),
                 refusals: [
                     .invalid: t(
@@ -139,7 +141,7 @@ struct ColourControl: Control {
         let digits = form.required(name).lowercased().utf8.drop { $0 == UInt8(ascii: "#") }
         let full = digits.count == 3 ? digits.flatMap { [$0, $0] } : Array(digits)
         if full.count != 6 || !full.allSatisfy("0123456789abcdef".utf8.contains) {
-            form.reject(name, form.t("Enter a color such as \("#2456d6")."))
+            form.reject(name, form.t("Enter a color such as \("#2257c4")."))
         }
         return "#" + String(decoding: full, as: UTF8.self)
     }

@@ -163,6 +163,7 @@ struct WidgetPage {
 
     private var signing: HTML {
         let sample = """
+            // Node.js
             import jwt from "jsonwebtoken";
 
             const identity = jwt.sign(

@@ -88,7 +88,10 @@ struct ChangesService: Sendable {
                 try context.requireAdmin(actor)
             }
             guard let subject = DirectoryChangeRecord.Subject(restorable: request.subject) else {
-                throw WireError.invalid("subject", "must be team, queue, reply or principal")
+                throw WireError.invalid(
+                    "subject",
+                    "must be team, queue, reply, widget or principal"
+                )
             }
             let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
             readStore {
@@ -127,6 +130,10 @@ struct ChangesService: Sendable {
             case .team(let team): return .putTeam(team)
             case .queue(let queue): return .putQueue(queue)
             case .reply(let reply): return .putReply(reply)
+            case .widget(var widget):
+                // The audit log has no secrets, so the widget comes back without its signing key.
+                widget.keyMadeAt = .zero
+                return .putWidget(widget)
             case .principal(let entry): return .putPrincipal(entry)
             default: break
             }
@@ -145,7 +152,7 @@ struct ChangesService: Sendable {
 
 extension DirectoryChangeRecord.Subject {
     fileprivate init?(restorable label: String) {
-        let restorable = [Self.team, .queue, .reply, .principal]
+        let restorable = [Self.team, .queue, .reply, .widget, .principal]
         guard let found = restorable.first(where: { $0.label == label }) else { return nil }
         self = found
     }

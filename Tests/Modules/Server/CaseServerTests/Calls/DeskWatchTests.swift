@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseModel
+import Primitives
 import RPC
 import Testing
 
@@ -8,6 +9,18 @@ import Testing
 
 /// Tests the per-caller limits on open watches.
 struct WatchPlacesTests {
+    @Test func aWatchOfOneCaseIsNotWokenByOtherShards() throws {
+        let id = try CaseID(parsing: "05THSFAE0000G")
+        let filter = WatchFilter(
+            only: id,
+            list: nil,
+            gatherMilliseconds: 0,
+            isDesk: false,
+            wantsHints: true
+        )
+        #expect((0..<8).filter(filter.follows) == [Int(id.shard.rawValue)])
+    }
+
     @Test func oldestWatchIsEvictedAtThePerCallerLimit() {
         var places = WatchSlots()
         let evas = (0..<WatchSlots.callerMax).map { _ in
