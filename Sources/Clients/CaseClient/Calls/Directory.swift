@@ -46,6 +46,8 @@ extension CaseClient.Directory {
     ///   - signsInOnce: If true, the token is valid only for a single sign-in to the desk.
     ///   - options: With an idempotency key of your own, the token of a repeated call stays, because
     ///     you may have its secret from before. The result then has no secret.
+    /// - Returns: The token's ID, secret and expiry.
+    /// - Throws: The cluster's refusal, or `unavailable` if every response was lost.
     public func issueToken(
         for principal: String,
         lifetime: String = "",
