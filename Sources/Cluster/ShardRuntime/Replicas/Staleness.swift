@@ -12,8 +12,8 @@ import Primitives
 ///
 /// After a process pause, the sockets may hold old heartbeats, and a deposed leader may believe
 /// that it still leads. Commit indexes are therefore ignored until such a leader would have stepped
-/// down. One case is not covered: a partitioned leader underestimates its staleness until it steps
-/// down.
+/// down. After a shorter pause they count, but as of the tick before it. One case is not covered: a
+/// partitioned leader underestimates its staleness until it steps down.
 ///
 /// This is a pure value. Times are monotonic milliseconds.
 package struct Staleness {
@@ -42,6 +42,8 @@ package struct Staleness {
     /// The latest time as of which the store is known to contain all committed entries.
     private var completeAt: Int64?
     private var tickedAt: Int64?
+    /// The tick before the latest one, if the latest was late.
+    private var pausedAt: Int64?
     private var doubtedUntil = Int64.min
 
     /// - Parameter applied: The store's applied index at startup.
@@ -50,6 +52,7 @@ package struct Staleness {
     /// Records a tick and detects process pauses.
     mutating func ticked(at now: Int64) {
         if stoodStill(at: now) { doubtedUntil = now + Self.doubt }
+        pausedAt = overdueTick(at: now)
         tickedAt = now
     }
 
@@ -61,6 +64,7 @@ package struct Staleness {
         isSure: Bool = false
     ) {
         guard isSure || (now >= doubtedUntil && !stoodStill(at: now)) else { return }
+        let now = isSure ? now : overdueTick(at: now) ?? pausedAt ?? now
         if committed <= applied {
             // The store has applied this commit index. It is up to date, unless `marks` holds a
             // higher commit index that was reported earlier.
@@ -81,6 +85,11 @@ package struct Staleness {
         guard count > 0 else { return }
         completed(at: marks[count - 1].at)
         marks.removeFirst(count)
+    }
+
+    /// Returns the latest tick if the next one is more than a tick late.
+    private func overdueTick(at now: Int64) -> Int64? {
+        tickedAt.flatMap { now - $0 > 2 * ReplicaTicker.milliseconds ? $0 : nil }
     }
 
     private func stoodStill(at now: Int64) -> Bool {

@@ -135,12 +135,18 @@ import Testing
         #expect(store.age.milliseconds(at: 10_000) == 0)
     }
 
-    /// A tick that is merely late does not count as a process pause.
-    @Test func lateTickIsNotAProcessPause() {
+    /// A pause shorter than an election timeout deposes no leader, but its heartbeats have waited.
+    @Test func heartbeatsAfterAShortPauseCountAsOfTheTickBeforeIt() {
         var store = Store(shows: 5)
+        let woken = Staleness.gapMax
         store.age.ticked(at: 0)
-        store.age.ticked(at: Staleness.gapMax)
-        store.hears(5, at: 2 * Staleness.gapMax)
-        #expect(store.age.milliseconds(at: 2 * Staleness.gapMax) == 0)
+        store.hears(5, at: woken)
+        #expect(store.age.milliseconds(at: woken) == woken)
+        store.age.ticked(at: woken)
+        store.hears(5, at: woken)
+        #expect(store.age.milliseconds(at: woken) == woken)
+        store.age.ticked(at: woken + 25)
+        store.hears(5, at: woken + 25)
+        #expect(store.age.milliseconds(at: woken + 25) == 0)
     }
 }
