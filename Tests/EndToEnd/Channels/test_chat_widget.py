@@ -103,10 +103,11 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     expect(ann.button).to_be_focused()
     sam.do("resolve", case, "Tighten the bulb.")
     expect(ann.button).to_have_accessible_name("Chat with us. Unread messages: 1")
-    keyboard.press("Enter")
+    assert not [request for request in requests if request.url.endswith("/seen")]
+    with ann.page.expect_response(lambda response: response.url.endswith("/seen") and response.ok):
+        keyboard.press("Enter")
     ann.has("My lamp <b>flickers</b>", "Tighten the bulb.")
     ann.see("Sam Holm", "h1")
-    until("the reply is seen", lambda: sam.do("show", case)[0]["chat"]["seen_through"])
     expect(ann.box).to_be_focused()
     tab_to(ann, ann.frame.get_by_role("button", name="Yes, this solved it"))
     check_accessibility(inner(ann))
@@ -125,7 +126,7 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     keyboard.type("Now the switch is stuck\nsince today\n")
     ann.has("My lamp <b>flickers</b>", "Tighten the bulb.", "Now the switch is stuck", "since today")
     assert sam.read(sam.case("Now the switch is stuck")) == ["Now the switch is stuck", "since today"]
-    assert not ann.context.cookies() and not [request.url for request in requests if "cc" in request.url.partition("?")[2]]
+    assert not ann.context.cookies() and not [request for request in requests if (token := request.headers.get("authorization")) and token[7:] in request.url]
 
 
 @pytest.mark.long
