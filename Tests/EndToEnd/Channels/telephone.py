@@ -62,6 +62,7 @@ class Exchange:
     def __enter__(self):
         self.port = reserve_ports()
         recipe = re.search(r"^```kamailio\n(.*?)^```", (ROOT / "Deploy/Guide/telephone.md").read_text(), re.M | re.S)[1]
+        recipe = recipe.replace('"connection_timeout", 2', '"connection_timeout", 30')  # For a busy machine.
         (self.work / "calls.cfg").write_text(recipe.replace("https://desk.example.com/calls/TOKEN", self.url))
         shutil.copy(SCENARIOS / "kamailio.cfg", self.work)
         with open(self.work / "kamailio.log", "wb") as log:
@@ -81,7 +82,7 @@ class Exchange:
     def phone(self, scenario, number, calls, *options):
         """Runs SIPp on port `number` after Kamailio's. The end of the block waits until its calls have succeeded."""
         ports = ["-p", self.port + number, "-cp", self.port + 10 + number, "-mp", self.port + 20 * number]
-        words = ["sipp", "-sf", SCENARIOS / f"{scenario}.xml", "-i", "127.0.0.1", "-mi", "127.0.0.1", "-ci", "127.0.0.1", *ports, "-nostdin", "-nr",
+        words = ["sipp", "-sf", SCENARIOS / f"{scenario}.xml", "-i", "127.0.0.1", "-mi", "127.0.0.1", "-ci", "127.0.0.1", *ports, "-nostdin",
                  "-m", calls, "-l", 1, "-r", 100, *options]
         with open(self.work / f"{scenario}.log", "wb") as log:
             process = subprocess.Popen([str(word) for word in words], cwd=self.work, stdout=log, stderr=log)

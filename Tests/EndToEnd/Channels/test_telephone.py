@@ -32,8 +32,11 @@ class Line:
         wanted = {"id": call, "state": state} | facts
         return until(f"a call with {wanted}", lambda: next((case for case in self.cases() if wanted.items() <= (case["call"] or {}).items()), None))
 
-    def events(self, case):
-        return [entry["field"] for entry in self.node.ctl("case", "history", case["id"], token=self.sam) if entry["call"]]
+    def await_events(self, case, *events):
+        """The webhook may respond before an event is stored, and events may be stored in any order."""
+        def stored():
+            return sorted(entry["field"] for entry in self.node.ctl("case", "history", case["id"], token=self.sam) if entry["call"])
+        until(f"the events {events}", lambda: stored() == sorted(events))
 
 
 @pytest.fixture
@@ -53,7 +56,8 @@ def test_the_webhook_reads_both_dialects_and_says_what_is_wrong(node, line):
                    {"event": "hangup", "cause": "normalClearing"} | second):
         assert post(response.get("onHangup"), **fields)[0] == 200
     case = line.case("s1", "missed")
-    assert (case["requester"]["phone"], line.events(case)) == ("+492111234567", ["newCall", "hangup"])
+    line.await_events(case, "newCall", "hangup")
+    assert case["requester"]["phone"] == "+492111234567"
     behind_proxy = post(f"{line.url}?sipgate", headers={"Host": "desk.example.com"}, event="newCall", **first)[1]
     assert 'onAnswer="https://desk.example.com/calls/' in behind_proxy
 
@@ -87,6 +91,7 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     first = line.case("c1", "answered")["id"]
     page.wait_for_url(f"**/desk/mine/{first}")
     eva.see("Answered by Eva Lind")
+    expect(page.locator("#log")).not_to_contain_text("Unknown sender")
     expect(page.locator("#customer a[href^='tel:']")).to_have_attribute("href", f"tel:{ANN}")
     pictures(eva, "call-answered")
     report(line.url, "hangup", "c1")
@@ -177,18 +182,24 @@ def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
 
 @pytest.mark.parametrize("missed", [pytest.param(2, marks=pytest.mark.long), pytest.param(50, marks=pytest.mark.release)])
 def test_real_calls_through_kamailio_end_with_the_right_cases(node, line, missed):
+    eva = node.ctl("token", "issue", "eva")[0]["secret"]
+    node.ctl("agent", "set", "eva", "--maximum", "100")
+    node.ctl("agent", "presence", "available", token=eva)
     with Exchange(node.work, line.url) as exchange:
         exchange.call("answered", "0739876543", answered_at="401")
         case = line.case("answered-1", "ended", agent="eva")
-        assert (case["owner"], case["requester"]["phone"], line.events(case)) == ("eva", "+46739876543", ["newCall", "answer", "hangup"])
+        line.await_events(case, "newCall", "answer", "hangup")
+        assert (case["owner"], case["requester"]["phone"]) == ("eva", "+46739876543")
 
         exchange.call("abandoned", "anonymous")
         leave_voicemail(line.url, "abandoned-1", tone(1))
-        assert line.events(line.case("abandoned-1", "missed", has_voicemail=True)) == ["newCall", "hangup", "voicemail"]
+        line.await_events(line.case("abandoned-1", "missed", has_voicemail=True), "newCall", "hangup", "voicemail")
 
         exchange.call("again", ANN, times=missed)
         case = line.case(f"again-{missed}", "missed")
         assert (case["title"], case["call_count"], case["needs_call_back"]) == (f"Call back: {ANN}", missed, True)
+        until("the call back is assigned", lambda: line.case(f"again-{missed}", "missed")["owner"] == "eva")
+        assert [agent["takes_cases"] for agent in node.ctl("agent", "list") if agent["name"] == "eva"] == [True]
 
         exchange.call("internal", "401", to="402", answered_at="402")
         exchange.call("back", "401", to="0701234567", answered_at="0701234567")

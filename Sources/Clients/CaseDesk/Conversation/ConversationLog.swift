@@ -65,7 +65,7 @@ struct ConversationLog {
             let mark: HTML? = isFirstUnread ? " data-unread" : nil
             if entry.isOfCall {
                 guard let call = calls[entry.number] else { continue }
-                lines += folded(steps) + [call.html(mark)]
+                lines += folded(steps) + chat.end() + [call.html(mark)]
                 steps = []
                 if isFirstUnread { readUpTo = nil }
                 continue

@@ -66,7 +66,8 @@ struct EventLine {
     private var assignment: HTML {
         let owner = log.name(entry.to)
         if isAutomatic { return t.markup("Auto-assigned to \(owner)") }
-        return entry.to == entry.actor
+        // The phone system assigns a case to the agent who answers.
+        return entry.to == entry.actor || entry.role == .intake
             ? t.markup("Assigned to \(owner)") : t.markup("Assigned to \(owner) by \(actor)")
     }
 

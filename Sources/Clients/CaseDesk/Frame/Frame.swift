@@ -71,9 +71,13 @@ enum Frame {
     static func face(_ name: String, isOurs: Bool, isLarge: Bool = false) -> HTML {
         let words = name.split { !$0.isLetter && !$0.isNumber }
         let initials = (words.prefix(1) + words.dropFirst().suffix(1)).compactMap(\.first)
+        // A phone number has no initials.
+        let sign: HTML =
+            name.contains(where: \.isLetter)
+            ? "\(String(initials).uppercased())" : Icon.person.html()
         let cssClass = "\(isOurs ? " us" : "")\(isLarge ? " big" : "")"
         return
-            #"<span class="face\#(cssClass)" aria-hidden="true">\#(String(initials).uppercased())</span>"#
+            #"<span class="face\#(cssClass)" aria-hidden="true">\#(sign)</span>"#
     }
 
     /// Shows a problem, or nothing if `text` is empty.

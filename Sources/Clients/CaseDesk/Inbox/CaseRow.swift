@@ -48,7 +48,7 @@ struct CaseRow {
             } else {
                 "\(who)\(last.text)"
             }
-        let isWaiting = last.customers || isOthers || isBack
+        let isWaiting = last.customers || isOthers || isBack || record.needsCallBack
         let mark: HTML = isOpen ? #" aria-current="true""# : .nothing
         let hasEnded = [.resolved, .closed, .archived].contains(record.status)
         let state: HTML =

@@ -33,7 +33,7 @@ extension Ring {
         case .answered where isTeams && record.owner.isEmpty:
             return Ring(
                 record: record,
-                title: t("Did you answer \(name)?"),
+                title: t("Call from \(name)"),
                 detail: call.answeringNumber.isEmpty
                     ? "" : t("Answered at \(call.answeringNumber)"),
                 buttons: [Button(label: t("Assign to me"), effect: .take("assign-to-me"))]
