@@ -91,7 +91,7 @@ def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, 
         page.goto(address)
         for label, value in (("Email", "bo@kund.example"), ("Order number", "1042"), ("Message", "Where is my parcel?")):
             page.get_by_label(label).fill(value)
-        page.get_by_role("button").click()
+        page.get_by_role("button", name="Send").click()
         if address == site.stranger:
             expect(page.get_by_role("alert")).to_contain_text("a site that we don't know")
             expect(page.get_by_label("Message")).to_have_value("Where is my parcel?\n\nOrder number: 1042")
@@ -137,6 +137,7 @@ def test_a_visitor_is_limited_by_an_address_that_only_a_trusted_proxy_can_name(n
     assert len(node.ctl("case", "list", token=sam)) == 6
 
 
+@pytest.mark.long
 def test_an_admin_sets_chat_and_form_up_without_a_terminal(node, browser, sam, site):
     admin = Screen(browser, node.link("sam"))
     page, preview = admin.page, admin.page.frame_locator("[data-preview]")
