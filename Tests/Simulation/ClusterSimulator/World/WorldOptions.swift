@@ -209,14 +209,15 @@ package struct WorldOptions: Sendable {
         // Also enable it if the coordinator moves often, to test that a new coordinator counts the
         // cases already assigned.
         givesCasesOut = seed % 4 == 3 || movesCoordinator
+        hasChats = [6, 20, 22, 50].contains(seed % 64) && !givesCasesOut
+        sendsMail = sendsMail || hasChats
     }
 
     /// Makes some seeds focus on the rarest faults, so that a one-minute run hits them all. The
     /// choice uses `seed % n` instead of the random generator, so that all other seeds, including
     /// those in regression tests, still produce the same simulations.
     private mutating func seekWhatIsRare() {
-        hasChats = [6, 20, 22, 50].contains(seed % 64)
-        sendsMail = hasChats || [3, 7, 10, 15].contains(seed % 16)
+        sendsMail = [3, 7, 10, 15].contains(seed % 16)
         switch seed % 32 {
         case 3, 10, 19, 26:
             (fullEvery, fullTime) = (4_000_000, 3_000_000...8_000_000)
