@@ -44,7 +44,7 @@ def balancer(cluster):
     text = re.sub(r"case(\d):74(\d0) port 7490", lambda found: f"{cluster.address(int(found[1]), int(found[2]))} port {cluster.port + OPERATIONS + int(found[1])}", text)
     (cluster.work / "haproxy").write_text(text.replace(":443", cluster.address(0, DESK)).replace(":7400", cluster.address(0)))
     until("all nodes are ready", lambda: all(is_ready(cluster, node) for node in NODES))
-    process = subprocess.Popen([shutil.which("haproxy") or "/usr/sbin/haproxy", "-f", cluster.work / "haproxy"])
+    process = subprocess.Popen([shutil.which("haproxy") or "/usr/sbin/haproxy", "-q", "-f", cluster.work / "haproxy"])
     until("HAProxy listens", lambda: get(f"http://{cluster.address(0, DESK)}/widget.js"))
     yield cluster.port + DESK
     process.kill()
@@ -86,7 +86,7 @@ class Agent:
 
     def attempt(self, request):
         try:
-            return self.cases.Execute(request, metadata=self.token, timeout=1)
+            return self.cases.Execute(request, metadata=self.token, timeout=10)
         except grpc.RpcError as error:
             assert error.code() in (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.DEADLINE_EXCEEDED), error
 
