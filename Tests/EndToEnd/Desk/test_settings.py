@@ -78,7 +78,7 @@ def people(node, browser, mia):
     assert node.ctl("saved-reply", "list") == [{"name": "Restart", "text": "Hello {customer}!"}]
 
     go(mia, "People", "Nils Wik")
-    mia.submit(maximum="5", skills="billing systems, fibre")
+    mia.submit(maximum="5", skills="billing systems, fibre", phones="201\n+46 8 465 004 01")
     go(mia, "Nils Wik")
     press(mia, "Revoke")
     nils.page.reload()
@@ -90,6 +90,7 @@ def people(node, browser, mia):
     press(mia, "Restore")
     nils = entry(node, "agent", "nils")
     assert (nils["maximum"], nils["skills"], nils["teams"]) == (5, ["billing-systems", "fibre"], ["default"])
+    assert nils["phones"] == ["+46846500401", "201"]
 
     go(mia, "AI agents and channels", "Add AI agent or channel")
     mia.submit(name="Triage bot")

@@ -14,6 +14,14 @@ extension CaseEntry {
     /// message.
     var conversation: String {
         guard [.created, .comment, .note, .draft, .interaction].contains(kind) else { return "" }
+        if let call {
+            let words = [call.isOutbound ? "outgoing call:" : "call:", field, call.agent]
+            let parts = words.filter { !$0.isEmpty } + attachments.map { "[\($0.fileName)]" }
+            return printable(
+                "\(Times.text(atMs))  \(parts.joined(separator: " "))\n",
+                keepLines: true
+            )
+        }
         let writer = linkSentTo.isEmpty ? actor : "by the link sent to \(linkSentTo)"
         let named = interaction.first { $0.name == "from" }?.value ?? writer
         let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")

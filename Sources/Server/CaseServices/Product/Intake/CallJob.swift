@@ -148,7 +148,7 @@ struct CallJob: Sendable {
 
     /// The event's idempotency scope. A second answer counts only from another phone, and a second
     /// voicemail only with other bytes.
-    private var scope: IdempotencyScope {
+    var scope: IdempotencyScope {
         let party = call.event == .answer ? call.staffSide : []
         let files = job.contact.attachments.map(\.digest.description)
         let key = ([job.key, call.event.label] + party + files).joined(separator: " ")
@@ -193,11 +193,13 @@ struct CallJob: Sendable {
     }
 
     private func report(on id: CaseID) async throws -> SubmitResponse {
-        guard let shard = context.shard(of: id), let record = try await job.read(id) else {
-            throw WireError.notFound
-        }
-        if case .remembered = try await context.query(ReadKey(scope), of: shard) {
-            return try await job.respond(id, .attached, duplicate: true)
+        guard let shard = context.shard(of: id) else { throw WireError.notFound }
+        async let earlier = context.query(ReadKey(scope), of: shard)
+        guard let record = try await job.read(id) else { throw WireError.notFound }
+        if case .remembered = try await earlier {
+            var response = response(record, .attached)
+            response.duplicate = true
+            return response
         }
         let needsCaller = record.calls?.awaitsCaller == true && !call.isBare
         let caller = needsCaller ? try await caller(among: try await customersCases()) : nil
@@ -217,9 +219,9 @@ struct CallJob: Sendable {
         _ outcome: SubmitOutcome,
         after former: PrincipalID? = nil
     ) async throws -> SubmitResponse {
-        let record = try await job.read(id)
+        guard let record = try await job.read(id) else { throw WireError.notFound }
         let now = context.clock.now()
-        if let known = record?.calls?[call.id],
+        if let known = record.calls?[call.id],
             (job.contact.sentAt ?? now) + PresenceLog.contactTime > now
         {
             if let former, former != known.agent {
@@ -229,9 +231,13 @@ struct CallJob: Sendable {
                 context.presence.talked(agent, in: job.key, hasEnded: known.isOver)
             }
         }
-        return .with {
-            ($0.caseIDText, $0.outcome) = (id.description, outcome)
-            ($0.externalKey, $0.status) = (job.key, record?.status)
+        return response(record, outcome)
+    }
+
+    private func response(_ record: CaseRecord, _ outcome: SubmitOutcome) -> SubmitResponse {
+        .with {
+            ($0.caseIDText, $0.outcome) = (record.id.description, outcome)
+            ($0.externalKey, $0.status) = (job.key, record.status)
         }
     }
 }

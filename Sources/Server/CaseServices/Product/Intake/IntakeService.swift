@@ -19,6 +19,7 @@ struct IntakeService: Sendable {
 
     let context: ServiceContext
     let gate = KeyedLock()
+    let callEvents = RunningJobs()
     let parsers = ParserThreads()
 
     func register(in router: inout RPCRouter) {
@@ -132,9 +133,12 @@ struct IntakeService: Sendable {
             alsoFor: [],
             origin: "call via \(actor.id) \(actor.origin)"
         )
-        await gate.enter(job.key)
-        defer { gate.leave(job.key) }
-        return try await CallJob(call: call, job: job).run()
+        let event = CallJob(call: call, job: job)
+        return try await callEvents.run(event.scope.key) { [gate] in
+            await gate.enter(job.key)
+            defer { gate.leave(job.key) }
+            return try await event.run()
+        }
     }
 
     /// Returns nil if the call record describes a whole call, not one event.
