@@ -11,6 +11,7 @@ final class ChatBook {
     private static let chatsMax = 4
     private static let delay = TimeSpan(milliseconds: 400)
     private static let agent = Actor(id: PrincipalID("boss"), role: .supervisor)
+    private static let widget = Actor(id: PrincipalID("channel:chat"), role: .intake)
     private static let visitor = PrincipalID("visitor:kim")
 
     private struct Chat {
@@ -40,7 +41,7 @@ final class ChatBook {
             )
             new.chatWidget = "shop"
             let shard = ShardID(UInt16(world.draw(0...Int64(world.options.shards) - 1)))
-            return (shard, keyed(.create(new), by: Actor(id: Self.visitor, role: .requester), nil))
+            return (shard, keyed(.create(new), by: Self.widget, nil))
         }
         let (id, line) = (world.pick(caseIDs), CaseAction.comment(CaseMessage(text: words)))
         var visitor = Actor(id: Self.visitor, role: .requester)

@@ -51,7 +51,12 @@ final class SimulatedClient {
         if home != nil { return poll(ids) }
         if world.options.hasChats, world.chance(15) {
             let (shard, command) = world.chats.next(words: nextWords())
-            return attempt(shard, until: world.now + 3_000_000, command) { [self] _ in rest() }
+            return attempt(shard, until: world.now + 3_000_000, command) { [self] reply in
+                if case .result(.refused(let refusal)) = reply {
+                    world.fail("a chat's command is refused: \(refusal)")
+                }
+                rest()
+            }
         }
         if ids.isEmpty || ids.count < Self.casesMax && world.chance(12) {
             return world.chance(25) ? submitMail() : create()
