@@ -1,6 +1,7 @@
 """The chat widget in a browser, on a site that has another host than the node and a strict Content Security Policy."""
 import base64
 
+import grpc
 import pytest
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
@@ -178,7 +179,7 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
 
 
 @pytest.mark.long
-def test_attachments_an_address_and_limits_work_without_storage(node, browser, shop, sam):
+def test_attachments_typing_an_address_and_limits_work_without_storage(node, browser, shop, sam, protocol):
     node.ctl("queue", "set", "default", "--address", "help@example.com")
     node.ctl("settings", "set", "visitor-cases", "1")
     ann = Visitor(browser)
@@ -191,12 +192,20 @@ def test_attachments_an_address_and_limits_work_without_storage(node, browser, s
         ann.frame.get_by_role("button", name="Attach files").click()
     chooser.value.set_files([{"name": "lamp.png", "mimeType": "image/png", "buffer": PIXEL},
                              {"name": "kvitto å.txt", "mimeType": "text/plain", "buffer": b"paid" * 300_000}])
-    ann.say("Here")
+    with ann.page.expect_response(lambda response: response.url.endswith("/typing") and response.ok):
+        ann.say("Here")
     ann.has("See the photo", "Here")
     expect(ann.frame.locator("#log img")).to_have_js_property("naturalWidth", 1)
     with ann.page.expect_download() as download:
         ann.frame.get_by_role("button", name="kvitto å.txt").click()
     assert download.value.path().read_bytes() == b"paid" * 300_000
+
+    with grpc.insecure_channel(node.cluster.address(1), [("grpc.enable_http_proxy", 0)]) as channel:
+        def is_shown():
+            request, token = protocol("v1.cases_pb2").GetRequest(case_id=case), [("authorization", f"Bearer {sam.token}")]
+            protocol("v1.cases_pb2_grpc").CasesStub(channel).Typing(request, metadata=token)
+            return ann.frame.get_by_role("img", name="Typing…").is_visible()
+        until("Ann sees that Sam types", is_shown)
 
     ann.frame.get_by_role("textbox", name="Email address").fill("ann@example.com")
     ann.frame.get_by_role("button", name="Save").click()
@@ -227,7 +236,9 @@ def test_only_a_listed_site_and_a_valid_jwt_show_a_chat(node, browser, shop, sam
     assert sam.do("show", sam.case("My door code is 1234"))[0]["requester"]["name"] == "Ann Berg"
     ann.page.goto(f"{shop.address}/?identity={jwt(key, name='Ann B')}")
     ann.has("My door code is 1234")
+    expect(ann.box).to_be_visible()
     ann.button.click()
+    expect(ann.box).to_be_hidden()
 
     # All of these are in Ann's own browser, which has her token.
     for identity in ["", jwt(key, exp=1), jwt(key, "none"), jwt(other_key), jwt(key, sub="18", email="bob@example.com")]:

@@ -8,7 +8,7 @@ import { Stream } from "./stream.js";
 import { find, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
 
 // A confirmed line that the stream has not brought within this time shows that its connection is dead.
-const echoMsMax = 2000;
+const echoMsMax = 5000;
 const typingMs = 6000;
 // The chat stops ringing at the desk after this time, and the header then stops promising a reply now.
 const ringMs = 120000;
