@@ -1,7 +1,6 @@
 """Chats go on, without a lost or doubled line, while nodes die behind the guide's HAProxy configuration."""
 import concurrent.futures
 import itertools
-import os
 import re
 import shutil
 import signal
@@ -16,7 +15,7 @@ from cluster import DESK, NODES, OPERATIONS, ROOT, until
 from rig import get
 from shop import Shop, Visitor
 
-CHATS, LINES = int(os.environ.get("CASECLUSTER_CHATS", 20)), 50
+CHATS, LINES = 20, 50
 KILL_SECONDS, LINE_SECONDS, OFFLINE_SECONDS, GAP_SECONDS_MAX = 10, 2, 60, 3
 
 # Notes when each line is written and when it appears, in the frame and on its clock.
@@ -41,7 +40,8 @@ def balancer(cluster):
     """Three nodes behind HAProxy. Returns its port for browsers."""
     cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
     text = re.search("```haproxy\n(.*?)```", (ROOT / "Deploy/Guide/operations/load-balancers.md").read_text(), re.S)[1]
-    text = re.sub(r"case(\d):74(\d0) port 7490", lambda found: f"{cluster.address(int(found[1]), int(found[2]))} port {cluster.port + OPERATIONS + int(found[1])}", text)
+    text = re.sub(r"case(\d):74(\d0) port 7490",
+                  lambda found: f"{cluster.address(int(found[1]), int(found[2]))} port {cluster.port + OPERATIONS + int(found[1])}", text)
     (cluster.work / "haproxy").write_text(text.replace(":443", cluster.address(0, DESK)).replace(":7400", cluster.address(0)))
     until("all nodes are ready", lambda: all(is_ready(cluster, node) for node in NODES))
     process = subprocess.Popen([shutil.which("haproxy") or "/usr/sbin/haproxy", "-q", "-f", cluster.work / "haproxy"])
