@@ -120,7 +120,7 @@ extension CommandContext {
         return .repliesUnseen(after: record.chat?.settledThrough ?? 0, mail: mail)
     }
 
-    /// Lets a visitor change nothing but their name and the address that replies go to.
+    /// Lets a visitor change their name, and give the address that replies go to once.
     func checkVisitorsUpdate() throws(CaseRefusal) {
         guard case .update(let update) = command.action else { return }
         let allowed = FieldUpdate(
@@ -133,7 +133,15 @@ extension CommandContext {
                 reason: "a visitor who is not signed in can give a name and an address, no more"
             )
         }
-        guard let address = update.requesterAddress, ContactURI.mail(address) == nil else { return }
-        throw .invalid(field: FieldName.requesterAddress, reason: "not a mail address")
+        guard let address = update.requesterAddress else { return }
+        guard ContactURI.mail(address) != nil else {
+            throw .invalid(field: FieldName.requesterAddress, reason: "not a mail address")
+        }
+        // The link in an email opens the case for as long as its customer stays. With a second
+        // address, the owner of one would read what the owner of the other writes.
+        let old = record.requester.address
+        guard old.isEmpty || old.hasSameBytes(as: address) else {
+            throw .invalid(field: FieldName.requesterAddress, reason: "only staff can change it")
+        }
     }
 }

@@ -226,7 +226,9 @@ extension CommandContext {
         let current = record.requester.principal.rawValue
         // Removing the address ends that customer's access. Otherwise the next address would be
         // taken for the same person's.
-        if facts.version >= 5, update.requesterAddress == "", current.hasPrefix("mailto:") {
+        let isKnownByAddress =
+            current.hasPrefix("mailto:") || record.hasUnsignedVisitor && !old.address.isEmpty
+        if facts.version >= 5, update.requesterAddress == "", isKnownByAddress {
             return update.requesterPhone.flatMap { ContactURI.phone($0) }
                 ?? PrincipalID.unverified(update.requesterName ?? old.name).rawValue
         }

@@ -133,7 +133,7 @@ package struct Transition: Hashable, Sendable {
         /// A requester may change only the title and contact details, and may set only a verified
         /// address.
         case ownDetailsOnly
-        /// A visitor who is not signed in may give a name, and any address for replies.
+        /// A visitor who is not signed in may give a name, and once any address for replies.
         case addressAndNameOnly
         /// An AI agent may not change the customer's name, address or phone number, because a
         /// message could trick it into doing so.

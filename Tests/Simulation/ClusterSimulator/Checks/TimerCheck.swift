@@ -114,6 +114,7 @@ final class TimerCheck {
             }
             epochs[shard] = epoch
         }
+        // A widget's chat rings and waits by other rules than those below. `ChatBook` takes it.
         var result = result
         result.changes = world.chats.applied(command.command, result.changes)
         for item in result.changes { note(item, isGiven: command.command.isGift) }

@@ -97,7 +97,7 @@ extension WidgetRecord {
         isForm: Bool = false,
         _ state: SystemState
     ) throws(WireError) -> NewCase {
-        guard let queue = state.queueFacts(queue) else { throw .noWidget }
+        guard let queue = state.queueFacts(queue) else { throw state.noWidget }
         let t = state.language(preferring: nil)
         let title = subject ?? ChatTitle.of(text)
         let who = requester.name.isEmpty ? requester.address : requester.name
@@ -130,7 +130,7 @@ extension WidgetRecord {
 
 extension SystemState {
     func requiredWidget(_ name: String) throws(WireError) -> WidgetRecord {
-        guard let widget = widget(name) else { throw .noWidget }
+        guard let widget = widget(name) else { throw noWidget }
         return widget
     }
 
@@ -153,14 +153,15 @@ extension SystemState {
         _ = try AccessService.contact(address, field)
         guard !isOwn(address: address) else { throw .invalid(field, "is an address of the centre") }
     }
-}
 
-extension WireError {
     /// The message does not repeat the name, which is anybody's text.
-    fileprivate static let noWidget = WireError(
-        code: Code.notFound,
-        kind: .notFound,
-        field: "widget",
-        message: "no such widget"
-    )
+    fileprivate var noWidget: WireError {
+        let advice = clusterVersion < 5 ? "; " + WireError(CaseRefusal.needsVersion(5)).message : ""
+        return WireError(
+            code: WireError.Code.notFound,
+            kind: .notFound,
+            field: "widget",
+            message: "no such widget" + advice
+        )
+    }
 }

@@ -124,7 +124,7 @@ import Testing
     }
 
     @Test mutating func visitorCanGiveOnlyANameAndAnAddress() throws {
-        try begin()
+        try begin(address: "")
         for update in [FieldUpdate(title: "Mine"), FieldUpdate(requesterAddress: "ann")] {
             #expect(result(.update(update), by: visitor).value == nil)
         }
@@ -132,6 +132,18 @@ import Testing
         #expect(result(update, by: visitor).value != nil)
         record.requester.principal = Fixture.requester
         #expect(result(update, by: visitor).value == nil, "the site has vouched for the address")
+    }
+
+    @Test(arguments: ["", "ann@example.com"])
+    mutating func linkToATypedAddressNeverOpensTheCaseOfAnother(corrected: String) throws {
+        try begin(address: "eve@example.com")
+        var link = Actor(id: PrincipalID("mailto:eve@example.com"), role: .requester)
+        (link.aliases, link.onlyCase) = ([Self.visitor], record.id)
+        let update = CaseAction.update(FieldUpdate(requesterAddress: corrected))
+        #expect([visitor, link].allSatisfy { result(update, by: $0).value == nil })
+        #expect(CaseMachine.maySee(link, record))
+        try act(update)
+        #expect(!CaseMachine.maySee(link, record) && !record.isLiveChat)
     }
 
     @Test mutating func visitorsLineMakesASolutionStaleButNoReply() throws {

@@ -185,7 +185,7 @@ enum LifecyclePage {
         case .closedBeforeBoundary: "In the nightly run."
         case .trashTimeOver: "After \(CaseLimits.trashTime.milliseconds / 86_400_000) days."
         case .ownDetailsOnly: "Only the title and their contact details."
-        case .addressAndNameOnly: "Only their name and address, unless they are signed in."
+        case .addressAndNameOnly: "Only their name and a first address, unless signed in."
         case .contactStays: "An AI agent can't change contact details."
         case .linkFromFollowUp: "Only to a later case."
         case .once: "Once."

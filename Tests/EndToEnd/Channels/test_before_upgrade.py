@@ -1,0 +1,14 @@
+"""Chat, form and call events need cluster version 5, and an older cluster says so."""
+import json
+
+from cluster import Cluster
+
+
+def test_version_4_refuses_with_the_advice_to_upgrade():
+    event = json.dumps({"callID": "1", "event": "newCall", "callerNumber": "+46701234567"})
+    with Cluster() as cluster:
+        cluster.servers = lambda _: cluster.address(1)
+        cluster.start([1], "--shards", "1", "--cluster-version-max", "4")
+        cluster.add("pbx", "--role", "intake")
+        for who, words, text in [("admin", "widget add shop", None), ("pbx", "chat begin shop Hello", None), ("pbx", "intake call -", event)]:
+            cluster.refuses("casectl cluster upgrade", who, *words.split(), text=text)
