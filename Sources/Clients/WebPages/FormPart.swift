@@ -23,6 +23,11 @@ extension FormPart {
     /// The limit of RFC 2046.
     private static let boundaryBytesMax = 70
 
+    /// True if a body of this type can hold files, and is cheap to decode even if it is large.
+    package static func isMultipart(_ contentType: String) -> Bool {
+        lowercased(Array(contentType.utf8)[...]).starts(with: "multipart/form-data".utf8)
+    }
+
     /// Decodes a form in linear time, and keeps the order of its parts and repeated names. The body is
     /// `multipart/form-data` (RFC 7578) if `contentType` says so, and else URL-encoded.
     /// `isCut` says that `body` is only the start of the form: its last part may then be incomplete.
@@ -32,13 +37,12 @@ extension FormPart {
         contentType: String,
         isCut: Bool = false
     ) throws -> [FormPart] {
-        let type = Array(contentType.utf8)[...]
-        guard lowercased(type).starts(with: "multipart/form-data".utf8) else {
+        guard isMultipart(contentType) else {
             return try FormValues.pairs(in: Array(body.readableBytesView)).map {
                 FormPart(name: $0.name, content: ByteBuffer(string: $0.value))
             }
         }
-        guard let boundary = parameter("boundary", in: type),
+        guard let boundary = parameter("boundary", in: Array(contentType.utf8)[...]),
             (1...boundaryBytesMax).contains(boundary.count)
         else { throw malformed("has no boundary") }
         let delimiter = Array("\r\n--".utf8) + boundary

@@ -17,7 +17,11 @@ package struct HTTP1Connection: Sendable {
         private static let bytesMax = 64 << 20
         /// The share of one sender: the largest file, and a message beside it.
         private static let shareBytes = 26 << 20
+        /// The rate of large bodies from a stranger's network address, which bounds the processor
+        /// time for them.
+        static let strangerBytesPerSecond: Int64 = 1 << 20
 
+        let strangers = CallRates(burstSeconds: 300)
         let staff = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
         let customers = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
         let anonymous = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
@@ -35,10 +39,12 @@ package struct HTTP1Connection: Sendable {
     package struct Sender: Sendable {
         let caller: ConnectionTable.Caller
         let name: String
+        /// True if anybody can be such a sender.
+        fileprivate var isStranger: Bool
 
         /// Requests of the same `name` have one share of the memory for bodies.
         package init(_ caller: ConnectionTable.Caller, name: String) {
-            (self.caller, self.name) = (caller, name)
+            (self.caller, self.name, isStranger) = (caller, name, caller == .anonymous)
         }
     }
 
@@ -116,7 +122,12 @@ package struct HTTP1Connection: Sendable {
         name: (Identity) -> String,
         _ ask: () async throws -> Identity
     ) async throws -> Identity {
-        try await authenticate(as: { Sender(.customer, name: name($0)) }, ask)
+        func sender(_ identity: Identity) -> Sender {
+            var sender = Sender(.customer, name: name(identity))
+            sender.isStranger = true
+            return sender
+        }
+        return try await authenticate(as: sender, ask)
     }
 
     private static func authenticate<Identity>(
@@ -141,16 +152,18 @@ package struct HTTP1Connection: Sendable {
     /// Reads a request's body. A small body must arrive within the listener's timeout, which
     /// restarts with this call. A larger one is subject to an `ArrivalBudget`, which closes the
     /// connection if the body is too slow.
-    /// - Throws: an HTTP error: 413 if the body is too long, 503 if the memory budget is exhausted,
-    ///   or 400 if the body is incomplete or malformed.
+    /// - Throws: an HTTP error: 413 if the body is too long, 429 if a stranger's address has sent too
+    ///   much, 503 if the memory budget is exhausted, or 400 if the body is incomplete or malformed.
     package static func body(of request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
         try await withBody(of: request, upTo: bytesMax) { $0 }
     }
 
-    /// Like `body`, and counts the bytes against the memory budget until `use` returns.
+    /// Like `body`, and counts the bytes against the memory budget until `use` returns. Bytes after
+    /// the first `keptMax` are read and dropped.
     package static func withBody<Value>(
         of request: Request,
         upTo bytesMax: Int,
+        keeping keptMax: Int = .max,
         _ use: (ByteBuffer) async throws -> Value
     ) async throws -> Value {
         let bytes = request.headers[.contentLength].flatMap { Int($0) } ?? bytesMax
@@ -159,28 +172,33 @@ package struct HTTP1Connection: Sendable {
         guard bytes > smallBodyBytes else {
             return try await use(current.collect(request, upTo: bytes) { _ in true })
         }
-        let sender =
-            current.sender.value.withLock { $0 }
-            ?? Sender(.anonymous, name: current.senderAddress?.quotaName ?? "")
+        let network = current.senderAddress?.quotaName ?? ""
+        let sender = current.sender.value.withLock { $0 } ?? Sender(.anonymous, name: network)
+        if sender.isStranger { try current.charge(bytes, to: network) }
         let (channel, budget) = (current.channel, current.memory.of(sender.caller))
         let ticket = budget.begin(for: sender.name, now: .now()) { channel.close(promise: nil) }
         defer { budget.end(ticket) }
         budget.watch(ticket, on: channel.eventLoop)
-        let body = try await current.collect(request, upTo: bytes) { count in
-            count <= smallBodyBytes || budget.grow(ticket, to: count, of: bytes, now: .now())
+        let body = try await current.collect(request, upTo: bytes, keeping: keptMax) { count in
+            count <= smallBodyBytes
+                || budget.grow(ticket, to: min(count, keptMax), of: min(bytes, keptMax), now: .now())
+        } onStep: {
+            budget.touch(ticket, now: .now())
         }
         budget.complete(ticket)
         return try await use(body)
     }
 
-    /// Returns the first `smallBodyBytes` of a body that is too large to keep, and drops the rest. A
-    /// browser shows a response only after it has sent everything.
-    /// - Throws: an HTTP error: 413 beyond `bytesMax`, or 400 if the body is incomplete.
-    package static func start(of request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
-        guard let current else { return try await request.body.collect(upTo: smallBodyBytes) }
-        return try await current.collect(request, upTo: bytesMax, keeping: smallBodyBytes) { _ in
-            true
-        }
+    /// Charges a body's announced size before it is read, so that a refusal costs nothing.
+    private func charge(_ bytes: Int, to network: String) throws {
+        let wait = memory.strangers.take(
+            network,
+            cost: Int64(bytes),
+            perSecond: Budgets.strangerBytesPerSecond,
+            now: Int64(NIODeadline.now().uptimeNanoseconds)
+        )
+        guard let wait else { return }
+        throw HTTPError(.tooManyRequests, headers: [.retryAfter: "\(wait / 1_000 + 1)"])
     }
 
     /// Reads the request body, and asks `hasCapacity` for each new size. The connection may be evicted
@@ -189,7 +207,8 @@ package struct HTTP1Connection: Sendable {
         _ request: Request,
         upTo bytesMax: Int,
         keeping keptMax: Int = .max,
-        hasCapacity: (Int) -> Bool
+        hasCapacity: (Int) -> Bool,
+        onStep: () -> Void = {}
     ) async throws -> ByteBuffer {
         connections.setBusy(channel, false)
         defer { connections.setBusy(channel, connections.caller(channel) != .anonymous) }
@@ -203,6 +222,7 @@ package struct HTTP1Connection: Sendable {
                 // Restart the idle timeout while a large file makes progress on a slow line.
                 if count / ArrivalBudget.stepBytes > before / ArrivalBudget.stepBytes {
                     connections.touch(channel)
+                    onStep()
                 }
                 if before < keptMax { body.writeImmutableBuffer(part) }
             }

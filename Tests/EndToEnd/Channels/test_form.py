@@ -59,7 +59,7 @@ def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, 
     node.ctl("settings", "set", "mail-relay", relay.url)
     node.ctl("widget", "add", "shop", "--site", site.shop)
     context = browser.new_context(java_script_enabled=False, viewport={"width": 320, "height": 700})
-    page, text = context.new_page(), "The lamp <b>flickers</b>.\nSince Monday."
+    page, text = context.new_page(), "The lamp <b>flickers</b>.\n" + "It began on Monday. " * 1_500 + "Help!"
 
     def send(*sizes):
         files = [node.work / f"lampa å{number}.txt" for number in range(len(sizes))]
@@ -135,6 +135,26 @@ def test_a_visitor_is_limited_by_an_address_that_only_a_trusted_proxy_can_name(n
     ]):
         assert post(node, f"Message {number}", {"X-Forwarded-For": forwarded}, first).status == status, number
     assert len(node.ctl("case", "list", token=sam)) == 6
+
+
+def test_a_stranger_sends_a_long_letter_but_no_flood_of_bytes(node, sam):
+    node.ctl("widget", "add", "shop")
+    node.ctl("settings", "set", "trusted-proxies", "127.0.0.0/8")
+
+    def announce(megabytes, subtype, address):
+        """Returns the status for a body that ends before its first byte."""
+        connection = http.client.HTTPConnection(node.address.removeprefix("http://"), timeout=30)
+        connection.request("POST", "/form/shop", None, {
+            "Content-Type": f"multipart/{subtype}; boundary=b", "Content-Length": megabytes << 20, "X-Forwarded-For": address})
+        connection.sock.shutdown(socket.SHUT_WR)
+        return connection.getresponse().status
+
+    assert announce(2, "other", "192.0.2.1") == 413
+    assert [announce(250, "form-data", address) for address in ("192.0.2.1", "192.0.2.1", "192.0.2.2")] == [400, 429, 400]
+    letter = "å" * (128 << 10)
+    assert post(node, letter).status == 303
+    refused = post(node, letter + "!")
+    assert refused.status == 400 and f">{letter}!</textarea>" in refused.read().decode()
 
 
 @pytest.mark.long

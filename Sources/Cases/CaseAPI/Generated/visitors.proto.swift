@@ -124,7 +124,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.email }
         _modify { Box.makeUnique(&box); yield &box.value.email }
     }
-    /// The size limit of one message, in bytes of UTF-8.
+    /// The size limit of one line of a chat, in bytes of UTF-8.
     public var lineBytesMax: UInt32 {
         get { box.value.lineBytesMax }
         _modify { Box.makeUnique(&box); yield &box.value.lineBytesMax }
@@ -217,7 +217,8 @@ public struct BeginRequest: Hashable, Sendable, CallMessage {
     /// A secret of 128 random bits or more, as 32 to 128 ASCII characters. It opens the chat as its
     /// token does, and only its digest is stored. Required.
     public var key: String = ""
-    /// The message, at most `WidgetFacts.line_bytes_max` bytes. Required unless there are files.
+    /// The message, at most `WidgetFacts.line_bytes_max` bytes, or 256 KiB from a form. Required
+    /// unless there are files.
     public var text: String = ""
     /// The name that the visitor typed, at most 320 bytes. May be empty.
     public var name: String = ""

@@ -270,7 +270,7 @@ package struct ClusterSettings: Hashable, Sendable {
             "visitor-line-bytes",
             "a number from 100 to 65536",
             "4096",
-            "The size of a visitor's message in a chat or web form, in bytes, at most.",
+            "The size of a visitor's message in a chat, in bytes, at most.",
             since: 5,
             { String($0.visitorLineBytes) },
             {

@@ -23,12 +23,10 @@ package struct CallEvent: Sendable {
     /// Decodes a URL-encoded, multipart or JSON body. Of a repeated field, the first value counts.
     /// - Throws: 400 if the body is malformed, or 413 if it is too long for an event without a file.
     init(_ body: ByteBuffer, contentType: String) throws {
-        let isMultipart = contentType.lowercased().hasPrefix("multipart/")
-        guard isMultipart || body.readableBytes <= Self.bytesMax else {
-            throw HTTPError(.contentTooLarge)
-        }
+        let isSmall = body.readableBytes <= Self.bytesMax
+        guard isSmall || FormPart.isMultipart(contentType) else { throw HTTPError(.contentTooLarge) }
         // Some phone systems can't set the content type.
-        guard body.readableBytesView.first(where: { $0 > 32 }) != UInt8(ascii: "{") else {
+        if isSmall, body.readableBytesView.first(where: { $0 > 32 }) == UInt8(ascii: "{") {
             for (name, value) in try Self.object(in: body) { take(name, value.text) }
             return
         }

@@ -49,7 +49,7 @@ extension ChannelRoutes {
         let type = request.headers[.contentType] ?? ""
         let length = request.headers[.contentLength].flatMap { Int($0) }
         let mayBeLarge =
-            type.lowercased().hasPrefix("multipart/") && length ?? .max > CallEvent.bytesMax
+            FormPart.isMultipart(type) && length ?? .max > CallEvent.bytesMax
         try await check(token, within: mayBeLarge ? Self.voicemailTimeout : Self.callTimeout)
         guard calls.trusts(token) || !mayBeLarge else {
             throw HTTPError(

@@ -11,6 +11,8 @@ struct WebFormMessage: Sendable {
         case name, email, subject, message, files
     }
 
+    /// A message may be as long as any comment, because people paste whole letters.
+    static let messageBytesMax = CaseLimits.textBytesMax
     static let filesMax = 10
     /// The size limit of all files together. The node holds them in memory until they are stored.
     static let fileBytesMax = 20 << 20
@@ -64,7 +66,7 @@ struct WebFormMessage: Sendable {
     var isValid: Bool { errors.isEmpty && refusal == nil }
 
     /// Notes every mistake at once, because a refused form can't keep its files.
-    mutating func check(_ t: Language, messageBytesMax: Int) {
+    mutating func check(_ t: Language) {
         // `ann@gmail` is a valid address, but a reply to it would be lost.
         let hasDomain = self[.email].split(separator: "@").last?.contains(".") == true
         if !hasDomain || ContactURI.mail(self[.email]) == nil {
@@ -74,7 +76,7 @@ struct WebFormMessage: Sendable {
             errors[field] = t("This field is required.")
         }
         let limits: [Field: Int] = [
-            .name: Self.lineBytesMax, .subject: Self.lineBytesMax, .message: messageBytesMax,
+            .name: Self.lineBytesMax, .subject: Self.lineBytesMax, .message: Self.messageBytesMax,
         ]
         for (field, bytesMax) in limits where self[field].utf8.count > bytesMax {
             let excess =

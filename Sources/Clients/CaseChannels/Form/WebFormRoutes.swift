@@ -8,13 +8,13 @@ import WebPages
 
 extension ChannelRoutes {
     /// The files, and room for the longest text.
-    private static let formBytesMax = WebFormMessage.fileBytesMax + (1 << 20)
+    private static let formBytesMax = WebFormMessage.fileBytesMax + fieldBytesMax
     /// A larger form than `formBytesMax` is still received up to this size, only to give its text
     /// back. That fits a video from a phone.
     private static let refusedBytesMax = 256 << 20
-    /// The size limit of a form's fields without its files. Decoding text costs more than passing
-    /// files on.
-    private static let fieldBytesMax = 256 << 10
+    /// The size limit of a form's fields without its files. It fits the longest message if
+    /// percent-encoding triples each byte.
+    private static let fieldBytesMax = 4 * WebFormMessage.messageBytesMax
 
     func addForm(_ router: ChannelRouter) {
         router.get("form-assets/:hash/:name") { request, _ in
@@ -59,9 +59,10 @@ extension ChannelRoutes {
     private func submit(_ request: Request, _ context: BasicRequestContext) async throws -> Response
     {
         let type = request.headers[.contentType] ?? ""
-        let bytesMax =
-            type.lowercased().hasPrefix("multipart/") ? Self.formBytesMax : Self.fieldBytesMax
-        let isCut = request.headers[.contentLength].flatMap { Int($0) } ?? 0 > bytesMax
+        let mayHaveFiles = FormPart.isMultipart(type)
+        let bytesMax = mayHaveFiles ? Self.formBytesMax : Self.fieldBytesMax
+        let length = request.headers[.contentLength].flatMap { Int($0) } ?? 0
+        let isCut = mayHaveFiles && length > bytesMax
         func respond(to body: ByteBuffer) async throws -> Response {
             let parts = try FormPart.all(in: body, contentType: type, isCut: isCut)
             let fieldBytes = parts.reduce(0) {
@@ -71,7 +72,7 @@ extension ChannelRoutes {
             var message = WebFormMessage(parts)
             let (page, error) = try await formPage(request, context)
             if let error { return refuse(message, for: error, on: page) }
-            message.check(page.t, messageBytesMax: Int(page.widget.lineBytesMax))
+            message.check(page.t)
             if isCut {
                 message.rejectFiles(page.t)
                 return page.form(message, status: .contentTooLarge)
@@ -86,22 +87,25 @@ extension ChannelRoutes {
                 ? await begin(message, on: page) : page.form(message, status: .badRequest)
         }
         do {
-            return isCut
-                ? try await respond(
-                    to: HTTP1Connection.start(of: request, upTo: Self.refusedBytesMax)
-                )
-                : try await HTTP1Connection.withBody(of: request, upTo: bytesMax, respond)
+            return try await HTTP1Connection.withBody(
+                of: request,
+                upTo: isCut ? Self.refusedBytesMax : bytesMax,
+                keeping: isCut ? Self.fieldBytesMax : .max,
+                respond
+            )
         } catch let error as HTTPError {
             let page = try await formPage(request, context).0
             let text =
-                error.status == .serviceUnavailable
+                [.serviceUnavailable, .tooManyRequests].contains(error.status)
                 ? page.t(
                     "We are busy right now. Reload this page in a moment to send your message again."
                 )
                 : page.t(
                     "Your message is too large or incomplete. Go back to change it, and send it again."
                 )
-            return page.failure(text, status: error.status)
+            var response = page.failure(text, status: error.status)
+            response.headers[.retryAfter] = error.headers[.retryAfter]
+            return response
         }
     }
 

@@ -103,6 +103,11 @@ package final class ArrivalBudget: Sendable {
         }
     }
 
+    /// Records the progress of a body whose further bytes are dropped.
+    package func touch(_ ticket: Ticket, now: NIODeadline) {
+        state.withLock { $0.bodies[ticket.number]?.progressAt = now }
+    }
+
     /// Cuts a body off if it is too slow. Returns the time for the next check, or nil if none is
     /// needed.
     package func checkSpeed(_ ticket: Ticket, now: NIODeadline) -> NIODeadline? {

@@ -104,7 +104,7 @@ extension SettingsData {
             setting("visitor-lines", t("Limit for each chat"), count(t("messages a minute"))),
             setting(
                 "visitor-line-bytes",
-                t("Longest message"),
+                t("Longest chat message"),
                 NumberControl(Int(sizes.lowerBound)...Int(sizes.upperBound), unit: t("bytes")),
                 hint: t("An English letter is one byte. Other letters take two or three.")
             ),

@@ -1,58 +1,18 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import HTTP2Transport
 import Primitives
 import RPC
 import ShardRuntime
-import Synchronization
 
-/// Limits the rate of each principal's calls to this node. The settings `staff-rate` and
-/// `requester-rate` give the calls per second, with bursts of up to ten seconds' worth.
-///
-/// All tokens and connections of a principal share one limit.
-final class CallRates: Sendable {
-    /// The burst size, in seconds' worth of calls. It allows for a page load or a program's
-    /// start-up.
-    private let burstSeconds: Int64
-    /// The maximum number of tracked principals. When the table is full, idle principals are
-    /// evicted.
-    static let principalsMax = 16_384
+// The settings `staff-rate` and `requester-rate` limit each principal's calls per second. All
+// tokens and connections of a principal share one limit.
+extension ServiceContext {
     /// An expensive call counts as this many ordinary calls toward the rate limit. Queries to all
     /// shards are expensive. So are sign-ins, because each one causes a replicated write that
     /// nothing else throttles.
-    static let dearCost: Int64 = 10
-
-    /// For each principal, the monotonic time in nanoseconds at which its allowance is fully
-    /// refilled.
-    private let paidUntil = Mutex<[PrincipalID: Int64]>([:])
-
-    init(burstSeconds: Int64 = 10) { self.burstSeconds = burstSeconds }
-
-    /// Charges a call against the principal's rate limit.
-    /// - Parameters:
-    ///   - principal: the caller.
-    ///   - cost: 1, or `dearCost`.
-    ///   - perSecond: the allowed number of calls of cost 1 per second.
-    ///   - now: the monotonic time in nanoseconds.
-    /// - Returns: nil if the call is allowed, otherwise the milliseconds to wait before retrying.
-    func take(_ principal: PrincipalID, cost: Int64, perSecond: Int64, now: Int64) -> Int64? {
-        let second: Int64 = 1_000_000_000
-        return paidUntil.withLock { paidUntil in
-            let price = cost * second / perSecond
-            let end = max(paidUntil[principal] ?? 0, now) + price
-            let wait = end - now - burstSeconds * second
-            guard wait <= 0 else { return wait / 1_000_000 + 1 }
-            if paidUntil.count >= Self.principalsMax, paidUntil[principal] == nil {
-                paidUntil = paidUntil.filter { $0.value > now }
-                if paidUntil.count >= Self.principalsMax { paidUntil.removeAll() }
-            }
-            paidUntil[principal] = end
-            return nil
-        }
-    }
-}
-
-extension ServiceContext {
+    private static let dearCost: Int64 = 10
     private static let dearMethods: Set<String> = [
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
         CasesMethods.desk.path, DirectoryMethods.signIn.path,
@@ -93,8 +53,8 @@ extension ServiceContext {
         }
         let settings = system.machine.version.state.settings
         let wait = rates.take(
-            actor.id,
-            cost: Self.dearMethods.contains(call.path) ? CallRates.dearCost : 1,
+            actor.id.rawValue,
+            cost: Self.dearMethods.contains(call.path) ? Self.dearCost : 1,
             perSecond: actor.role == .requester ? settings.requesterRate : settings.staffRate,
             now: Int64(SystemClock.monotonicNanoseconds())
         )

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseDirectory
 import CaseModel
 import CaseRuntime
+import HTTP2Transport
 import Mail
 import Primitives
 import ShardRuntime
@@ -157,7 +158,7 @@ final class RequestedLinks: Sendable {
 
     private func admitsHere(_ name: String, perHour limit: Int) -> Bool {
         let (cost, now) = (Int64(Self.hourSeconds), context.clock.now().rawValue * 1_000_000)
-        return rates.take(PrincipalID(name), cost: cost, perSecond: Int64(limit), now: now) == nil
+        return rates.take(name, cost: cost, perSecond: Int64(limit), now: now) == nil
     }
 
     private func admitsInCluster(_ name: String, perHour limit: Int) async throws -> Bool {

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseModel
 import CaseRuntime
 import CaseStore
+import HTTP2Transport
 import Mail
 import Primitives
 import ShardRuntime
@@ -58,7 +59,7 @@ struct FilesService: Sendable {
         defer { turns.leave(turn) }
         if isCustomer,
             let wait = allowances.take(
-                PrincipalID(actor.quotaName),
+                actor.quotaName,
                 cost: Int64(request.content.count >> 10) + 1,
                 perSecond: Self.customerKibibytesPerSecond,
                 now: Int64(SystemClock.monotonicNanoseconds())

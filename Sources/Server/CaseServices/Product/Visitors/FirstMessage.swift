@@ -22,7 +22,7 @@ struct FirstMessage {
         guard Self.keyBytes.contains(request.key.utf8.count),
             request.key.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
         else { throw .invalid("key", "takes 32 to 128 random ASCII characters") }
-        text = try state.visitorsText(request.text, "text")
+        text = try state.visitorsText(request.text, "text", isForm: request.form)
         for (field, value) in [("name", request.name), ("subject", request.subject)]
         where value.utf8.count > CaseLimits.nameBytesMax {
             throw .invalid(field, "has more than \(CaseLimits.nameBytesMax) bytes")
@@ -134,14 +134,16 @@ extension SystemState {
         return widget
     }
 
-    /// Returns a visitor's text without control characters. Throws if it is too long.
-    func visitorsText(_ text: String, _ field: String) throws(WireError) -> String {
-        guard text.utf8.count <= settings.visitorLineBytes else {
+    /// Returns a visitor's text without control characters. Throws if it is too long. A form's
+    /// message may be as long as any comment.
+    func visitorsText(_ text: String, _ field: String, isForm: Bool = false) throws(WireError) -> String {
+        let bytesMax = isForm ? CaseLimits.textBytesMax : Int(settings.visitorLineBytes)
+        guard text.utf8.count <= bytesMax else {
             throw WireError(
                 code: WireError.Code.invalidArgument,
                 kind: .tooLong,
                 field: field,
-                message: "\(field): more than \(settings.visitorLineBytes) bytes"
+                message: "\(field): more than \(bytesMax) bytes"
             )
         }
         return TextHygiene.multiline(text, emptyLinesMax: IntakeLimits.emptyLinesMax)

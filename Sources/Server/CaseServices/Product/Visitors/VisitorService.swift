@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import HTTP2Transport
 import Mail
 import Primitives
 import RPC
@@ -10,8 +11,8 @@ import ShardRuntime
 /// request has passed its checks and limits.
 struct VisitorService: Sendable {
     static let name = "casecluster.v1.Visitors"
-    /// The size limit of a request. It fits the longest line, a JWT and the tokens of files.
-    private static let requestBytesMax = 128 << 10
+    /// The size limit of a request. It fits the longest text, a JWT and the tokens of files.
+    private static let requestBytesMax = CaseLimits.textBytesMax + (64 << 10)
 
     let accounts: MailAccounts
     let outlooks: ChatOutlooks
@@ -121,7 +122,7 @@ struct VisitorService: Sendable {
             context.callerNetwork(call), context.system.machine.state.settings
         )
         let wait = context.rates.take(
-            PrincipalID("network \(network)"),
+            "network \(network)",
             cost: 1,
             perSecond: settings.requesterRate,
             now: Int64(SystemClock.monotonicNanoseconds())
