@@ -181,7 +181,12 @@ package struct HTTP1Connection: Sendable {
         budget.watch(ticket, on: channel.eventLoop)
         let body = try await current.collect(request, upTo: bytes, keeping: keptMax) { count in
             count <= smallBodyBytes
-                || budget.grow(ticket, to: min(count, keptMax), of: min(bytes, keptMax), now: .now())
+                || budget.grow(
+                    ticket,
+                    to: min(count, keptMax),
+                    of: min(bytes, keptMax),
+                    now: .now()
+                )
         } onStep: {
             budget.touch(ticket, now: .now())
         }

@@ -157,6 +157,21 @@ def test_a_stranger_sends_a_long_letter_but_no_flood_of_bytes(node, sam):
     assert refused.status == 400 and f">{letter}!</textarea>" in refused.read().decode()
 
 
+def test_unfinished_first_messages_hold_only_the_share_of_their_address(node):
+    done = threading.Event()
+
+    def unfinished():
+        yield b"a" * 60_000
+        done.wait()
+
+    with grpc.insecure_channel(node.cluster.address(1)) as channel:
+        calls = [channel.stream_unary("/casecluster.v1.Visitors/Begin").future(unfinished()) for _ in range(50)]
+        try:
+            until("a call is refused", lambda: any(call.done() and "too many large messages" in call.details() for call in calls))
+        finally:
+            done.set()
+
+
 @pytest.mark.long
 def test_an_admin_sets_chat_and_form_up_without_a_terminal(node, browser, sam, site):
     admin = Screen(browser, node.link("sam"))

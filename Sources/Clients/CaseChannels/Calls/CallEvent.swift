@@ -24,7 +24,9 @@ package struct CallEvent: Sendable {
     /// - Throws: 400 if the body is malformed, or 413 if it is too long for an event without a file.
     init(_ body: ByteBuffer, contentType: String) throws {
         let isSmall = body.readableBytes <= Self.bytesMax
-        guard isSmall || FormPart.isMultipart(contentType) else { throw HTTPError(.contentTooLarge) }
+        guard isSmall || FormPart.isMultipart(contentType) else {
+            throw HTTPError(.contentTooLarge)
+        }
         // Some phone systems can't set the content type.
         if isSmall, body.readableBytesView.first(where: { $0 > 32 }) == UInt8(ascii: "{") {
             for (name, value) in try Self.object(in: body) { take(name, value.text) }

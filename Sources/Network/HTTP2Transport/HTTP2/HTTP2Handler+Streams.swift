@@ -296,6 +296,14 @@ extension HTTP2Stream {
         return limits.memory?.hasCapacity(for: 0) == false
     }
 
+    /// Like `isShortOfMemory`, for a call without a token. Such calls leave half of the memory to
+    /// the others, and many small ones on a connection count together.
+    package var isShortOfAnonymousMemory: Bool {
+        guard let connection, let memory = connection.limits.memory else { return false }
+        return connection.heldBytes > connection.limits.smallAnonymousBytes
+            && !memory.hasCapacity(for: memory.bytesMax / 2)
+    }
+
     /// Returns flow-control credit to the peer for bytes received on this stream.
     package func grantCredit(_ bytes: Int) {
         guard let connection, !isWireClosed, bytes > 0 else { return }

@@ -36,6 +36,10 @@ package struct HTTP2Limits: Sendable {
     /// exhausted. Small calls therefore keep working while large calls are refused.
     package var smallMessageBytes = 64 * 1024
 
+    /// Calls without a token are allowed while their connection buffers no more than this, even if
+    /// their half of the `memory` budget is exhausted.
+    package var smallAnonymousBytes = 16 * 1024
+
     /// The maximum bytes queued for sending on one stream. It must exceed the largest message.
     package var streamOutboundBytesMax = 16 * 1024 * 1024
 

@@ -14,7 +14,7 @@ final class ServerConnection: HTTP2ConnectionDelegate {
     private let isEncrypted: Bool
     private let handle: HandlerBox
     private var id: Int?
-    private var caller = ConnectionTable.Caller.anonymous
+    private(set) var caller = ConnectionTable.Caller.anonymous
     private var lastActivity: NIODeadline
 
     init(

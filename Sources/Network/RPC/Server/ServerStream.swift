@@ -30,6 +30,8 @@ final class ServerStream: HTTP2StreamDelegate {
     private var flow = InboundFlow()
     private var writer: WriterCore?
     private var hasHead = false
+    /// True if anybody could make this call.
+    private var isAnonymous = false
     /// The call's path and start time. Cleared once the observer has been notified of the call's
     /// end.
     private var observed: (path: String, began: NIODeadline)?
@@ -79,9 +81,13 @@ final class ServerStream: HTTP2StreamDelegate {
         deframer = MessageDeframer(
             messageBytesMax: method.messageBytesMax ?? server.limits.messageBytesMax
         )
-        guard let gate = method.gate else { return open(method.route, context, stream) }
+        guard let gate = method.gate else {
+            isAnonymous = server.caller != .staff
+            return open(method.route, context, stream)
+        }
         switch gate(context) {
         case .granted(let caller):
+            isAnonymous = caller == .anonymous
             server.callerIsKnown(as: caller)
             open(method.route, context, stream)
         case .refused(let status): refuse(status, stream)
@@ -156,7 +162,8 @@ final class ServerStream: HTTP2StreamDelegate {
                 return end(RPCStatus(.internalError, "more than one request message"), stream)
             }
             request = completed.first ?? request
-            if stream.isShortOfMemory || !fitsShare(context, stream) {
+            let isShort = stream.isShortOfMemory || isAnonymous && stream.isShortOfAnonymousMemory
+            if isShort || !fitsShare(context, stream) {
                 return end(.overloaded, stream)
             }
             if request == nil {

@@ -136,7 +136,11 @@ extension SystemState {
 
     /// Returns a visitor's text without control characters. Throws if it is too long. A form's
     /// message may be as long as any comment.
-    func visitorsText(_ text: String, _ field: String, isForm: Bool = false) throws(WireError) -> String {
+    func visitorsText(
+        _ text: String,
+        _ field: String,
+        isForm: Bool = false
+    ) throws(WireError) -> String {
         let bytesMax = isForm ? CaseLimits.textBytesMax : Int(settings.visitorLineBytes)
         guard text.utf8.count <= bytesMax else {
             throw WireError(

@@ -13,9 +13,13 @@ struct VisitorService: Sendable {
     static let name = "casecluster.v1.Visitors"
     /// The size limit of a request. It fits the longest text, a JWT and the tokens of files.
     private static let requestBytesMax = CaseLimits.textBytesMax + (64 << 10)
+    /// The size limit of a request for public facts. It fits a JWT.
+    private static let factsBytesMax = 2 * SignedIdentity.bytesMax
 
     let accounts: MailAccounts
     let outlooks: ChatOutlooks
+    /// The memory for first messages while they arrive. Each network address has a share.
+    let arrivals = ArrivalBudget(bytesMax: 32 << 20, shareBytes: 2 << 20)
 
     var context: ServiceContext { accounts.context }
 
@@ -24,11 +28,12 @@ struct VisitorService: Sendable {
         defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
         router.messageBytesMax = Self.requestBytesMax
         context.serveAnybody(&router, VisitorsMethods.send, send)
-        router.gate = nil
-        context.serveAnybody(&router, VisitorsMethods.describe, describe)
-        context.serveAnybody(&router, VisitorsMethods.buttons, buttons)
+        router.gate = { admit($0) }
         context.serveAnybody(&router, VisitorsMethods.begin, begin)
         context.serveAnybody(&router, VisitorsMethods.prepareUploads, prepareUploads)
+        (router.gate, router.messageBytesMax) = (nil, Self.factsBytesMax)
+        context.serveAnybody(&router, VisitorsMethods.describe, describe)
+        context.serveAnybody(&router, VisitorsMethods.buttons, buttons)
     }
 
     // MARK: Public facts
@@ -69,7 +74,7 @@ struct VisitorService: Sendable {
 
     @Sendable
     private func begin(_ request: BeginRequest, _ call: RPCContext) async throws -> VisitorReceipt {
-        let network = try admit(call)
+        let network = context.callerNetwork(call)
         let first = try await withDirectory { try FirstMessage(request, $0) }
         guard !first.isEmpty else { throw WireError.invalid("text", "is required") }
         let scope = first.scope
@@ -104,7 +109,7 @@ struct VisitorService: Sendable {
         _ request: BeginRequest,
         _ call: RPCContext
     ) async throws -> UploadPermit {
-        let network = try admit(call)
+        let network = context.callerNetwork(call)
         let first = try await withDirectory { try FirstMessage(request, $0) }
         _ = try await admit(first, from: network)
         let access = VisitorAccess(
@@ -116,8 +121,8 @@ struct VisitorService: Sendable {
     }
 
     /// Gives a network address the call rate of one requester, which bounds the reads and the
-    /// signature checks that it can cause. Returns the address.
-    private func admit(_ call: RPCContext) throws(WireError) -> String {
+    /// signature checks that it can cause. Runs before the request is read.
+    private func admit(_ call: RPCContext) -> RPCRouter.Admission {
         let (network, settings) = (
             context.callerNetwork(call), context.system.machine.state.settings
         )
@@ -127,9 +132,12 @@ struct VisitorService: Sendable {
             perSecond: settings.requesterRate,
             now: Int64(SystemClock.monotonicNanoseconds())
         )
-        guard let wait else { return network }
-        throw context.visitorLimits.refusal(for: network, settings)
-            ?? .tooManyCalls(retryAfterMilliseconds: wait)
+        if let wait {
+            let refusal = context.visitorLimits.refusal(for: network, settings)
+            return .refused(RPCStatus(refusal ?? .tooManyCalls(retryAfterMilliseconds: wait)))
+        }
+        call.countRequest(in: arrivals, for: network)
+        return .granted(.anonymous)
     }
 
     /// Verifies the JWT, and counts the case against the limits.
