@@ -1,4 +1,5 @@
 import CaseDirectory
+import CaseModel
 import Primitives
 import TestSupport
 import Testing
@@ -81,6 +82,33 @@ struct VisitorLimitsTests {
         #expect(begin("a", at: 599, from: "x") == "ok")
         #expect(begin("c", at: 600, from: "x") == "ok")
         #expect(begin("d", at: 601, from: "x") == "visitor-cases 99")
+    }
+
+    @Test func uploadPermitsDoNotCloseTheWidget() {
+        for id in ["a", "b", "c", "d"] {
+            let digest = SHA256Digest(hashing: Array(id.utf8))
+            let refusal = limits.admitCase(
+                digest,
+                from: id,
+                widget: "shop",
+                signedAs: "",
+                isPermit: true,
+                settings
+            )
+            #expect(refusal == nil)
+        }
+        #expect(begin("e", at: 0, from: "x") == "ok")
+    }
+
+    @Test func theChatsOfOneAddressShareALimitOfLines() throws {
+        func isRepeat(_ line: Int, from network: String = "x") throws -> Bool {
+            let chat = Actor(id: PrincipalID("visitor:\(line)"), role: .requester, origin: network)
+            let digest = SHA256Digest(hashing: Array("\(line)".utf8))
+            return try limits.admitLine(digest, of: chat, settings)
+        }
+        for line in 0..<60 { #expect(try !isRepeat(line)) }
+        #expect(throws: (any Error).self) { try isRepeat(60) }
+        #expect(try isRepeat(59) && !isRepeat(60, from: "y"))
     }
 
     @Test func strangersCannotLockSignedVisitorsOut() {

@@ -96,7 +96,7 @@ struct CasesService: Sendable {
                 command.assignment = AssignmentFacts(owner: owner)
             }
             command.files = try context.files(request.files, of: actor, in: shard)
-            if actor.isVisitor { try context.admitVisitors(&command, scope) }
+            if actor.isVisitor { try context.admitVisitors(&command) }
             finish(command, scope, shard, reply)
         }
     }

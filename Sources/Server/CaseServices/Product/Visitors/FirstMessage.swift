@@ -30,8 +30,12 @@ struct FirstMessage {
         if request.identity.isEmpty, request.form || !request.address.isEmpty {
             try state.checkReplyAddress(request.address, "address")
         }
-        // A form's key is in its page and opens nothing, so it must not begin or find a chat.
-        let name = "\(request.form ? "form" : "chat") \(widget.name) \(request.key)"
+        // A form's key is no secret. It must not begin or find a chat, and another message with
+        // that key must not take this one's place.
+        let said = [request.name, request.address, request.subject, text].joined(separator: "\0")
+        let name =
+            request.form
+            ? "form \(widget.name) \(request.key) \(said)" : "chat \(widget.name) \(request.key)"
         let digest = SHA256Digest(hashing: Array(name.utf8))
         visitor = PrincipalID("visitor:" + Hex.encode(digest.bytes.prefix(16)))
         (self.request, self.state) = (request, state)

@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseDirectory
+import CaseModel
 import Primitives
 import ShardRuntime
 import Synchronization
@@ -13,6 +14,7 @@ final class VisitorLimits: Sendable {
         /// By network address, and by signed-in user.
         var visitors = SlidingWindow(span: .seconds(600))
         var widgets = SlidingWindow(span: .seconds(3_600))
+        /// By chat, and by network address.
         var lines = SlidingWindow(span: .seconds(60))
     }
 
@@ -35,6 +37,8 @@ final class VisitorLimits: Sendable {
     ///   - widget: the widget's name.
     ///   - signedAs: the site's id of a signed-in user, or empty. Such a user has a limit of their
     ///     own instead of the widget's, so that strangers cannot lock customers out.
+    ///   - isPermit: true if only uploads are permitted so far. The widget does not count that,
+    ///     or strangers could close it without a case that staff would see.
     ///   - settings: has the limits.
     /// - Returns: nil if the case is admitted.
     func admitCase(
@@ -42,6 +46,7 @@ final class VisitorLimits: Sendable {
         from network: String,
         widget: String,
         signedAs: String,
+        isPermit: Bool = false,
         _ settings: ClusterSettings
     ) -> WireError? {
         let now = milliseconds()
@@ -56,7 +61,7 @@ final class VisitorLimits: Sendable {
                 if let wait = windows.widgets.wait(for: id, of: widget, settings.widgetCases, now) {
                     return .limit("widget-cases", "this widget has too many new cases", wait)
                 }
-                windows.widgets.count(id, of: widget, now)
+                if !isPermit { windows.widgets.count(id, of: widget, now) }
             }
             for name in names { windows.visitors.count(id, of: name, now) }
             return nil
@@ -72,19 +77,28 @@ final class VisitorLimits: Sendable {
         .map(WireError.visitorCases)
     }
 
-    /// Counts a visitor's line, or returns the refusal. `id` identifies the line.
+    /// Counts a visitor's line, or throws the refusal. A token lasts for months, so a network
+    /// address can gather many chats. Together they get the lines of `visitor-cases` chats.
+    /// - Returns: true if the line with this `id` has been counted before, and so is not again.
     func admitLine(
         _ id: SHA256Digest,
-        of visitor: PrincipalID,
+        of visitor: Actor,
         _ settings: ClusterSettings
-    ) -> WireError? {
-        let (now, name) = (milliseconds(), visitor.rawValue)
-        return windows.withLock { windows in
-            if let wait = windows.lines.wait(for: id, of: name, settings.visitorLines, now) {
-                return .limit("visitor-lines", "too many messages in a minute", wait)
+    ) throws(WireError) -> Bool {
+        let now = milliseconds()
+        let limits = [
+            (visitor.id.rawValue, settings.visitorLines),
+            (visitor.origin, settings.visitorLines * settings.visitorCases),
+        ]
+        return try windows.withLock { windows throws(WireError) in
+            for (name, limit) in limits {
+                if let wait = windows.lines.wait(for: id, of: name, limit, now) {
+                    throw .limit("visitor-lines", "too many messages in a minute", wait)
+                }
             }
-            windows.lines.count(id, of: name, now)
-            return nil
+            let isRepeat = windows.lines.has(id, of: visitor.id.rawValue)
+            for (name, _) in limits { windows.lines.count(id, of: name, now) }
+            return isRepeat
         }
     }
 }
@@ -125,7 +139,7 @@ private struct SlidingWindow {
         events[name, default: []].append((id.prefix64, now + span.milliseconds))
     }
 
-    private func has(_ id: SHA256Digest, of name: String) -> Bool {
+    func has(_ id: SHA256Digest, of name: String) -> Bool {
         let prefix = id.prefix64
         return events[name]?.contains { $0.id == prefix } == true
     }

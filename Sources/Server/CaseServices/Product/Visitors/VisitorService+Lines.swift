@@ -27,22 +27,25 @@ extension VisitorService {
             action: .comment(.init(text: request.text))
         )
         command.files = try context.files(request.files, of: caller, in: shard)
-        try context.admitVisitors(&command, line)
-        for _ in 0..<Self.followUpsMax {
+        let isRepeat = try context.admitVisitors(&command, line: line)
+        for step in 0..<Self.followUpsMax {
             // A shard remembers refusals too, so each case needs its own scope for the line.
             var scope = line
             scope.method += " \(id)"
-            var version: UInt64?
-            switch try await context.propose(.onCase(command, scope), to: shard) {
-            case .success(let receipt): version = receipt.version
-            case .failure(.wrongStatus):
+            var version = try await add(
+                command,
+                scope,
+                to: id,
+                in: shard,
+                readsFirst: isRepeat || step > 0
+            )
+            if version == nil {
                 let next = try await followUp(id, with: command, line, access, in: shard)
                 id = next.id
                 access = try await self.access(to: id, for: access.visitor, in: access.widget)
                 (command.actor, command.target) = (access.actor, id)
                 command.actor.origin = caller.origin
                 if next.beginsWithLine { version = 1 }
-            case .failure(let refusal): throw WireError(refusal)
             }
             guard let version else { continue }
             return .with {
@@ -51,6 +54,37 @@ extension VisitorService {
             }
         }
         throw WireError.notFound
+    }
+
+    /// Adds a line to a case, and returns the new version. Returns nil if the case is closed.
+    ///
+    /// The limits pay for one entry of the log for each line. Any further attempt `readsFirst`, and
+    /// writes nothing if its outcome is known.
+    private func add(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        to id: CaseID,
+        in shard: GroupRoute<ShardMachine>,
+        readsFirst: Bool
+    ) async throws -> UInt64? {
+        if readsFirst {
+            // The record comes first: no attempt can add the line after the case has closed.
+            let record = try await record(id)
+            switch try await context.query(ReadKey(scope), of: shard) {
+            case .remembered(.accepted(let receipt)): return receipt.version
+            case .remembered(.refused(.wrongStatus)): return nil
+            case .remembered(.refused(let refusal)): throw WireError(refusal)
+            case .otherContent: throw WireError(CaseRefusal.keyReused)
+            case .remembered, .unknown:
+                guard CaseMachine.maySee(command.actor, record) else { throw WireError.notFound }
+                if record.status == .closed || record.status == .archived { return nil }
+            }
+        }
+        switch try await context.propose(.onCase(command, scope), to: shard) {
+        case .success(let receipt): return receipt.version
+        case .failure(.wrongStatus): return nil
+        case .failure(let refusal): throw WireError(refusal)
+        }
     }
 
     /// Returns the one follow-up that a visitor's lines make of a closed chat. The first line
@@ -70,8 +104,8 @@ extension VisitorService {
             requestHash: line.digest
         )
         let claim = ReadClaim(key: scope.key, channel: scope.principal)
+        let old = try await record(closed)
         if try await context.query(claim, of: shard) == nil {
-            let old = try await record(closed)
             guard CaseMachine.maySee(comment.actor, old),
                 case .comment(let message) = comment.action
             else { throw WireError.notFound }
@@ -98,15 +132,15 @@ extension VisitorService {
                 .refusalAsError.get()
         }
         guard let id = try await context.query(claim, of: shard) else { throw WireError.notFound }
-        // Every line links back, in case the one that created the follow-up was interrupted. A
+        // Any line may link back, in case the one that created the follow-up was interrupted. A
         // refusal means that the link exists, or that the closed case takes no more.
-        let link = CaseAction.link(CaseLinkRecord(kind: .followedUpBy, other: id))
-        var linking = scope
-        (linking.method, linking.requestHash) = ("\(line.method) link", .zero)
-        _ = try await context.propose(
-            .onCase(context.command(Self.intake(from: ""), target: closed, action: link), linking),
-            to: shard
-        )
+        if !old.links.contains(where: { $0.other == id }) {
+            let link = CaseAction.link(CaseLinkRecord(kind: .followedUpBy, other: id))
+            let command = context.command(Self.intake(from: ""), target: closed, action: link)
+            var linking = scope
+            (linking.method, linking.requestHash) = ("\(line.method) link", .zero)
+            _ = try await context.propose(.onCase(command, linking), to: shard)
+        }
         return (id, try await context.query(ReadKey(scope), of: shard) != .otherContent)
     }
 }
@@ -114,7 +148,13 @@ extension VisitorService {
 extension ServiceContext {
     /// Checks and cleans the texts of a visitor's command, and counts it as a line. Every command
     /// counts, because each can write to the case.
-    func admitVisitors(_ command: inout CaseCommand, _ scope: IdempotencyScope) throws(WireError) {
+    /// - Returns: true for an exact repeat of `line`, which is not counted. The caller must then
+    ///   keep it out of the log. Without `line`, repeats count too.
+    @discardableResult
+    func admitVisitors(
+        _ command: inout CaseCommand,
+        line: IdempotencyScope? = nil
+    ) throws(WireError) -> Bool {
         let state = system.machine.state
         switch command.action {
         case .comment(let message):
@@ -149,9 +189,8 @@ extension ServiceContext {
         default: throw WireError(CaseRefusal.notByLink(action: command.action.name))
         }
         command.copies = CopyChoice()
-        if let refusal = visitorLimits.admitLine(scope.digest, of: command.actor.id, state.settings)
-        {
-            throw refusal
-        }
+        let mark = line?.encodedBytes ?? Self.randomBytes(16)
+        let id = SHA256Digest(hashing: mark)
+        return try visitorLimits.admitLine(id, of: command.actor, state.settings)
     }
 }

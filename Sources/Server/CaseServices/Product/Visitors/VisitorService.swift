@@ -111,7 +111,7 @@ struct VisitorService: Sendable {
     ) async throws -> UploadPermit {
         let network = context.callerNetwork(call)
         let first = try await withDirectory { try FirstMessage(request, $0) }
-        _ = try await admit(first, from: network)
+        _ = try await admit(first, from: network, isPermit: true)
         let access = VisitorAccess(
             widget: first.widget.name,
             visitor: first.visitor,
@@ -141,7 +141,11 @@ struct VisitorService: Sendable {
     }
 
     /// Verifies the JWT, and counts the case against the limits.
-    private func admit(_ first: FirstMessage, from network: String) async throws -> NewCase {
+    private func admit(
+        _ first: FirstMessage,
+        from network: String,
+        isPermit: Bool = false
+    ) async throws -> NewCase {
         let identity =
             first.request.identity.isEmpty
             ? nil
@@ -149,16 +153,22 @@ struct VisitorService: Sendable {
                 try await verify(first.request.identity, first.request.widget, $0)
             }
         let new = try first.newCase(signed: identity)
-        try count(new, as: first.scope, from: network)
+        try count(new, as: first.scope, from: network, isPermit: isPermit)
         return new
     }
 
-    func count(_ new: NewCase, as scope: IdempotencyScope, from network: String) throws(WireError) {
+    func count(
+        _ new: NewCase,
+        as scope: IdempotencyScope,
+        from network: String,
+        isPermit: Bool = false
+    ) throws(WireError) {
         let refusal = context.visitorLimits.admitCase(
             scope.digest,
             from: network,
             widget: new.visitor?.widget ?? "",
             signedAs: new.visitor?.signedAs ?? "",
+            isPermit: isPermit,
             context.system.machine.state.settings
         )
         if let refusal { throw refusal }

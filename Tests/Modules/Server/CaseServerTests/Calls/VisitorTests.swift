@@ -215,7 +215,23 @@ import Testing
         #expect(refused.detail.kind == "visitor-limit" && refused.detail.retryAfterMs > 0)
         #expect(await comment("Three")?.detail.field == "visitor-lines")
         #expect(try await node.send("Two", key: "2", token: chat.token) == two)
+        let reused = await refusal { try await node.send("Four", key: "2", token: chat.token) }
+        #expect(reused?.detail.field == "visitor-lines")
         try await node.send("One", token: other.token)
+        try await node.stop()
+    }
+
+    @Test func aFormsKeyCannotBeTakenByAnotherMessage() async throws {
+        let node = try await RunningNode.start()
+        try await node.addWidget()
+        var ids: [String] = []
+        for text in ["Spam", "My parcel is late", "My parcel is late"] {
+            let receipt = try await node.begin(text) {
+                ($0.form, $0.key, $0.address) = (true, key, "ann@example.com")
+            }
+            ids.append(receipt.caseIDText)
+        }
+        #expect(ids[0] != ids[1] && ids[1] == ids[2])
         try await node.stop()
     }
 
