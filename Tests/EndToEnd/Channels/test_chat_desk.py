@@ -126,12 +126,21 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     until("Ann has the reply", lambda: ann.got("line")[-1]["text"] == "It left our store")
 
     # An offer is on a page that loads while it rings.
-    Visitor(node, "Are you open today?", name="Di")
+    di = Visitor(node, "Are you open today?", name="Di")
     eva.see("Chat from Di", "#rings")
     pictures(eva, "chat-third")
     assert not [fault for fault in Axe().run(page).response["violations"] if fault["impact"] in ("serious", "critical")]
     page.goto(f"{node.address}/board")
     eva.see("Chat from Di", "#rings")
+
+    # A supervisor gets the team's chat when no agent can take it. This visitor gives no name.
+    node.ctl("case", "close", di.case, "Gone", token=sam)
+    eva.set_availability("Away")
+    node.ctl("agent", "presence", "available", token=sam)
+    ed = Visitor(node, "Is anybody there?")
+    until("the chat rings for Sam", lambda: node.ctl("case", "show", ed.case, token=sam)[0]["owner"] == "sam")
+    page.goto(f"{node.address}/desk/mine/{ed.case}")
+    eva.see(re.compile(r"Visitor [0-9A-F]{4}"), "#customer")
 
 
 @pytest.mark.long

@@ -106,14 +106,15 @@ struct DispatchLane: Hashable, Comparable, Sendable {
     }
 
     /// Returns whether the agent may take this group of waiting cases. Supervisors get only cases
-    /// escalated to a supervisor.
+    /// escalated to a supervisor, and their teams' live chats, which can't wait to be picked up.
     func fits(_ agent: DispatchAgent, _ state: SystemState) -> Bool {
         isFor(agent.facts) && hasSkills(agent.skills, state)
     }
 
     private func isFor(_ agent: AgentFacts) -> Bool {
         guard need != .supervisor else { return agent.role == .supervisor }
-        return agent.role == .agent && agent.teams.contains { TextKey($0.rawValue) == team }
+        return (agent.role == .agent || isChat && agent.role == .supervisor)
+            && agent.teams.contains { TextKey($0.rawValue) == team }
     }
 
     private func hasSkills(_ skills: [String], _ state: SystemState) -> Bool {

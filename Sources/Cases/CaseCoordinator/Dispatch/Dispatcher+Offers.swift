@@ -93,9 +93,10 @@ extension Dispatcher {
         return tick + PlannerLimits.declineTicks > ticks
     }
 
-    private func rank(_ one: (agent: DispatchAgent, load: Int)) -> (Int, UInt64, TextKey) {
+    /// The lowest rank gets the case. A supervisor gets a chat only if no agent can take it.
+    private func rank(_ one: (agent: DispatchAgent, load: Int)) -> (Int, Int, UInt64, TextKey) {
         let key = TextKey(one.agent.id.rawValue)
-        return (one.load, lastHoldOf[key] ?? 0, key)
+        return (one.agent.facts.role == .supervisor ? 1 : 0, one.load, lastHoldOf[key] ?? 0, key)
     }
 
     /// Handles the shard's response to a command that offered a case to an agent.

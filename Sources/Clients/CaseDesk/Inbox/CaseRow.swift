@@ -148,10 +148,12 @@ extension Case {
 }
 
 extension Language {
-    /// The customer's name, falling back to address, phone number or principal.
+    /// The customer's name, falling back to address, phone number or principal. A visitor's
+    /// principal is a long hash, whose end is enough to tell chats apart.
     func customer(of record: Case) -> String {
-        let requester = record.requester
-        return [requester.name, requester.address, requester.phone, requester.principal.rawValue]
+        let (requester, id) = (record.requester, record.requester.principal.rawValue)
+        let unnamed = id.hasPrefix("visitor:") ? self("Visitor \(id.suffix(4).uppercased())") : id
+        return [requester.name, requester.address, requester.phone, unnamed]
             .first { !$0.isEmpty } ?? self("Customer")
     }
 }
