@@ -135,6 +135,10 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     part = page.request.get(address, headers={"Range": "bytes=1048570-1048589"})
     assert (part.status, part.headers["content-type"], part.body()) == (206, "audio/wav", sound[1048570:1048590])
 
+    # The caller has no address, so resolving needs no message.
+    page.locator(".moves").get_by_text("Resolve", exact=True).first.click()
+    until("the call back is resolved", lambda: line.case("c5", "missed")["status"] == "resolved")
+
 
 @pytest.mark.long
 def test_the_settings_page_makes_a_url_and_lists_its_events(node, browser, samples, pictures):

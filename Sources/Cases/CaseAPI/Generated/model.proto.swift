@@ -1140,8 +1140,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
     }
     /// True if an agent may resolve the case without writing a message. This requires that the
-    /// customer has already had a reply, and that their last message did not reject a solution. Staff
-    /// only.
+    /// customer has already had a reply or has phoned, and that their last message did not reject a
+    /// solution. Staff only.
     public var messageIsOptional: Bool {
         get { box.value.messageIsOptional }
         _modify { Box.makeUnique(&box); yield &box.value.messageIsOptional }

@@ -104,8 +104,7 @@ package struct Transition: Hashable, Sendable {
         case carriesMessage
         /// The given text field is not blank. From cluster version 5 on, it is optional.
         case carriedBeforeVersion5(TextField)
-        /// The action must include a message to the customer, unless staff have already replied. If
-        /// the customer has just rejected a solution, an earlier reply is not enough.
+        /// The action must include a message to the customer, unless `CaseRecord.needsNoMessage`.
         case carriesMessageOrAnswered
         /// The agent is available, and is either a supervisor or a member of the case's team. If
         /// the case is escalated, the agent must be among the people that it was escalated to.

@@ -86,9 +86,9 @@ extension CaseRecord {
     /// True if the customer has received a reply, in writing or by phone.
     package var isAnswered: Bool { firstResponseAt != nil || hasSpoken }
 
-    /// True if the case can be solved without a message: the customer has received a reply and has
-    /// not just rejected a solution.
-    package var needsNoMessage: Bool { isAnswered && !isRejected }
+    /// True if the case can be solved without a message: the customer has received a reply or has
+    /// phoned, and has not just rejected a solution. A caller may have no address to write to.
+    package var needsNoMessage: Bool { (isAnswered || calls != nil) && !isRejected }
 
     /// True if a person should check whether the case is finished. That applies when the customer
     /// replied to a solution (perhaps just with thanks), got a reply from an AI agent, or did not

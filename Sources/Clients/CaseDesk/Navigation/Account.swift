@@ -25,7 +25,8 @@ struct Account: Component {
     private var availability: HTML {
         let assigned =
             session.me.role == .supervisor
-            ? t("Escalated cases and your teams' chats are assigned to you") : t("New cases are assigned to you")
+            ? t("Escalated cases and your teams' chats are assigned to you")
+            : t("New cases are assigned to you")
         let states: [(Presence, hint: String)] = [
             (.available, assigned),
             (.away, t("You get no new cases")),

@@ -173,7 +173,8 @@ enum LifecyclePage {
         switch rule {
         case .carries(.notes): "Needs close notes."
         case .carries(let field): field == .text ? nil : "Needs a \(field.rawValue)."
-        case .carriesMessageOrAnswered: "Needs a message, unless the customer has had a reply."
+        case .carriesMessageOrAnswered:
+            "Needs a message, unless the customer has had a reply or has phoned."
         case .agentForOffer: "To an available agent of the team, or a supervisor."
         case .agentForTransfer: "To an agent of the team, or a supervisor."
         case .anyAgent: "To any agent, even above their case limit."
