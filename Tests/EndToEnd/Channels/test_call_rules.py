@@ -6,9 +6,9 @@ import json
 import signal
 
 import pytest
+from telephone import CENTRE, leave_voicemail, report, tone
 
 from cluster import DESK, NODES, PATIENCE_SECONDS, Cluster, until
-from telephone import CENTRE, leave_voicemail, report, tone
 
 EVENTS = ("newCall", "answer", "hangup", "voicemail")
 
@@ -52,7 +52,8 @@ def test_all_orders_sent_twice_across_a_kill_give_the_same_case():
             return len(cases) >= len(orders) and all(call["ended_at"] and call["answered_at"] and call["has_voicemail"] for call in calls) and cases
         cases = until("every call has been answered and ended", settled, 4 * PATIENCE_SECONDS)
         assert sorted(case["requester"]["phone"] for case in cases) == [f"+467012345{number:02}" for number in range(len(orders))]
-        assert {(case["status"], case["owner"], case["queue"], case["call"]["state"], case["call_count"]) for case in cases} == {("open", "eva", "hotline", "ended", 1)}
+        assert {(case["status"], case["owner"], case["queue"], case["call"]["state"],
+                case["call_count"]) for case in cases} == {("open", "eva", "hotline", "ended", 1)}
 
         def check(case):
             def entries():
@@ -92,7 +93,7 @@ def test_calls_find_their_case_and_their_agent(centre):
     first = tell("1", "newCall")
     assert [(case["title"], case["owner"]) for case in centre.ctl("eva", "case", "list", "--in-call")] == [("Call from Ann Lind", None)]
     # A later call, whose hangup is lost, times out and gets Eva's only free place. So the ringing one was passed over.
-    long_ago = (datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(minutes=11)).isoformat(timespec="seconds")
+    long_ago = (datetime.datetime.now(datetime.UTC) - datetime.timedelta(minutes=11)).isoformat(timespec="seconds")
     lost = tell("lost", "newCall", caller="sip:bo@example.org", at=long_ago)
     until("the missed call is assigned", lambda: show(lost)["owner"] == "eva")
     assert (show(lost)["title"], show(lost)["due_at"], show(first)["owner"]) == ("Call back: bo", None, None)

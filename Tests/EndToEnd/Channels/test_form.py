@@ -45,12 +45,12 @@ def sam(node):
     return node.ctl("token", "issue", "sam")[0]["secret"]
 
 
-def post(node, message, headers={}, first=b""):
+def post(node, message, headers=(), first=b""):
     """Posts as a program does, after the bytes `first`. Returns the response."""
     connection = http.client.HTTPConnection(node.address.removeprefix("http://"), timeout=30)
     connection.connect()
     connection.sock.sendall(first)
-    connection.request("POST", "/form/shop", urllib.parse.urlencode({"email": "ann@kund.example", "message": message}), headers)
+    connection.request("POST", "/form/shop", urllib.parse.urlencode({"email": "ann@kund.example", "message": message}), dict(headers))
     return connection.getresponse()
 
 
