@@ -137,10 +137,11 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     node.ctl("case", "close", di.case, "Gone", token=sam)
     eva.set_availability("Away")
     node.ctl("agent", "presence", "available", token=sam)
-    ed = Visitor(node, "Is anybody there?")
+    ed = Visitor(node, "Is anybody there?", page="shop.test/cart")
     until("the chat rings for Sam", lambda: node.ctl("case", "show", ed.case, token=sam)[0]["owner"] == "sam")
     page.goto(f"{node.address}/desk/mine/{ed.case}")
     eva.see(re.compile(r"Visitor [0-9A-F]{4}"), "#customer")
+    eva.see("shop.test/cart", "#customer")
 
 
 @pytest.mark.long

@@ -99,6 +99,8 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     keyboard.press("Enter")
     case = sam.case("My lamp <b>flickers</b>")
     assert sam.do("show", case)[0]["requester"]["address"] == "ann@example.com"
+    assert f"{shop.address.removeprefix('http://')}/hostile" in str(sam.do("show", case)[0]["channel_info"])
+    ann.see("Replies that you miss here go to ann@example.com.")
 
     keyboard.press("Escape")
     expect(ann.button).to_be_focused()
@@ -206,7 +208,9 @@ def test_attachments_typing_an_address_and_limits_work_without_storage(node, bro
             protocol("v1.cases_pb2_grpc").CasesStub(channel).Typing(request, metadata=token)
             return ann.frame.get_by_role("img", name="Typing…").is_visible()
         until("Ann sees that Sam types", is_shown)
+    ann.see("Sam Holm", "h1")
 
+    ann.see("Your browser does not keep this chat", "#contact")
     ann.frame.get_by_role("textbox", name="Email address").fill("ann@example.com")
     ann.frame.get_by_role("button", name="Save").click()
     ann.see("Replies that you miss here go to ann@example.com.")

@@ -239,10 +239,14 @@ public struct BeginRequest: Hashable, Sendable, CallMessage {
     /// The language in which the visitor reads the page, such as "sv". Emails to the visitor use it.
     /// May be empty.
     public var language: String = ""
+    /// The page on which the visitor is, such as "example.com/cart". Staff see it beside the case. It is
+    /// cut to 320 bytes, and may be empty.
+    public var page: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(11, self.page)
         writer.plain(10, self.language)
         writer.repeated(9, self.files)
         writer.plain(8, self.subject)
@@ -266,9 +270,10 @@ public struct BeginRequest: Hashable, Sendable, CallMessage {
         self.subject = try reader.plain(8)
         self.files = try reader.repeated(9)
         self.language = try reader.plain(10)
+        self.page = try reader.plain(11)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "key", 3: "text", 4: "name", 5: "address", 6: "identity", 7: "form", 8: "subject", 9: "files", 10: "language"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "key", 3: "text", 4: "name", 5: "address", 6: "identity", 7: "form", 8: "subject", 9: "files", 10: "language", 11: "page"] }
 }
 
 /// Permission to upload the files of a first message.

@@ -88,6 +88,7 @@ struct ChatFrame: Component {
         """
         <form id="contact" class="card" novalidate hidden><h2>\(t("Get replies by email"))</h2>\
         <small>\(t("If you leave, we reply by email."))</small>\
+        <small id="fleeting" hidden>\(t("Your browser does not keep this chat when you go to another page."))</small>\
         <input id="name" autocomplete="name" maxlength="80" \(labelled(t("Your name (optional)")))>\
         <div class="row"><input id="address" name="address" type="email" autocomplete="email" maxlength="254" \
         aria-describedby="address-error" \(labelled(t("Email address")))>\

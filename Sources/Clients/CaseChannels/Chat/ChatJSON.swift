@@ -11,6 +11,8 @@ protocol ChatEvent: Encodable {
 /// An event without content: `typing`, or `ping`, which shows that the connection is alive.
 struct ChatSignal: ChatEvent {
     let type: String
+    /// The name of the person who types, as in `ChatLineEvent`.
+    var name: String?
 }
 
 /// A line of the visitor's or of staff.

@@ -44,7 +44,7 @@ extension ChannelRoutes {
             let form = try await chatForm(request)
             let first = BeginRequest.with {
                 ($0.widget, $0.key, $0.text) = (path.get("widget") ?? "", form["key"], form["text"])
-                ($0.name, $0.address) = (form["name"], form["address"])
+                ($0.name, $0.address, $0.page) = (form["name"], form["address"], form["page"])
                 ($0.identity, $0.language) = (form["identity"], language(of: request).code)
             }
             let receipt = try await client.visitors.begin(first, options: .forVisitor())

@@ -20,7 +20,9 @@ struct ChatStream {
         // The watch begins with a heartbeat. Reading only after it leaves no gap before the watch.
         for try await event in watch {
             if let hint = event.hint {
-                if hint == .typing { try await send([ChatSignal(type: "typing")], &writer) }
+                if hint == .typing {
+                    try await send([ChatSignal(type: "typing", name: event.actorName)], &writer)
+                }
             } else if event.heartbeat, status != nil {
                 try await send([ChatSignal(type: "ping")], &writer)
             } else {

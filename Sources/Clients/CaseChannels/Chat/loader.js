@@ -56,7 +56,8 @@ function draw() {
     if (!isReady) return;
     frame.className = isOpen ? "shown" : "";
     if (isOpen && wantsFocus) frame.focus();
-    tell({ isOpen, wantsFocus });
+    // A query may hold secrets, so it is no part of the page.
+    tell({ isOpen, wantsFocus, page: location.host + location.pathname });
     wantsFocus = false;
     // The mark makes the site's next page load the frame. It exists only while a chat goes on.
     try {

@@ -69,6 +69,11 @@ struct CaseFacts: Component {
         }
         if !deadlines.isEmpty { facts.append((t("SLA"), "\(deadlines)")) }
         if let wait = record.externalWait { facts.append((t("Waiting on"), "\(wait.party)")) }
+        // The visitor's browser names the page, so it is no link.
+        if record.visitor != nil, let page = record.channelInfo.first(where: { $0.name == "page" })
+        {
+            facts.append((t("Page"), "\(page.value)"))
+        }
         if let survey = record.survey {
             facts.append((t("CSAT"), "\(survey.rating) / 5 \(survey.text)"))
         }

@@ -1,7 +1,7 @@
 // The questions below the conversation: the email address, whether the solution works, and the rating.
 import { box, complain } from "./composer.js";
 import { insist, makeKey } from "./requests.js";
-import { read } from "./storage.js";
+import { outlivesPage, read } from "./storage.js";
 import { find, appendNote, scrollToEnd, texts } from "./thread.js";
 
 const contact = find("#contact"), address = find("#address"), question = find("#question"), rating = find("#rating");
@@ -29,7 +29,8 @@ export function showCards(now = shown) {
   if (now.state !== shown.state) answered.clear();
   const { hasChat, state, isSigned, hasReply } = shown = now, may = action => Boolean(state?.actions.includes(action));
   const lacksAddress = hasChat ? may("comment") && !state.hasAddress && !answered.has(contact) : !isSigned;
-  const asks = address.value || (hasChat ? !hasReply : !texts.repliesNow);
+  const asks = address.value || (hasChat ? !hasReply || !outlivesPage() : !texts.repliesNow);
+  find("#fleeting").hidden = outlivesPage();
   find("#by-email").hidden = !lacksAddress;
   for (const [card, isShown] of [
     [contact, lacksAddress && (wantsContact ?? asks)], [question, may("accept-solution")], [rating, may("submit-survey")],

@@ -55,7 +55,7 @@ export class Chat {
   #write(line) {
     const details = read("chat") ? {} : contactDetails();
     if (!details) return false;
-    this.#outbox.add({ ...line, ...details });
+    this.#outbox.add({ ...line, ...details, page: this.page });
     this.#show();
     scrollToEnd();
     return true;
@@ -113,11 +113,16 @@ export class Chat {
   #take(event) {
     this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax);
     if (event.type === "over") return read("chat")?.case === this.#stream.chat.case ? this.ended() : this.#show();
-    if (event.type === "typing") return this.#setTyping(true);
+    if (event.type === "typing") {
+      if (event.name) showAgent(event.name);
+      return this.#setTyping(true);
+    }
     if (event.type === "line") {
       this.#lines.push(event);
       appendLine(event, this.#stream.chat.token);
       if (event.number === 1) setTimeout(() => document.body.classList.add("waited"), event.at + ringMs - Date.now());
+      const address = event.number === 1 && this.#confirmed[0]?.address;
+      if (address) appendNote(texts.willEmail.replace("{}", () => address));
       if (!event.mine) {
         this.#setTyping(false);
         showAgent(event.name);

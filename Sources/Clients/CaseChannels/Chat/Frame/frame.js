@@ -51,13 +51,14 @@ async function identify(given) {
 }
 
 let wasOpen;
-function hearSite({ identity: given = "", isOpen, wantsFocus }) {
+function hearSite({ identity: given = "", isOpen, wantsFocus, page }) {
   // The loader's first message asks whether the frame is there.
   if (isOpen === undefined) tellSite({});
   if (given !== identity) identify(given);
   if (!chat || isOpen === undefined) return;
   const isUnused = !document.body.matches(".begun") && !box.value && !find("#address").value;
   if (isOpen && wasOpen === false && isUnused && navigator.onLine && Date.now() - loadedAt > freshMsMax) return location.reload();
+  chat.page = page;
   chat.isOpen = wasOpen = isOpen;
   // A phone's keyboard would cover the conversation.
   if (wantsFocus) (matchMedia("(pointer: coarse)").matches ? find("main") : box).focus();

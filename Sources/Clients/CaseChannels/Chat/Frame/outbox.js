@@ -17,7 +17,7 @@ export class Outbox {
   // `owner` has the `identity`, finds old lines, and hears of each outcome.
   constructor(owner) { this.owner = owner; }
 
-  // `line` has `text` and `files`. A first line may have `name` and `address`.
+  // `line` has `text` and `files`. A first line may have `name`, `address` and `page`.
   add(line) {
     // The order must rise also if the clock is set back.
     const order = Math.max(Date.now(), ...unsent().map(other => other.order + 1)), key = makeKey();
@@ -60,10 +60,10 @@ export class Outbox {
       if (isThere) write(line.id, null);
       if (isThere !== false) return { status: isThere ? 200 : 0 };
     }
-    const { key, text, name = "", address = "" } = line, { identity } = this.owner;
+    const { key, text, name = "", address = "", page = "" } = line, { identity } = this.owner;
     const result = chat
       ? await post("lines", chat.token, { key, text, files: line.files.map(file => file.token).join(" ") })
-      : await post("begin", "", { key, text, identity, name, address });
+      : await post("begin", "", { key, text, identity, name, address, page });
     // Another tab has had the outcome first.
     if (!read(line.id)) return { status: 200 };
     if (result.status === 200) {

@@ -84,6 +84,7 @@ struct FirstMessage {
             of: requester,
             signedAs: identity?.subject ?? "",
             language: language,
+            page: TextHygiene.line(request.page, bytesMax: CaseLimits.nameBytesMax),
             isForm: request.form,
             state
         )
@@ -98,6 +99,7 @@ extension WidgetRecord {
         of requester: Requester,
         signedAs: String,
         language: String? = nil,
+        page: String = "",
         isForm: Bool = false,
         _ state: SystemState
     ) throws(WireError) -> NewCase {
@@ -119,7 +121,8 @@ extension WidgetRecord {
             title: title ?? usual,
             requester: requester,
             channel: isForm ? .api : .chat,
-            channelInfo: [NamedValue("widget", name)],
+            channelInfo: [NamedValue("widget", name)]
+                + (page.isEmpty ? [] : [NamedValue("page", page)]),
             firstMessage: CaseMessage(text: text, interaction: hasDetails ? details : nil),
             queue: queue,
             visitor: Visitor(
