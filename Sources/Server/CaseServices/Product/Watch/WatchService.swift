@@ -32,6 +32,7 @@ final class WatchService: ShardListener {
     private let isRecheckScheduled = Mutex(false)
     private let elsewhere: RemoteFeeds
     private let feeds: FeedWindows
+    private let waker: WatchWaker
     private let chats: ChatHints
     /// The chat of each stream that a visitor has opened, keyed by stream ID.
     private let visitors = Mutex<[UInt64: CaseID]>([:])
@@ -41,6 +42,7 @@ final class WatchService: ShardListener {
         self.chats = chats
         elsewhere = RemoteFeeds(context: context)
         feeds = FeedWindows(shardCount: context.shards.count)
+        waker = WatchWaker(context: context, feeds: feeds)
     }
 
     func register(in router: inout RPCRouter) {
@@ -56,7 +58,7 @@ final class WatchService: ShardListener {
 
     func shardChanged(_ shard: ShardID) {
         feeds.changed(Int(shard.rawValue))
-        for stream in streams.withLock({ Array($0.values) }) { stream.shardChanged(shard) }
+        waker.shardChanged(shard)
     }
 
     var isWatching: Bool { count > 0 }
@@ -116,7 +118,9 @@ final class WatchService: ShardListener {
     }
 
     private func forget(_ id: UInt64) {
-        streams.withLock { $0[id] = nil }
+        if let stream = streams.withLock({ $0.removeValue(forKey: id) }) {
+            waker.set(id, only: stream.filter.only, to: nil)
+        }
         if let person = desks.withLock({ $0.removeValue(forKey: id) }) {
             context.presence.closed(person)
         }
@@ -187,6 +191,7 @@ final class WatchService: ShardListener {
         let (id, leaver) = slots.withLock {
             $0.begin(holder, isCustomer: actor.role == .requester, limit: limit)
         }
+        waker.set(id, only: filter.only, to: stream)
         streams.withLock { $0[id] = stream }
         if filter.isDesk {
             desks.withLock { $0[id] = actor.id }

@@ -53,6 +53,11 @@ final class WatchStream: Sendable {
         var isOver = false
         var onEnd: (@Sendable () -> Void)?
 
+        /// The position in a shard's feed, if the send loop has nothing to do.
+        func restingPosition(in shard: Int) -> UInt64? {
+            isPumping || isWaiting || !dirty.isEmpty ? nil : position.positions[shard]
+        }
+
         /// Marks the send loop as running and returns true, if there is work and the loop is idle.
         mutating func mayPump() -> Bool {
             // Run the send loop even if only a resume token is left to send. Backpressure may have
@@ -77,7 +82,7 @@ final class WatchStream: Sendable {
     private let feeds: FeedWindows
     private let elsewhere: RemoteFeeds
     private let call: ServerStreamCall
-    private let filter: WatchFilter
+    let filter: WatchFilter
     private let state: Mutex<State>
 
     init(
@@ -148,6 +153,20 @@ final class WatchStream: Sendable {
             guard let self else { return }
             self.state.withLock { $0.isGathering = false }
             self.pump()
+        }
+    }
+
+    /// Moves a resting stream of one case past the changes of other cases, which `news` reads from
+    /// a position. Returns false if the stream must read the feed itself.
+    func skip(_ shard: Int, _ news: (_ after: UInt64) -> FeedNews?) -> Bool {
+        guard let only = filter.only,
+            let position = state.withLock({ $0.restingPosition(in: shard) }),
+            let found = news(position), !found.cases.contains(only)
+        else { return false }
+        return state.withLock { state in
+            guard state.restingPosition(in: shard) == position else { return false }
+            state.position.positions[shard] = found.end
+            return true
         }
     }
 
@@ -230,11 +249,7 @@ final class WatchStream: Sendable {
                 return askElsewhere(shard, next)
             }
             let rest = pass(next) {
-                try feeds.page(of: next.shard, after: position) { position in
-                    try machine.read { reader throws(StoreError) in
-                        try reader.feed(after: position, limit: WatchService.batchMax)
-                    }
-                }
+                try feeds.page(of: next.shard, after: position, from: machine)
             }
             guard rest == .none else { return goOn(after: rest) }
         }
