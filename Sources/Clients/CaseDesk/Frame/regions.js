@@ -171,6 +171,8 @@ export async function refresh(part = "page") {
   const address = new URL(location);
   if (!wanted.has("page")) address.searchParams.set("only", "case");
   wanted.clear();
+  // A chat asks again, because its stream may be on a healthy node and would not tell of this line twice.
+  const failed = () => chatOf(document) && pause(300).then(() => refresh("case"));
   await whileUnderWay(async () => {
     try {
       const answer = await fetch(address), page = parse(await answer.text());
@@ -180,8 +182,10 @@ export async function refresh(part = "page") {
       // A 404 means that the user can no longer see the case. Show a notice instead of replacing the page, so that
       // their typed text stays on screen.
       if (answer.status === 404) say(page.querySelector("h1").textContent);
+      if (answer.status > 501) failed();
     } catch {
-      // Ignore the error. The event stream triggers a refresh when it reconnects.
+      // Other pages wait for the event stream, which triggers a refresh when it reconnects.
+      failed();
     }
   });
   // Throttle refreshes, because a busy help desk changes constantly.

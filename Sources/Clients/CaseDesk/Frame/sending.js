@@ -63,7 +63,7 @@ export const isSilence = answer => [502, 503, 504].includes(answer?.status);
 
 // Repeats `request` until a node responds. Returns the response, if `request` has one, and its page.
 export async function untilAnswered(request, onSilence = () => {}) {
-  for (;;) {
+  for (let failures = 0; ; failures++) {
     try {
       const answer = await request();
       if (!isSilence(answer)) return answer && { answer, page: parse(await answer.text()) };
@@ -72,7 +72,7 @@ export async function untilAnswered(request, onSilence = () => {}) {
     }
     say(unanswered);
     onSilence();
-    await pause(1000);
+    await pause(Math.min(1000, 200 * 2 ** failures));
   }
 }
 

@@ -5,7 +5,7 @@
 // can ask the server to follow the lists of all tabs.
 import { tell as alertOf, writeTitle } from "../Navigation/alerts.js";
 import { take as takeRow } from "../Inbox/list.js";
-import { isUnderWay, opened, parse, refresh, whenOver } from "../Frame/regions.js";
+import { chatOf, isUnderWay, opened, parse, refresh, whenOver } from "../Frame/regions.js";
 import { showRings } from "./rings.js";
 
 const { reader } = document.documentElement.dataset;
@@ -26,6 +26,7 @@ const refreshIfLive = () => document.querySelector("#cases, #log, #board") && re
 
 function take(kind, data) {
   if (kind === "page") return refreshIfLive();
+  if (kind === "back") return chatOf(document) && refresh("case");
   if (kind === "problems") return showProblems(data);
   if (kind === "hint") return takeHint(...data.split(" "));
   if (kind === "rings") return showRings(data);
@@ -98,12 +99,16 @@ function listen(steal) {
     source = new EventSource(`/events?views=${encodeURIComponent(views.join(" "))}`);
     for (const kind of ["case", "count", "page", "problems", "rings", "hint"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
-    // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers.
-    source.onopen = () => { if (isLost) timer = setTimeout(tell, Math.random() * 5000, "page"); isLost = false; };
+    // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers. A chat can't wait.
+    source.onopen = () => {
+      if (isLost) tell("back");
+      if (isLost) timer = setTimeout(tell, Math.random() * 5000, "page");
+      isLost = false;
+    };
     source.onerror = () => {
       isLost = true;
       // EventSource does not reconnect automatically after a response that is not an event stream.
-      if (source.readyState === EventSource.CLOSED) timer = setTimeout(open, 3000);
+      if (source.readyState === EventSource.CLOSED) timer = setTimeout(open, chatOf(document) ? 500 : 3000);
     };
     // The server ended the stream because the user has too many browsers open. Reopen it when this window gets the
     // focus.

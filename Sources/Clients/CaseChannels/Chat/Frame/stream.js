@@ -97,9 +97,10 @@ export class Stream {
     for (let failures = 0; !signal.aborted; failures++) {
       let waitMs;
       try {
-        const response = await request(`events?after=${this.#last}`, this.chat.token, { signal });
+        // A browser's cache makes a request wait, for up to 20 seconds, behind an earlier one for the same address.
+        const response = await request(`events?after=${this.#last}`, this.chat.token, { signal, cache: "no-store" });
         if (response.status === 401) return this.#share({ type: "over" });
-        if (response.status === 429) waitMs = silenceMsMax / 2;
+        if (response.status === 429) waitMs = Math.min(silenceMsMax / 2, 1000 * response.headers.get("Retry-After")) || undefined;
         if (response.ok) {
           for await (const event of events(response)) {
             if (signal.aborted) return;
