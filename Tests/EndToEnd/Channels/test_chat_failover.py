@@ -14,6 +14,7 @@ import pytest
 from cluster import DESK, NODES, OPERATIONS, ROOT, until
 from rig import get
 from shop import Shop, Visitor
+from stage import Screen
 
 CHATS, LINES = 20, 50
 KILL_SECONDS, LINE_SECONDS, OFFLINE_SECONDS, GAP_SECONDS_MAX = 10, 2, 60, 3
@@ -25,11 +26,19 @@ WATCH = """() => {
     for (const { addedNodes } of changes) for (const line of addedNodes) shown.push([line.querySelector(".bubble").textContent, Date.now() / 1000]);
   }).observe(document.querySelector("#log"), { childList: true });
 }"""
+# The desk may draw a line again, so only its first appearance counts.
+WATCH_DESK = """() => {
+  window.shown = {};
+  new MutationObserver(() => {
+    for (const line of document.querySelectorAll("#log > .line .text")) shown[line.textContent.trim()] ??= Date.now() / 1000;
+  }).observe(document.querySelector("#log"), { childList: true });
+}"""
 WRITE = """async ([texts, seconds]) => {
   for (const text of texts) {
     (window.written ??= {})[text] = Date.now() / 1000;
-    document.querySelector("#text").value = text;
-    document.querySelector("#composer").requestSubmit();
+    const field = document.querySelector("#composer textarea");
+    field.value = text;
+    field.form.requestSubmit(field.form.querySelector("[value=send]"));
     await new Promise(done => setTimeout(done, seconds * 1000));
   }
 }"""
@@ -106,6 +115,15 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
         frames[chat].evaluate(WATCH)
     titles = {case["title"]: case["id"] for case in cluster.ctl("sam", "case", "list")}
     cases = [titles[f"Lamp {chat} is dark"] for chat in range(CHATS)]
+    # The first chat is answered at the desk.
+    link = cluster.ctl("admin", "token", "issue", "sam", "--once")[0]["secret"]
+    desk = Screen(browser, f"http://127.0.0.1:{balancer}/signin#{link}").page
+    cluster.ctl("sam", "case", "assign-to-me", cases[0])
+    desk.goto(f"http://127.0.0.1:{balancer}/desk/mine/{cases[0]}")
+    desk.evaluate(WATCH_DESK)
+
+    def write(page, texts, seconds):
+        page.evaluate(f"given => {{ ({WRITE})(given); }}", [texts, seconds])
 
     def texts(author, chat, numbers):
         return [f"{author} {chat}.{number}" for number in numbers]
@@ -116,28 +134,39 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
         with concurrent.futures.ThreadPoolExecutor(CHATS + 1) as threads:
             killer = threads.submit(kill_in_turn, cluster, done)
             try:
-                replies = []
                 for chat, frame in enumerate(frames):
-                    frame.evaluate(f"given => {{ ({WRITE})(given); }}", [texts("visitor", chat, numbers), seconds])
-                    replies.append(threads.submit(sam.reply, cases[chat], texts("agent", chat, numbers), seconds))
+                    write(frame, texts("visitor", chat, numbers), seconds)
+                write(desk, texts("agent", 0, numbers), seconds)
+                replies = [threads.submit(sam.reply, cases[chat], texts("agent", chat, numbers), seconds) for chat in range(1, CHATS)]
                 online = meanwhile() or [0] * CHATS
                 for reply in replies:
                     reply.result()
                 for frame in frames:
                     until("all lines are shown", lambda: frame.evaluate("shown.length") >= 2 * numbers.stop)  # noqa: B023
+                until("the desk shows all lines", lambda: desk.evaluate("Object.keys(shown).filter(text => /^(visitor|agent) /.test(text)).length") == 2 * numbers.stop)
             finally:
                 done.set()
         delays = []
         for chat, frame in enumerate(frames):
-            shown, written = frame.evaluate("shown"), frame.evaluate("written") | sam.written
+            shown, written = frame.evaluate("shown"), frame.evaluate("written") | desk.evaluate("written") | sam.written
             stored = [entry["text"] for entry in cluster.ctl("sam", "case", "history", cases[chat]) if entry["kind"] == "comment"]
             assert [text for text, _ in shown] == stored
             for author in "visitor", "agent":
                 assert [text for text in stored if text.startswith(author)] == texts(author, chat, range(numbers.stop))
-            delays += [at - max(written[text], online[chat]) for text, at in shown[2 * numbers.start:]]
+            sides = {"frame": shown[2 * numbers.start:]}
+            if chat == 0:
+                # The desk shows a case's latest entries.
+                drawn = [text.strip() for text in desk.locator("#log > .line .text").all_text_contents()]
+                assert len(drawn) >= len(numbers) and drawn == ["Lamp 0 is dark", *stored][-len(drawn):]
+                times = desk.evaluate("shown")
+                sides["desk"] = [(text, times[text]) for text, _ in sides["frame"]]
+            delays += [(at - max(written[text], online[chat]), side, text) for side in sides for text, at in sides[side]]
         delays.sort()
-        print(f"{len(delays)} lines, {killer.result()} kills: median {delays[len(delays) // 2]:.2f} s, longest {delays[-1]:.2f} s")
-        return delays
+        print(f"{killer.result()} kills")
+        for side in "frame", "desk":
+            own = [(delay, text) for delay, where, text in delays if where == side]
+            print(f"{side}: {len(own)} lines, median {own[len(own) // 2][0]:.2f} s, longest {own[-1][0]:.2f} s ({own[-1][1]})")
+        return [delay for delay, _, _ in delays]
 
     def come_back():
         time.sleep(OFFLINE_SECONDS)

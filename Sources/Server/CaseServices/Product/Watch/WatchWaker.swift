@@ -89,7 +89,8 @@ struct FeedNews {
 
 extension FeedWindows {
     /// Returns the items after `position`, from the local replica if they are not cached.
-    func page(of shard: Int, after position: UInt64, from machine: ShardMachine) throws -> FeedPage {
+    func page(of shard: Int, after position: UInt64, from machine: ShardMachine) throws -> FeedPage
+    {
         try page(of: shard, after: position) { position in
             try machine.read { reader throws(StoreError) in
                 try reader.feed(after: position, limit: WatchService.batchMax)
