@@ -4,8 +4,8 @@ import HTTP1Transport
 extension CaseCallOptions {
     /// The options of a call for the browser whose request this task handles. The node limits
     /// visitors by that browser's address.
-    static func forVisitor(token: String? = nil, idempotencyKey: String? = nil) -> CaseCallOptions {
-        var options = CaseCallOptions(idempotencyKey: idempotencyKey, token: token)
+    static func forVisitor(token: String? = nil) -> CaseCallOptions {
+        var options = CaseCallOptions(token: token)
         options.relayedFor = HTTP1Connection.current?.senderAddress?.description
         return options
     }

@@ -73,6 +73,8 @@ package struct HTTP1Connection: Sendable {
         )
     }
 
+    private var network: String { senderAddress?.quotaName ?? "" }
+
     private let channel: any Channel
     /// Kept here, because a closed channel forgets it.
     private let peer: SocketAddress?
@@ -116,18 +118,14 @@ package struct HTTP1Connection: Sendable {
         return identity
     }
 
-    /// Like `identify`, for a chat's visitor, who counts as a customer. Anybody can become one, so
-    /// their new connections are throttled all the same. `name` returns the visitor's case.
+    /// Like `identify`, for a chat's visitor, who counts as a customer. Anybody can become one, and
+    /// many times. So their new connections are throttled, and their share is their address's.
     package static func identifyVisitor<Identity>(
-        name: (Identity) -> String,
         _ ask: () async throws -> Identity
     ) async throws -> Identity {
-        func sender(_ identity: Identity) -> Sender {
-            var sender = Sender(.customer, name: name(identity))
-            sender.isStranger = true
-            return sender
-        }
-        return try await authenticate(as: sender, ask)
+        var sender = Sender(.customer, name: "network \(current?.network ?? "")")
+        sender.isStranger = true
+        return try await authenticate(as: { _ in sender }, ask)
     }
 
     private static func authenticate<Identity>(
@@ -172,9 +170,9 @@ package struct HTTP1Connection: Sendable {
         guard bytes > smallBodyBytes else {
             return try await use(current.collect(request, upTo: bytes) { _ in true })
         }
-        let network = current.senderAddress?.quotaName ?? ""
-        let sender = current.sender.value.withLock { $0 } ?? Sender(.anonymous, name: network)
-        if sender.isStranger { try current.charge(bytes, to: network) }
+        let sender =
+            current.sender.value.withLock { $0 } ?? Sender(.anonymous, name: current.network)
+        if sender.isStranger { try current.charge(bytes) }
         let (channel, budget) = (current.channel, current.memory.of(sender.caller))
         let ticket = budget.begin(for: sender.name, now: .now()) { channel.close(promise: nil) }
         defer { budget.end(ticket) }
@@ -195,7 +193,7 @@ package struct HTTP1Connection: Sendable {
     }
 
     /// Charges a body's announced size before it is read, so that a refusal costs nothing.
-    private func charge(_ bytes: Int, to network: String) throws {
+    private func charge(_ bytes: Int) throws {
         let wait = memory.strangers.take(
             network,
             cost: Int64(bytes),

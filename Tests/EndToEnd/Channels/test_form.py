@@ -2,7 +2,9 @@
 
 import http.client
 import http.server
+import json
 import re
+import select
 import socket
 import struct
 import threading
@@ -141,20 +143,45 @@ def test_a_stranger_sends_a_long_letter_but_no_flood_of_bytes(node, sam):
     node.ctl("widget", "add", "shop")
     node.ctl("settings", "set", "trusted-proxies", "127.0.0.0/8")
 
-    def announce(megabytes, subtype, address):
-        """Returns the status for a body that ends before its first byte."""
+    def announce(megabytes, subtype):
+        """Begins a post whose body never comes."""
         connection = http.client.HTTPConnection(node.address.removeprefix("http://"), timeout=30)
         connection.request("POST", "/form/shop", None, {
-            "Content-Type": f"multipart/{subtype}; boundary=b", "Content-Length": megabytes << 20, "X-Forwarded-For": address})
-        connection.sock.shutdown(socket.SHUT_WR)
-        return connection.getresponse().status
+            "Content-Type": f"multipart/{subtype}; boundary=b", "Content-Length": megabytes << 20, "X-Forwarded-For": "192.0.2.1"})
+        return connection
 
-    assert announce(2, "other", "192.0.2.1") == 413
-    assert [announce(250, "form-data", address) for address in ("192.0.2.1", "192.0.2.1", "192.0.2.2")] == [400, 429, 400]
+    assert announce(2, "other").getresponse().status == 413
+    posts = {connection.sock: connection for connection in (announce(250, "form-data"), announce(250, "form-data"))}
+    [first, *_], _, _ = select.select(posts, [], [], 30)
+    assert posts[first].getresponse().status == 429
     letter = "å" * (128 << 10)
     assert post(node, letter).status == 303
     refused = post(node, letter + "!")
     assert refused.status == 400 and f">{letter}!</textarea>" in refused.read().decode()
+
+
+def test_the_chats_of_one_address_share_its_memory_and_get_statuses_that_the_frame_knows(node):
+    node.ctl("widget", "add", "shop")
+    node.ctl("settings", "set", "visitor-lines", "1")
+
+    def request(path, token="", headers={}, **fields):
+        connection = http.client.HTTPConnection(node.address.removeprefix("http://"), timeout=30)
+        connection.request("POST" if fields or headers else "GET", path, urllib.parse.urlencode(fields) or None,
+                           headers | ({"Authorization": f"Bearer {token}"} if token else {}))
+        return connection
+
+    ann, bo = (json.load(request("/chat/shop/begin", key=name * 32, text="Hi").getresponse())["token"] for name in "ab")
+    assert [request("/chat/shop/lines", ann, key=key, text="Hi").getresponse().status for key in "ab"] == [200, 429]
+    assert request("/chat/shop/files/1/0", ann).getresponse().status == 404
+    assert request(f"/calls/{ann}", event="newCall", callId="x").getresponse().status == 401
+
+    # Each upload fits a share of 26 MB. Neither ends, so only a refusal is a response.
+    uploads = {upload.sock: upload for upload in (request("/chat/shop/files?name=a", token, {"Content-Length": 15 << 20}) for token in (ann, bo))}
+    for _ in range(14):
+        for upload in uploads:
+            upload.sendall(bytes(1 << 20))
+    [first, *_], _, _ = select.select(uploads, [], [], 30)
+    assert uploads[first].getresponse().status == 503
 
 
 def test_unfinished_first_messages_hold_only_the_share_of_their_address(node):

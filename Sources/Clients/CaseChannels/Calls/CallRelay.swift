@@ -39,7 +39,7 @@ final class CallRelay: Sendable {
     }
 
     let log = CallLog()
-    private let client: CaseClient
+    let client: CaseClient
     private let logger: Logger
     private let state = Mutex(State())
 

@@ -84,42 +84,39 @@ extension ChannelRoutes {
     /// Asks the cluster whose token this is. Returns also if the cluster can't tell in time: the
     /// token is checked again when the event is submitted.
     private func check(_ token: String, within timeout: Duration) async throws {
-        guard (1...Self.tokenBytesMax).contains(token.utf8.count),
+        // Anybody can get the token of a case, so it gets no benefit of the doubt.
+        guard (1...Self.tokenBytesMax).contains(token.utf8.count), !token.hasPrefix("ccl_"),
             token.utf8.allSatisfy({ (33...126).contains($0) })
         else {
             throw CaseClientError(code: .unauthenticated, kind: "", message: "there is no token")
         }
-        let isIntake: Bool
         do {
-            isIntake = try await HTTP1Connection.identify { (isIntake: Bool) in
-                .init(isIntake ? .staff : .anonymous, name: "call webhook")
+            try await HTTP1Connection.identify { (_: Void) in
+                .init(.staff, name: "call webhook")
             } _: {
-                try await hasIntakeRole(.init(deadline: timeout, token: token))
+                try await requireIntakeRole(.init(deadline: timeout, token: token))
             }
+            calls.setTrust(in: token, true)
         } catch let error as CaseClientError {
             guard error.mayPass else { throw error }
-            return
         }
-        // A URL ends up in the logs of proxies and phone systems, so its token must not read cases.
-        guard isIntake else {
-            throw CaseClientError(
-                code: .permissionDenied,
-                kind: ErrorKind.wrongRole.rawValue,
-                message: "the webhook needs a token of the role intake"
-            )
-        }
-        calls.setTrust(in: token, true)
     }
 
-    /// The role intake may only submit, so it is the one role that is refused its own entry.
-    private func hasIntakeRole(_ options: CaseCallOptions) async throws(CaseClientError) -> Bool {
+    /// A URL ends up in the logs of proxies and phone systems, so its token must not read cases.
+    /// The role intake may only submit. So it is the one role that is refused its own entry, and that
+    /// before any limit of its rate.
+    private func requireIntakeRole(_ options: CaseCallOptions) async throws(CaseClientError) {
         do {
-            _ = try await client.directory.me(options: options)
-            return false
+            _ = try await calls.client.directory.me(options: options)
         } catch {
-            guard error.kind == .wrongRole else { throw error }
-            return true
+            if error.kind == .wrongRole { return }
+            guard error.kind == .tooManyCalls else { throw error }
         }
+        throw CaseClientError(
+            code: .permissionDenied,
+            kind: ErrorKind.wrongRole.rawValue,
+            message: "the webhook needs a token of the role intake"
+        )
     }
 
     private func refusal(_ error: CaseClientError, of token: String) -> HTTPError {

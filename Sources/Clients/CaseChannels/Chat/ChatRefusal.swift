@@ -39,14 +39,13 @@ struct ChatRefusal: Encodable {
     static func status(of error: CaseClientError, hasToken: Bool) -> HTTPResponse.Status {
         guard !error.outcomeUnknown else { return .serviceUnavailable }
         return switch error.code {
+        case _ where [.visitorLimit, .tooManyCalls].contains(error.kind): .tooManyRequests
         case .unauthenticated: .unauthorized
         // A file can be missing too, and that must not end the chat.
-        case .notFound: hasToken && !error.field.hasPrefix("file") ? .unauthorized : .notFound
+        case .notFound: hasToken && error.field != "index" ? .unauthorized : .notFound
         case .permissionDenied: .forbidden
         case .invalidArgument: .badRequest
         case .aborted, .failedPrecondition, .alreadyExists: .conflict
-        case .resourceExhausted where [.visitorLimit, .tooManyCalls].contains(error.kind):
-            .tooManyRequests
         case _ where error.refused || error.kind == .attachmentCapacityExceeded: .conflict
         default: .serviceUnavailable
         }

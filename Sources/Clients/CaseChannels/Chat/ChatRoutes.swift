@@ -11,9 +11,13 @@ import WebPages
 struct ChatVisitor: Sendable {
     let token: String
     let caseID: CaseID
+    /// Kept here, because a response's body is written after the request's handler has returned.
+    let network = HTTP1Connection.current?.senderAddress?.description
 
     func options(key: String? = nil) -> CaseCallOptions {
-        .forVisitor(token: token, idempotencyKey: key)
+        var options = CaseCallOptions(idempotencyKey: key, token: token)
+        options.relayedFor = network
+        return options
     }
 }
 
@@ -173,7 +177,7 @@ extension ChannelRoutes {
         let token = words.count == 2 ? String(decoding: words[1], as: UTF8.self) : ""
         let refusal = CaseClientError(code: .unauthenticated, kind: "", message: "no chat's token")
         guard !token.isEmpty else { throw refusal }
-        return try await HTTP1Connection.identifyVisitor(name: { "\($0.caseID)" }) {
+        return try await HTTP1Connection.identifyVisitor {
             let me = try await client.directory.me(options: .forVisitor(token: token))
             guard !me.onlyCase.isEmpty else { throw refusal }
             return ChatVisitor(token: token, caseID: try CaseID(checking: me.onlyCase))

@@ -15,7 +15,8 @@ struct ChatStream {
     /// Returns or throws when the watch ends. The frame then connects again, and so learns why.
     mutating func follow(_ writer: inout any ResponseBodyWriter) async throws {
         let request = WatchRequest.with { ($0.caseID, $0.hints) = (visitor.caseID, true) }
-        let watch = try client.cases.watch(request, includesHeartbeats: true, token: visitor.token)
+        var watch = try client.cases.watch(request, includesHeartbeats: true, token: visitor.token)
+        watch.relayedFor = visitor.network
         var status: CaseStatus?
         // The watch begins with a heartbeat. Reading only after it leaves no gap before the watch.
         for try await event in watch {

@@ -19,6 +19,8 @@ public struct CaseWatch: AsyncSequence, Sendable {
     let includesHeartbeats: Bool
     /// The access token to watch with. Nil uses the configuration's token.
     let token: String?
+    /// The visitor's network address, as in `CaseCallOptions.relayedFor`.
+    package var relayedFor: String?
 
     /// The maximum lifetime of a stream, after which it is reopened from the last token. This
     /// bounds the time needed to detect a silently dead connection.
@@ -38,6 +40,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
         private let includesHeartbeats: Bool
         private let streamLife: Duration
         private let token: String?
+        private let relayed: RPCMetadata?
         private var request: WatchRequest
         private var feed: Feed?
         private var failures = 0
@@ -50,6 +53,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
             includesHeartbeats = watch.includesHeartbeats
             streamLife = watch.streamLife
             token = watch.token
+            relayed = watch.relayedFor.map(RelayedAddress.metadata)
         }
 
         /// The resume token of the last event or heartbeat. Empty before the first one.
@@ -81,11 +85,12 @@ public struct CaseWatch: AsyncSequence, Sendable {
 
         private mutating func open() throws(CaseClientError) -> Feed {
             if let feed { return feed }
-            let opened = try Feed(
+            let identity = try CaseClient.metadata(token ?? client.configuration.token)
+            let opened = Feed(
                 client,
                 client.nodes.preferred(),
                 request,
-                token: token ?? client.configuration.token,
+                metadata: relayed.map { identity.merging($0) } ?? identity,
                 life: streamLife
             )
             feed = opened
@@ -145,16 +150,16 @@ private final class Feed {
         _ client: CaseClient,
         _ node: Nodes.Node,
         _ request: WatchRequest,
-        token: String?,
+        metadata: RPCMetadata,
         life: Duration
-    ) throws(CaseClientError) {
+    ) {
         let bytes = request.encodedBytes
         self.node = node
         endOfLife = .now() + TimeAmount(life)
         stream = node.rpc.serverStream(
             CasesMethods.watch.path,
             bytes,
-            metadata: try CaseClient.metadata(token),
+            metadata: metadata,
             deadline: endOfLife
         )
         messages = stream.messages.makeAsyncIterator()

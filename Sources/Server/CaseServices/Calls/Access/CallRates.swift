@@ -13,6 +13,8 @@ extension ServiceContext {
     /// shards are expensive. So are sign-ins, because each one causes a replicated write that
     /// nothing else throttles.
     private static let dearCost: Int64 = 10
+    /// All visitors of one network address together have the rate of this many requesters.
+    private static let visitorsOfNetwork: Int64 = 10
     private static let dearMethods: Set<String> = [
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
         CasesMethods.desk.path, DirectoryMethods.signIn.path,
@@ -52,13 +54,18 @@ extension ServiceContext {
             throw .forbidden(actor.role, needs: "a token that is not a visitor's")
         }
         let settings = system.machine.version.state.settings
-        let wait = rates.take(
-            actor.id.rawValue,
-            cost: Self.dearMethods.contains(call.path) ? Self.dearCost : 1,
-            perSecond: actor.role == .requester ? settings.requesterRate : settings.staffRate,
-            now: Int64(SystemClock.monotonicNanoseconds())
-        )
-        if let wait { throw .tooManyCalls(retryAfterMilliseconds: wait) }
+        let cost = Self.dearMethods.contains(call.path) ? Self.dearCost : 1
+        func charge(_ name: String, perSecond: Int64) throws(WireError) {
+            let now = Int64(SystemClock.monotonicNanoseconds())
+            if let wait = rates.take(name, cost: cost, perSecond: perSecond, now: now) {
+                throw .tooManyCalls(retryAfterMilliseconds: wait)
+            }
+        }
+        let rate = actor.role == .requester ? settings.requesterRate : settings.staffRate
+        try charge(actor.id.rawValue, perSecond: rate)
+        if actor.isVisitor {
+            try charge("visitors of \(actor.quotaName)", perSecond: rate * Self.visitorsOfNetwork)
+        }
         if actor.role == .requester {
             call.countRequest(in: customerRequests, for: actor.quotaName)
         }

@@ -45,7 +45,7 @@ struct FilesService: Sendable {
             throw WireError.filesTooLarge
         }
         let shard = try await shard(for: request, actor)
-        let (isCustomer, holder) = (!actor.role.isStaff, ContactURI.quotaName(actor.id.rawValue))
+        let (isCustomer, holder) = (!actor.role.isStaff, actor.quotaName)
         if isCustomer, context.isShortOfSpace {
             throw WireError.attachmentCapacityExceeded(
                 "no files can be accepted just now: try again later"
@@ -59,8 +59,8 @@ struct FilesService: Sendable {
         defer { turns.leave(turn) }
         if isCustomer,
             let wait = allowances.take(
-                actor.quotaName,
-                cost: Int64(request.content.count >> 10) + 1,
+                holder,
+                cost: Int64(max(request.content.count, Self.countedBytesMin) >> 10),
                 perSecond: Self.customerKibibytesPerSecond,
                 now: Int64(SystemClock.monotonicNanoseconds())
             )

@@ -189,7 +189,12 @@ final class WatchService: ShardListener {
         let holder = actor.onlyCase.map { PrincipalID("\(actor.id.rawValue) \($0)") } ?? actor.id
         let limit = actor.onlyCase == nil ? WatchSlots.callerMax : WatchSlots.caseMax
         let (id, leaver) = slots.withLock {
-            $0.begin(holder, isCustomer: actor.role == .requester, limit: limit)
+            $0.begin(
+                holder,
+                isCustomer: actor.role == .requester,
+                limit: limit,
+                network: actor.isVisitor ? actor.origin : nil
+            )
         }
         waker.set(id, only: filter.only, to: stream)
         streams.withLock { $0[id] = stream }

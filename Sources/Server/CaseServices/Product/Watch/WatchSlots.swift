@@ -19,34 +19,44 @@ struct WatchSlots {
     private struct Slot {
         let caller: PrincipalID
         let isCustomer: Bool
+        let network: String?
     }
 
     private var last: UInt64 = 0
     private var slots: [UInt64: Slot] = [:]
     /// Each caller's watch IDs, oldest first.
     private var callers: [PrincipalID: [UInt64]] = [:]
+    /// The number of visitors' watches from each network address.
+    private var networks: [String: Int] = [:]
 
     var count: Int { slots.count }
 
     /// Registers a watch. Returns its ID, and the ID of a watch to evict if a limit is exceeded. At
     /// the node's limit, customers' watches are evicted first, so a customer's new watch may itself
-    /// be evicted.
+    /// be evicted. `network` is a visitor's address: the one with the most watches gives way first.
     mutating func begin(
         _ caller: PrincipalID,
         isCustomer: Bool,
-        limit: Int = callerMax
+        limit: Int = callerMax,
+        network: String? = nil
     ) -> (id: UInt64, leaver: UInt64?) {
         last += 1
-        slots[last] = Slot(caller: caller, isCustomer: isCustomer)
+        slots[last] = Slot(caller: caller, isCustomer: isCustomer, network: network)
+        if let network { networks[network, default: 0] += 1 }
         callers[caller, default: []].append(last)
         if let own = callers[caller], own.count > limit { return (last, own.first) }
         guard slots.count > Self.nodeMax else { return (last, nil) }
-        let customers = slots.lazy.filter(\.value.isCustomer).map(\.key)
-        return (last, customers.min() ?? slots.keys.min())
+        let customers = slots.filter(\.value.isCustomer).map { id, slot in
+            (rank: -(slot.network.flatMap { networks[$0] } ?? 1), id: id)
+        }
+        return (last, customers.min { $0 < $1 }?.id ?? slots.keys.min())
     }
 
     mutating func end(_ id: UInt64) {
         guard let slot = slots.removeValue(forKey: id) else { return }
+        if let network = slot.network, let count = networks[network] {
+            networks[network] = count > 1 ? count - 1 : nil
+        }
         callers[slot.caller]?.removeAll { $0 == id }
         if callers[slot.caller]?.isEmpty ?? false { callers[slot.caller] = nil }
     }

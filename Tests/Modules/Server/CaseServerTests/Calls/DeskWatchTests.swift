@@ -58,6 +58,15 @@ struct WatchPlacesTests {
         places.end(late.id)
         #expect(places.begin(PrincipalID("kim"), isCustomer: false).leaver == eva)
     }
+
+    @Test func theAddressWithTheMostWatchesGivesWayFirst() {
+        var places = WatchSlots()
+        let ids = (0..<WatchSlots.nodeMax).map {
+            places.begin(PrincipalID("\($0)"), isCustomer: true, network: $0 < 2 ? "few" : "many")
+                .id
+        }
+        #expect(places.begin(PrincipalID("ann"), isCustomer: true).leaver == ids[2])
+    }
 }
 
 /// Tests watch streams as the agents' web UI uses them.
