@@ -2,6 +2,9 @@ import CaseAPI
 import Translations
 
 extension Problem {
+    /// The `reason` of a relay's problem that is no fault of the relay.
+    package static let noSender = "no queue has an email address to send from"
+
     /// The headline in English, for programs.
     package var summary: String { headline(.english) }
 
@@ -11,6 +14,8 @@ extension Problem {
         switch kind {
         case .mailbox:
             t("The mailbox \(subject) has a problem")
+        case .relay where reason == Self.noSender:
+            t("No queue has an email address, so replies wait")
         case .relay where subject.isEmpty:
             t("The relay sends no email, so replies wait")
         case .relay:

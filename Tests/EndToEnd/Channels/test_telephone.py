@@ -91,6 +91,7 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     first = line.case("c1", "answered")["id"]
     page.wait_for_url(f"**/desk/mine/{first}")
     eva.see("Answered by Eva Lind")
+    eva.see("To write to this caller", "#unreached")
     expect(page.locator("#log")).not_to_contain_text("Unknown sender")
     expect(page.locator("#customer a[href^='tel:']")).to_have_attribute("href", f"tel:{ANN}")
     pictures(eva, "call-answered")
@@ -124,6 +125,7 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     page.goto(f"{node.address}/desk/all/{missed}")
     eva.see("2 calls", f"#case-{missed}")
     eva.see("Missed call with voicemail")
+    eva.see("voicemail", f"#case-{missed}")
     expect(page.locator("#log .call")).to_have_count(2)
     until("the voicemail has loaded", lambda: page.evaluate("document.querySelector('#log audio').duration === 100"))
     page.evaluate("() => Object.assign(document.querySelector('#log audio'), { loop: true }).play()")

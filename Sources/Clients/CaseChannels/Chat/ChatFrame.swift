@@ -44,6 +44,7 @@ struct ChatFrame: Component {
             "email-us": t("You can also email us at \("{}")."),
             "bad-address": t("Enter an email address such as name@example.com."),
             "will-email": t("Replies that you miss here go to \("{}")."),
+            "what-is-wrong": t("Sorry about that. What is still wrong?"),
             "thanks": t("Thank you for your rating."),
             "closed": t("This conversation is closed. Write again if you need more help."),
             "over": t("This chat has ended here, or continues by email. Write to start a new one."),

@@ -11,7 +11,7 @@ protocol ChatEvent: Encodable {
 /// An event without content: `typing`, or `ping`, which shows that the connection is alive.
 struct ChatSignal: ChatEvent {
     let type: String
-    /// The name of the person who types, as in `ChatLineEvent`.
+    /// The name under which customers know the person who types.
     var name: String?
 }
 

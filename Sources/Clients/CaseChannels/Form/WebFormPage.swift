@@ -66,7 +66,8 @@ struct WebFormPage {
         let link: HTML = #"<a href="mailto:\#(widget.email)">\#(widget.email)</a>"#
         let email: HTML? =
             widget.email.isEmpty ? nil : "<p>\(t.markup("You can also write to \(link)."))</p>"
-        let reason = message.refusal.map { "<p>\($0)</p>" as HTML }
+        let again = message.files.isEmpty ? nil : t("Choose your files again.")
+        let reason = [message.refusal, again].compactMap(\.self).map { "<p>\($0)</p>" as HTML }
         return
             #"<div class="refusal" role="alert"><b>\#(t("Your message has not been sent yet."))</b>\#(reason)\#(email)</div>"#
     }

@@ -76,8 +76,13 @@ struct Recipients {
             : """
             <a class="button" href="tel:\(record.requester.phone)">\(Icon.call.html())\(t("Call back \(record.requester.phone)"))</a>
             """
+        // A caller who was answered may need nothing more.
+        let words: HTML =
+            record.call != nil && !record.needsCallBack
+            ? "<span>\(t("To write to this caller, add their email address."))</span>"
+            : "<b>\(t("A reply can't reach this customer: they have no email address."))</b>\(call)"
         return """
-            <div id="unreached"><div class="unreached" id="people"><b>\(t("A reply can't reach this customer: they have no email address."))</b>\(call)
+            <div id="unreached"><div class="unreached" id="people">\(words)
             <form class="row" method="post" action="/cases/\(record.id)/add-address" data-live>
             \(ActionForms.frame(record, view, client))<input name="address" type="email" required aria-label="\(t("Email address"))"
             placeholder="\(t("Email address"))"><button>\(t("Add email address"))</button></form></div></div>

@@ -39,7 +39,9 @@ struct CaseRow {
         let isRejected = isBack && record.reopenCount > 0 && !record.messageIsOptional
         let bounced: HTML = #"<span class="late">\#(t("Not delivered"))</span> · "#
         let text: HTML =
-            if record.lastMessage == nil {
+            if record.lastMessage == nil, record.call?.hasVoicemail == true {
+                "\(t("Missed call with voicemail"))"
+            } else if record.lastMessage == nil {
                 "\(t.customer(of: record))"
             } else if isRejected {
                 "\(t("Solution rejected by \(t.customer(of: record))"))"

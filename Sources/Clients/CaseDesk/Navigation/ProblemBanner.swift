@@ -28,6 +28,8 @@ enum ProblemBanner {
     private static func consequence(of problem: Problem, _ t: Language) -> String {
         switch problem.kind {
         case .mailbox: t("New emails may not become cases until an admin has fixed it.")
+        case .relay where problem.reason == Problem.noSender:
+            t("They are sent once an admin has given a queue an address.")
         case .relay: t("They are sent automatically once it works again.")
         case .backup: t("Recent changes may be missing from it.")
         case .disk: t("An admin must free some space, or nothing can be saved there.")
@@ -42,6 +44,7 @@ enum ProblemBanner {
     private static func page(for problem: Problem) -> String? {
         switch problem.kind {
         case .mailbox: SettingsSection.mailboxes.path
+        case .relay where problem.reason == Problem.noSender: SettingsSection.queues.path
         case .relay: problem.subject.isEmpty ? nil : SettingsSection.mailboxes.path
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path

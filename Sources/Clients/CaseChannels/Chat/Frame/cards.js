@@ -73,7 +73,9 @@ contact.onsubmit = async event => {
 
 question.onsubmit = async event => {
   event.preventDefault();
-  complain((await submit(question, "answer", event.submitter))?.error);
+  const { submitter } = event, result = await submit(question, "answer", submitter);
+  complain(result?.error);
+  if (result?.status === 200 && submitter?.value === "no") appendNote(texts.whatIsWrong);
 };
 
 rating.onsubmit = async event => {

@@ -125,7 +125,7 @@ export class Chat {
       if (address) appendNote(texts.willEmail.replace("{}", () => address));
       if (!event.mine) {
         this.#setTyping(false);
-        showAgent(event.name);
+        if (event.name) showAgent(event.name);
         if (this.#state && this.#stream.isReading && !this.#isVisible) this.ring();
       }
     } else if (event.type === "state") {

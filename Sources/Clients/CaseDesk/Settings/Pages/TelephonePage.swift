@@ -54,7 +54,7 @@ struct TelephonePage {
         let sipgate: HTML = #"<code translate="no">?sipgate</code>"#
         return """
             <section><h2>\(t("Webhook URL"))</h2>\(shown)\
-            <p class="soft">\(t.markup("Enter it wherever your phone system asks for the URL of Zammad's generic CTI. For sipgate, add \(sipgate) at the end. The guide has recipes for Asterisk and Kamailio."))</p>\
+            <p class="soft">\(t.markup("Enter it in your phone system as the webhook for call events. If the system offers integrations, choose Zammad's, which has the same format. For sipgate, add \(sipgate) at the end. The guide's page “Telephone” has recipes for Asterisk and Kamailio."))</p>\
             <div class="buttons">\(create)\(manage)</div></section>
             """
     }

@@ -169,7 +169,7 @@ struct WidgetPage {
             const identity = jwt.sign(
               { sub: String(user.id), email: user.email, name: user.name },
               process.env.CHAT_SIGNING_KEY,
-              { algorithm: "HS256", expiresIn: "1h" });
+              { algorithm: "HS256", expiresIn: "12h" });
             """
         return """
             <p class="soft">\(t("Your server signs a JWT for the signed-in customer, in any programming language, and puts it into the line."))</p>\

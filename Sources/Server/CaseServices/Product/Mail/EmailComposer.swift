@@ -149,7 +149,10 @@ struct EmailComposer {
         } else if !link.isEmpty {
             blocks.append(.buttons([.init(t("View your case"), link)]))
         }
-        guard message.solves else { return blocks }
+        guard message.solves else {
+            guard record.isLiveChat, message.isForCustomer else { return blocks }
+            return blocks + [.note(t("Reply to this email to continue the conversation."))]
+        }
         let note = lastDay.map {
             t("We have marked this case as resolved. If you still need help, reply by \($0).")
         }

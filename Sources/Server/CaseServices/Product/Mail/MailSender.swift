@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseDirectory
+import CaseLabels
 import CaseModel
 import CaseRuntime
 import CaseStore
@@ -220,7 +221,7 @@ final class MailSender: ShardListener, MailTransport {
         composer.link = link
         var mail = composer.email
         guard !mail.sender.address.isEmpty else {
-            let reason = "no queue has an email address to send from"
+            let reason = Problem.noSender
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
             return Self.closed(reason)
         }

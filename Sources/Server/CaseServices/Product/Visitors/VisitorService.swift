@@ -57,7 +57,7 @@ struct VisitorService: Sendable {
             ($0.company, $0.language) = (state.companyName, state.settings.language)
             ($0.repliesNow, $0.opensAtMs) = (outlook.repliesNow, outlook.opensAt?.rawValue ?? 0)
             $0.email = state.mailSender(for: widget.queue, writtenTo: [])?.address ?? ""
-            $0.sendsEmail = state.mailFacts != nil
+            $0.sendsEmail = state.mailFacts != nil && !$0.email.isEmpty
             $0.lineBytesMax = UInt32(state.settings.visitorLineBytes)
         }
     }

@@ -72,6 +72,7 @@ extension MailTests {
             let mails = try scene.mails()
             let mail = try #require(mails.first)
             #expect(mails.count == 1 && mail.text.hasPrefix("One.\n\nTwo.\n\nThree."))
+            #expect(mail.text.contains("Reply to this email to continue the conversation."))
             #expect(mail.title == "Your chat with Hjälpen" && mail.automatic == .none)
             #expect(mail.attachments.map(\.fileName) == ["fuse.txt"])
             let raw = scene.relay.mails[0]
