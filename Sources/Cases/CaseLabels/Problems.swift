@@ -2,9 +2,6 @@ import CaseAPI
 import Translations
 
 extension Problem {
-    /// The `reason` of a relay's problem that is no fault of the relay.
-    package static let noSender = "no queue has an email address to send from"
-
     /// The headline in English, for programs.
     package var summary: String { headline(.english) }
 

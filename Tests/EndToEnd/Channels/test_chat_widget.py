@@ -179,6 +179,14 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
         tab.has(*lines, "Is it plugged in?")
     assert sam.read(case) == [*lines, "Is it plugged in?"]
 
+    # A chosen face is not lost when the visitor writes on.
+    sam.do("resolve", case, "Plug it in.")
+    ann.frame.get_by_role("button", name="Yes, this solved it").click()
+    ann.frame.get_by_title("Very good").click()
+    ann.box.fill("One more thing")
+    ann.see("Thank you for your rating.")
+    assert sam.do("show", case)[0]["survey"]["rating"] == 5
+
 
 @pytest.mark.long
 def test_attachments_typing_an_address_and_limits_work_without_storage(node, browser, shop, sam, protocol):
@@ -215,6 +223,11 @@ def test_attachments_typing_an_address_and_limits_work_without_storage(node, bro
     ann.frame.get_by_role("button", name="Save").click()
     ann.see("Replies that you miss here go to ann@example.com.")
     assert sam.do("show", case)[0]["requester"]["address"] == "ann@example.com"
+
+    # A rejected solution gets a question.
+    sam.do("resolve", case, "Turn it off and on.")
+    ann.frame.get_by_role("button", name="No, I still need help").click()
+    ann.see("What is still wrong?")
 
     bob = Visitor(browser).open(shop.address)
     bob.say("One chat too many")

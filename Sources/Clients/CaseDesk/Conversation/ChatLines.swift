@@ -74,7 +74,8 @@ struct VisitorStatus: Component {
     let record: Case
 
     var html: HTML {
-        guard let chat = record.chat, chat.isLive else { return #"<p id="visitor" hidden></p>"# }
+        guard let chat = record.chat, chat.isLive, ![.closed, .archived].contains(record.status)
+        else { return #"<p id="visitor" hidden></p>"# }
         let name = t.customer(of: record)
         let left =
             if record.requester.address.isEmpty {

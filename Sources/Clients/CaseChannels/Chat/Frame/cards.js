@@ -86,3 +86,12 @@ rating.onsubmit = async event => {
   rating.reset();
   appendNote(texts.thanks);
 };
+
+// A case is rated only once, so a chosen face waits for its comment, but no longer than until the visitor moves on.
+function sendChosenRating() {
+  if (rating.hidden || !rating.elements.rating.value) return;
+  // Hiding a card that has the focus would take the focus back from the site.
+  if (rating.contains(document.activeElement)) document.activeElement.blur();
+  rating.requestSubmit();
+}
+for (const [target, type] of [[box, "input"], [find("#close"), "click"], [window, "blur"]]) target.addEventListener(type, sendChosenRating);

@@ -1,6 +1,5 @@
 import CaseAPI
 import CaseDirectory
-import CaseLabels
 import CaseModel
 import CaseRuntime
 import CaseStore
