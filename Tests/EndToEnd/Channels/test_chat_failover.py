@@ -1,5 +1,6 @@
 """Chats go on, without a lost or doubled line, while nodes die behind the guide's HAProxy configuration."""
 import concurrent.futures
+import contextlib
 import itertools
 import re
 import shutil
@@ -60,6 +61,13 @@ def balancer(cluster):
     process.wait()
 
 
+@pytest.fixture
+def agents_browser(browser):
+    """The agent's requests and drawing must not queue behind those of twenty visitors."""
+    with contextlib.closing(browser.browser_type.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])) as own:
+        yield own
+
+
 def is_ready(cluster, node):
     return get(f"http://{cluster.address(node, OPERATIONS)}/readyz")
 
@@ -101,7 +109,7 @@ class Agent:
 
 
 @pytest.mark.release
-def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer, browser, protocol):
+def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer, browser, agents_browser, protocol):
     sam = Agent(cluster, protocol)
     cluster.ctl("admin", "settings", "set", "visitor-cases", str(CHATS))
     cluster.ctl("admin", "settings", "set", "visitor-lines", "100")
@@ -117,7 +125,7 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
     cases = [titles[f"Lamp {chat} is dark"] for chat in range(CHATS)]
     # The first chat is answered at the desk.
     link = cluster.ctl("admin", "token", "issue", "sam", "--once")[0]["secret"]
-    desk = Screen(browser, f"http://127.0.0.1:{balancer}/signin#{link}").page
+    desk = Screen(agents_browser, f"http://127.0.0.1:{balancer}/signin#{link}").page
     cluster.ctl("sam", "case", "assign-to-me", cases[0])
     desk.goto(f"http://127.0.0.1:{balancer}/desk/mine/{cases[0]}")
     desk.evaluate(WATCH_DESK)
@@ -153,17 +161,18 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
             assert [text for text, _ in shown] == stored
             for author in "visitor", "agent":
                 assert [text for text in stored if text.startswith(author)] == texts(author, chat, range(numbers.stop))
-            sides = {"frame": shown[2 * numbers.start:]}
+            lines = shown[2 * numbers.start:]
+            sides = {"frames" if chat else "the desk's visitor": lines}
             if chat == 0:
                 # The desk shows a case's latest entries.
                 drawn = [text.strip() for text in desk.locator("#log > .line .text").all_text_contents()]
                 assert len(drawn) >= len(numbers) and drawn == ["Lamp 0 is dark", *stored][-len(drawn):]
                 times = desk.evaluate("shown")
-                sides["desk"] = [(text, times[text]) for text, _ in sides["frame"]]
-            delays += [(at - max(written[text], online[chat]), side, text) for side in sides for text, at in sides[side]]
+                sides["desk"] = [(text, times[text]) for text, _ in lines]
+            delays += [(max(0, at - max(written[text], online[chat])), side, text) for side in sides for text, at in sides[side]]
         delays.sort()
         print(f"{killer.result()} kills")
-        for side in "frame", "desk":
+        for side in "frames", "the desk's visitor", "desk":
             own = [(delay, text) for delay, where, text in delays if where == side]
             print(f"{side}: {len(own)} lines, median {own[len(own) // 2][0]:.2f} s, longest {own[-1][0]:.2f} s ({own[-1][1]})")
         return [delay for delay, _, _ in delays]
