@@ -42,7 +42,7 @@ export class Outbox {
         const result = await this.#attempt(line);
         failures = result.status ? 0 : failures + 1;
         this.owner.attempted(result, failures);
-        if (!result.status) await pause(failures);
+        if (!result.status && await pause(failures)) failures = 0;
         if (result.status === 429 && unsent().length) await pause(0, result.waitMs || 5000);
       }
     } finally {

@@ -28,10 +28,11 @@ export async function post(path, token, body = {}) {
   }
 }
 
-// Waits before the next attempt, but no longer than until the browser is online again.
+// Waits before the next attempt, but no longer than until the browser is online again. Returns true in that case:
+// the earlier failures then say nothing about the node, and must not lengthen the next wait.
 export function pause(failures, ms = Math.min(pauseMsMax, pauseMsMin * 1.5 ** failures) * (.5 + Math.random() / 2)) {
   return new Promise(resolve => {
-    const end = () => { clearTimeout(timer); removeEventListener("online", end); resolve(); };
+    const end = event => { clearTimeout(timer); removeEventListener("online", end); resolve(Boolean(event)); };
     const timer = setTimeout(end, ms);
     addEventListener("online", end);
   });

@@ -113,7 +113,7 @@ export class Stream {
       }
       if (signal.aborted) return;
       this.#share({ type: "trouble", failures });
-      await pause(failures, waitMs);
+      if (await pause(failures, waitMs)) failures = 0;
     }
   }
 }
