@@ -1,9 +1,12 @@
 """Chat, form and call events need cluster version 5, and an older cluster says so."""
 import json
 
+import pytest
+
 from cluster import Cluster
 
 
+@pytest.mark.long
 def test_version_4_refuses_with_the_advice_to_upgrade():
     event = json.dumps({"callID": "1", "event": "newCall", "callerNumber": "+46701234567"})
     with Cluster() as cluster:

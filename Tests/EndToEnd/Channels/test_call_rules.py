@@ -23,6 +23,7 @@ def staff(cluster):
     cluster.add("pbx", "--role", "intake")
 
 
+@pytest.mark.long
 def test_all_orders_sent_twice_across_a_kill_give_the_same_case():
     with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(4) as pool:
         cluster.start(NODES, "--shards", "2", "--initial-members", cluster.members())
@@ -75,6 +76,7 @@ def centre():
         yield cluster
 
 
+@pytest.mark.short
 def test_calls_find_their_case_and_their_agent(centre):
     def tell(call, *events, caller="0701234567", **fields):
         """Submits the events as call records. Returns the last response."""

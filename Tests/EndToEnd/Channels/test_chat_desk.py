@@ -59,6 +59,7 @@ def eva(node, browser, samples):
     return screen
 
 
+@pytest.mark.long
 def test_an_agent_holds_several_chats(node, eva, pictures):
     page, keyboard = eva.page, eva.page.keyboard
     field = page.locator("#composer textarea")

@@ -151,7 +151,8 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
                     reply.result()
                 for frame in frames:
                     until("all lines are shown", lambda: frame.evaluate("shown.length") >= 2 * numbers.stop)  # noqa: B023
-                until("the desk shows all lines", lambda: desk.evaluate("Object.keys(shown).filter(text => /^(visitor|agent) /.test(text)).length") == 2 * numbers.stop)
+                until("the desk shows all lines",
+                      lambda: desk.evaluate("Object.keys(shown).filter(text => /^(visitor|agent) /.test(text)).length") == 2 * numbers.stop)
             finally:
                 done.set()
         delays = []

@@ -6,6 +6,7 @@ from cluster import Refused
 from shop import jwt
 
 
+@pytest.mark.long
 def test_a_signed_visitor_chats_from_the_terminal(node):
     node.ctl("agent", "add", "sam", "--role", "supervisor")
     sam = node.ctl("token", "issue", "sam")[0]["secret"]

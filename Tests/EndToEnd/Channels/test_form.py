@@ -56,6 +56,7 @@ def post(node, message, headers=(), first=b""):
     return connection.getresponse()
 
 
+@pytest.mark.short
 def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, browser, sam, site, relay):
     node.ctl("queue", "set", "default", "--address", "help@example.com", "--acknowledge")
     node.ctl("settings", "set", "mail-relay", relay.url)
@@ -110,6 +111,7 @@ def test_a_visitor_without_scripts_keeps_a_refused_text_and_gets_one_case(node, 
     assert [(name, "Tighten the bulb." in mailsystem.text(mail)) for name, mail in relay.mails] == [("ann", True)], "a typed address gets no acknowledgement"
 
 
+@pytest.mark.long
 def test_a_visitor_is_limited_by_an_address_that_only_a_trusted_proxy_can_name(node, sam):
     node.ctl("widget", "add", "shop")
     node.ctl("settings", "set", "visitor-cases", "1")
@@ -139,6 +141,7 @@ def test_a_visitor_is_limited_by_an_address_that_only_a_trusted_proxy_can_name(n
     assert len(node.ctl("case", "list", token=sam)) == 6
 
 
+@pytest.mark.long
 def test_a_stranger_sends_a_long_letter_but_no_flood_of_bytes(node, sam):
     node.ctl("widget", "add", "shop")
     node.ctl("settings", "set", "trusted-proxies", "127.0.0.0/8")
@@ -160,14 +163,15 @@ def test_a_stranger_sends_a_long_letter_but_no_flood_of_bytes(node, sam):
     assert refused.status == 400 and f">{letter}!</textarea>" in refused.read().decode()
 
 
+@pytest.mark.long
 def test_the_chats_of_one_address_share_its_memory_and_get_statuses_that_the_frame_knows(node):
     node.ctl("widget", "add", "shop")
     node.ctl("settings", "set", "visitor-lines", "1")
 
-    def request(path, token="", headers={}, **fields):
+    def request(path, token="", headers=(), **fields):
         connection = http.client.HTTPConnection(node.address.removeprefix("http://"), timeout=30)
         connection.request("POST" if fields or headers else "GET", path, urllib.parse.urlencode(fields) or None,
-                           headers | ({"Authorization": f"Bearer {token}"} if token else {}))
+                           dict(headers) | ({"Authorization": f"Bearer {token}"} if token else {}))
         return connection
 
     ann, bo = (json.load(request("/chat/shop/begin", key=name * 32, text="Hi").getresponse())["token"] for name in "ab")
@@ -184,6 +188,7 @@ def test_the_chats_of_one_address_share_its_memory_and_get_statuses_that_the_fra
     assert uploads[first].getresponse().status == 503
 
 
+@pytest.mark.long
 def test_unfinished_first_messages_hold_only_the_share_of_their_address(node):
     done = threading.Event()
 
