@@ -131,7 +131,13 @@ package struct CaseHistoryModel: SequentialModel {
         case .read:
             guard let output else { return state }
             return output == .seen(state.record.map { CaseView($0) }) ? state : nil
-        case .command(let command): return step(state, command, output)
+        case .command(let command):
+            // A reply that bounces in the Trash makes the restored case active. The recorded
+            // operation does not say whether the mail was a reply, so try both possibilities.
+            var withoutBounce = state
+            withoutBounce.record?.waitsSince = nil
+            return step(state, command, output)
+                ?? (command.action.name == .restore ? step(withoutBounce, command, output) : nil)
         case .closeByTimer:
             return byTimer(state, .closeByTimer(asOf: .distantFuture), output)
         case .resumeByTimer: return byTimer(state, .resume, output)
@@ -272,7 +278,7 @@ package struct CaseHistoryModel: SequentialModel {
         if record.firstResponseAt != nil { record.firstResponseAt = Self.now }
         record.ownedSince = nil
         record.backSince = nil
-        record.waitsSince = nil
+        record.waitsSince = record.deletion == nil ? nil : record.waitsSince.map { _ in Self.now }
         record.workedOnSince = nil
         record.workTime = .seconds(0)
         return record
