@@ -2,7 +2,8 @@ import Foundation
 
 /// Joins JavaScript modules into one script, so that a page needs one request for them.
 ///
-/// Each module becomes a function that runs after the modules that it imports. Only two kinds of line
+/// Each module becomes a function that runs after the modules that it imports. Lines that begin with `//` are
+/// left out, also within a string: they are a third of a script as sent. Two other kinds of line
 /// change, and both must begin in the first column:
 /// - `import { a, b as c } from "../Frame/file.js";`, on one line;
 /// - `export function`, `export async function`, `export class` and `export const`, with one name.
@@ -28,7 +29,8 @@ package struct ScriptBundle {
             return errors.append("\(chain), which is missing or closes a circle")
         }
         var (body, names) = ("", [String]())
-        for line in source.utf8.split(separator: 10, omittingEmptySubsequences: false) {
+        for line in source.utf8.split(separator: 10, omittingEmptySubsequences: false)
+        where !line.drop(while: { $0 == 32 }).starts(with: "//".utf8) {
             var line = String(decoding: line, as: UTF8.self)
             if line.hasPrefix("import ") {
                 line = binding(for: line, importers: importers + [path])

@@ -319,10 +319,12 @@ def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pict
         eva.page.goto(f"{node.address}/desk/waiting")
         eva.page.locator("#cases li a").first.click()
         eva.page.locator("#log").wait_for()
-        sizes = eva.page.evaluate(
-            "[...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]"
-            ".map(entry => entry.encodedBodySize)"
-        )
+        # Fetches after that of the case are live updates, whose number depends on timing.
+        sizes = eva.page.evaluate("""() => {
+            const entries = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
+            const opened = entries.find(entry => entry.name.endsWith("only=case")).startTime;
+            return entries.filter(entry => entry.initiatorType !== "fetch" || entry.startTime <= opened).map(entry => entry.encodedBodySize);
+        }""")
         assert 0 < sizes[0] < ANSWER_BYTES_MAX and sum(sizes) < PAGE_BYTES_MAX, sizes
         # The stream of events has not ended, so the browser does not list it.
         assert len(sizes) + 1 <= PAGE_REQUESTS_MAX, sizes

@@ -15,10 +15,10 @@ import WebPages
         )
     }
 
-    @Test func aBundleRunsImportsFirstAndChangesNoOtherLine() {
+    @Test func aBundleRunsImportsFirstAndDropsOnlyCommentLines() {
         let sources = [
             "A/a.js": "import { b as c } from \"../B/b.js\";\nc(`  two  spaces // kept`);",
-            "B/b.js": "export async function b() {}",
+            "B/b.js": "  // A comment.\nexport async function b() {}",
         ]
         #expect(
             ScriptBundle(of: ["A/a.js", "B/b.js"], in: sources).text == """
