@@ -363,10 +363,10 @@ struct HostileClientTests {
         }
     }
 
-    /// Incomplete messages cannot use more than the node's memory budget, and small calls still
-    /// succeed.
+    /// Incomplete messages without a token cannot use more than half of the node's memory budget,
+    /// and small calls still succeed.
     @Test func unfinishedMessagesShareOneBudget() async throws {
-        try await run(server: { $0.http2.memory = MemoryBudget(bytesMax: 1 << 20) }) { _, harness in
+        try await run(server: { $0.http2.memory = MemoryBudget(bytesMax: 2 << 20) }) { _, harness in
             let piece = [UInt8](repeating: 1, count: 16_000)
             var peers: [RawPeer] = []
             var refused = 0
