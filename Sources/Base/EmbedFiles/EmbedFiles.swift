@@ -20,7 +20,6 @@ import PackagePlugin
                 cat "$file"
                 printf '\n"""#####,\n'
             done
-            [ $# != 0 ] || echo :
             echo ']'
         } >"$output"
         """######

@@ -145,6 +145,7 @@ package struct CallEvent: Sendable {
 
         init(from decoder: any Decoder) throws {
             let value = try decoder.singleValueContainer()
+            // Each failure only means another type. A required field that stays empty is refused.
             text =
                 (try? value.decode(String.self)) ?? (try? value.decode(Decimal.self))?.description
                 ?? (try? value.decode([String].self))?.first ?? ""

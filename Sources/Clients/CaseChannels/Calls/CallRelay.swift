@@ -145,6 +145,7 @@ final class CallRelay: Sendable {
     func shutdown() async {
         let deadline = ContinuousClock.now + Self.shutdownTimeout
         while state.withLock({ $0.count }) > 0, ContinuousClock.now < deadline, !Task.isCancelled {
+            // The sleep throws only on cancellation, which ends this loop.
             try? await Task.sleep(for: Self.pause)
         }
         let lost = state.withLock { state in
