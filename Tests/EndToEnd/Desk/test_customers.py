@@ -19,14 +19,13 @@ def test_one_key_resolves_a_thank_you(floor):
     case, number = floor.open("Thanks by key")
     node.ctl("case", "resolve", case, "--message", "Change the fuse.", token=token)
     assert floor.mail("Re: Thanks by key", answers=number, text="Thank you!")[0] == case
-    eva.page.route("**/*only=case*", lambda route: route.abort())
+    eva.page.route("**/events?*", lambda route: route.abort())
     eva.page.reload()
     eva.see("Thank you!")
     floor.mail("Re: Thanks by key", answers=number, text="NO, it is dark again.")
     eva.page.keyboard.press("y")
     eva.see("NO, it is dark again.", "#notice")
     expect(eva.page.locator("#moves .facts")).to_contain_text("Open")
-    eva.page.unroute("**/*only=case*")
     eva.page.keyboard.press("y")
     eva.see("resolved", "#strip")
     assert len(floor.said(case)) == 3, "nothing was sent"
@@ -41,7 +40,7 @@ def test_an_unanswered_question_reopens_its_case(floor):
     eva.write("Which lamp is it?")
     eva.send()
     eva.page.goto(f"{node.address}/desk/mine/{case}")
-    eva.see("Resumed because no reply came", seconds=10)
+    eva.see("Resumed because no reply came")
     eva.see("Open", "#moves .facts")
     node.ctl("queue", "set", queue, "--silence-after", "7d")
 
@@ -61,7 +60,7 @@ def test_a_link_in_an_email_changes_nothing_until_its_button_is_pressed(node, br
     for answer, after in (("fails", "open"), ("works", "closed")):
         outbox.clear()
         node.ctl("case", "propose-solution", case, "--note", "bulb", "--message", "Change the bulb.", token=sam)
-        until("the solution is mailed", lambda: outbox, 10)
+        until("the solution is mailed", lambda: outbox)
         link = re.search(rf"http\S+/case/{answer}#\S+", text(outbox[0][1]))
         page = browser.new_context(locale="en").new_page()
         page.goto(link.group())
@@ -87,9 +86,10 @@ def test_a_link_in_an_email_changes_nothing_until_its_button_is_pressed(node, br
     expect(page.get_by_role("alert")).to_contain_text("This link does not work.")
     # The link closes a live case. A text that was not sent can still be copied.
     live = node.ctl("case", "create", "--message", "We called.", "--send", "--requester-address", "kim@kund.example", token=sam)[0]["id"]
-    mail = until("the message is mailed", lambda: [text(mail) for _, mail in outbox if "We called." in text(mail)], 10)[0]
+    mail = until("the message is mailed", lambda: [text(mail) for _, mail in outbox if "We called." in text(mail)])[0]
     page.goto(re.search(r"http\S+/case#\S+", mail).group())
     page.locator("button.primary").click()
+    page.wait_for_url("**/my/*")
     page.locator("#answer textarea").fill("Half a reply")
     page.get_by_text("Close this case").click()
     page.get_by_role("button", name="Yes, close it").click()
@@ -137,6 +137,7 @@ def test_a_customer_starts_follows_and_rates_a_case(node, browser, samples, pict
     node.ctl("case", "comment", case, "--text", "Please check:\n- the **cable**\n- https://tallvik.example/status", token=sam)
     kim.see("Waiting for your reply", "#moves")
     expect(page.locator("#log li li b")).to_have_text("cable")
+    has_error("[name=text]", "This field is required.")  # The update has not wiped it.
     page.get_by_role("link", name="Your cases").click()
     kim.see("Waiting for your reply", ".many")
     look(pictures, kim, "customer-cases")
@@ -167,7 +168,7 @@ def test_staff_see_the_email_that_the_customer_got(floor, outbox, pictures):
     node.ctl("settings", "set", "signature", "Kind regards,\n{agent}\n{company}")
     case, _ = floor.open("Dark hall")
     node.ctl("case", "resolve", case, "--message", "Change **the fuse**:\n1. Switch off\n2. <script>", token=floor.tokens["eva"])
-    mail = until("the solution is mailed", lambda: outbox, 10)[0][1]
+    mail = until("the solution is mailed", lambda: outbox)[0][1]
     assert mail["From"].addresses[0].display_name == "Eva at Tallvik Fibre"
     assert mail.get_body("plain")["Content-Transfer-Encoding"] != "base64"
     shown = node.ctl("email", "preview", case, token=floor.tokens["eva"])[0]

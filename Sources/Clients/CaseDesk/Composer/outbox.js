@@ -8,8 +8,8 @@
 import { make, showStrip } from "../Components/strip.js";
 import { draftOf, formNamed, keep, putBack, received, renewKey, restored } from "../Frame/drafts.js";
 import { drop, showFiles } from "../Frame/files.js";
-import { chatOf, opened, parse, refresh, say, show, whileUnderWay } from "../Frame/regions.js";
-import { collect, gates, isAccepted, isSilence, isWriting, markErrors, refused, untilAnswered, upload } from "../Frame/sending.js";
+import { chatOf, markErrors, opened, parse, refresh, say, show, whileUnderWay } from "../Frame/regions.js";
+import { collect, gates, isAccepted, isSilence, isWriting, refused, untilAnswered, upload } from "../Frame/sending.js";
 import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";
 import { nextCase } from "../Inbox/list.js";

@@ -83,6 +83,11 @@ document.addEventListener("load", ({ target }) => {
 function replace(old, fresh, isOwn) {
   writeTimes(fresh);
   carry(old, fresh);
+  // A field's error stays until its form is sent again, so that an update does not wipe it before it is read.
+  for (const form of isOwn ? [] : old.querySelectorAll("form:has([aria-invalid])")) {
+    const next = fresh.querySelector(`form[action="${CSS.escape(form.getAttribute("action"))}"]`);
+    if (next) markErrors(next, form);
+  }
   if (old.outerHTML === fresh.outerHTML) return;
   // Preserve the checkboxes, so that deselected recipients stay deselected when new recipients appear.
   const isWriting = Boolean(composer()) && isBegun(composer());
@@ -105,6 +110,21 @@ function replace(old, fresh, isOwn) {
     const value = focused && focused.getAttribute(name);
     if (value) fresh.querySelector(`[${name}="${CSS.escape(value)}"]`)?.focus();
   }
+}
+
+// Copies the errors of `fresh`, another version of a form, to the fields of `form`. Without `fresh`, removes them.
+// Returns the first field with an error.
+export function markErrors(form, fresh) {
+  for (const field of form.querySelectorAll(".field [name]")) {
+    const [box, next] = [field.closest(".field"), fresh?.querySelector(`.field [name="${CSS.escape(field.name)}"]`)];
+    const error = next?.closest(".field").querySelector(":scope > .late");
+    box.querySelector(":scope > .late")?.remove();
+    field.ariaInvalid = error ? "true" : null;
+    if (!error) continue;
+    field.setAttribute("aria-describedby", next.getAttribute("aria-describedby") ?? "");
+    box.insertBefore(error.cloneNode(true), box.querySelector(":scope > small"));
+  }
+  return form.querySelector("[aria-invalid]");
 }
 
 // Updates a list item by item. Unchanged items stay, so a selection survives, and a screen reader reads only the new ones.

@@ -4,7 +4,7 @@ import { takeStrip } from "../Components/strip.js";
 import { nextCase } from "../Inbox/list.js";
 import { drop, filesOf } from "./files.js";
 import { composer, keep, received, renewKey, textOf } from "./drafts.js";
-import { parse, pause, say, show, whileUnderWay } from "./regions.js";
+import { markErrors, parse, pause, say, show, whileUnderWay } from "./regions.js";
 import { arrive, visit } from "./visits.js";
 
 const { unanswered, unreadable } = document.documentElement.dataset;
@@ -138,21 +138,6 @@ function writeOn(form, name) {
   const next = [...document.forms].find(other => other.getAttribute("action") === form.getAttribute("action"));
   const field = next?.elements[name];
   (field?.offsetParent ? field : composer()?.elements.text)?.focus();
-}
-
-// Copies the errors of `fresh`, the server's version of a form, to the fields of `form`. Without `fresh`, removes them.
-// Returns the first field with an error.
-export function markErrors(form, fresh) {
-  for (const field of form.querySelectorAll(".field [name]")) {
-    const [box, next] = [field.closest(".field"), fresh?.querySelector(`.field [name="${CSS.escape(field.name)}"]`)];
-    const error = next?.closest(".field").querySelector(":scope > .late");
-    box.querySelector(":scope > .late")?.remove();
-    field.ariaInvalid = error ? "true" : null;
-    if (!error) continue;
-    field.setAttribute("aria-describedby", next.getAttribute("aria-describedby") ?? "");
-    box.insertBefore(error.cloneNode(true), box.querySelector(":scope > small"));
-  }
-  return form.querySelector("[aria-invalid]");
 }
 
 // Shows why the server refused a form, beside its fields or in the notice.
