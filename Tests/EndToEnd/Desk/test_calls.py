@@ -16,9 +16,9 @@ def test_an_overdue_case_alerts_a_supervisor(floor):
     queue = node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["queue"]
     node.ctl("queue", "set", queue, "--service-level", "first-answer 1s", "--call-for-help", "--helper", "bea")
     late, _ = floor.open("Late already")
-    eva.see("Supervisor alert: reply overdue", "#moves", seconds=10)
+    eva.see("Supervisor alert: reply overdue", "#moves")
     # The exact count is unknown, because urgent cases from other tests may also be in the "Supervisor alerts" list.
-    expect(bea.page.locator("#count-help")).not_to_have_text("0", timeout=10_000)
+    expect(bea.page.locator("#count-help")).not_to_have_text("0")
     bea.page.locator("#views a", has_text="Supervisor alerts").click()
     bea.page.locator("#cases a", has_text="Late already").click()
     bea.see("Supervisor alert: reply overdue", "#moves")

@@ -8,11 +8,10 @@ import time
 import pytest
 from playwright.sync_api import expect
 
+from cluster import PATIENCE_SECONDS
 from stage import Screen
 
 CASES = 30
-# The timeout for a stuck run. The simulated day takes about a minute on two idle cores.
-SECONDS_MAX = 240
 MATTERS = ["Lamp blinks", "Invoice twice", "New address", "No signal", "Router asks for a password", "Parcel is late"]
 
 
@@ -51,12 +50,11 @@ class Worker(Screen):
         """Opens the first case that asks for an answer, and returns its title; false where there is none."""
         rows = self.page.locator("#cases li:not(.gone):is([data-stage=to-answer], [data-stage=offered]) a")
         self.page.mouse.move(700, 5)
-        if self.page.locator("#arrived").is_visible():
-            self.page.locator("#arrived").click()
-        if rows.count() == 0:
+        self.show_arrived()
+        # The list is read once, because a case that arrives can become its first.
+        if not (titles := rows.locator("b").all_inner_texts()):
             return False
-        title = rows.first.locator("b").inner_text()
-        rows.first.click()
+        rows.filter(has_text=(title := titles[0])).click()
         expect(self.page.locator("#title")).to_have_text(title)
         self.page.keyboard.press("a")
         self.see("Open", "#moves .facts")
@@ -79,7 +77,6 @@ class Worker(Screen):
 
 @pytest.mark.long
 def test_a_working_day_ends_with_every_case_answered(node, browser):
-    begun = time.monotonic()
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
     node.ctl("queue", "set", "default", "--address", "support@example.com")
     agents = [Worker(browser, admin.invite(name, "agent")) for name in ("Eva", "Nils")]
@@ -92,15 +89,15 @@ def test_a_working_day_ends_with_every_case_answered(node, browser):
     for agent in agents:
         agent.page.goto(f"{node.address}/desk/mine")
         agent.set_availability("Available")
-    solved, returned, mailed = 0, 0, None
+    solved, returned, mailed, solved_at = 0, 0, None, time.monotonic()
     while solved < CASES + returned:
-        assert time.monotonic() - begun < SECONDS_MAX, (
+        assert time.monotonic() - solved_at < PATIENCE_SECONDS, (
             f"only {solved} cases were resolved in time", [agent.page.locator("#cases, #me").all_inner_texts() for agent in agents],
             node.ctl("case", "list", token=node.ctl("token", "issue", "sam")[0]["secret"]))
         for agent in agents:
             if not (title := agent.next_case()):
                 continue
-            solved += 1
+            solved, solved_at = solved + 1, time.monotonic()
             if solved % 10 == 5:
                 # Escalate this case to a supervisor.
                 agent.page.keyboard.press("e")

@@ -20,6 +20,8 @@ from stage import Screen
 PAGE_BYTES_MAX = 100_000
 PAGE_REQUESTS_MAX = 10
 ANSWER_BYTES_MAX = 20_000
+# A page asks for itself again after this time at the earliest, and once if its stream could not begin early enough.
+REFRESH_SECONDS = 45
 
 
 @pytest.mark.short
@@ -91,7 +93,7 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
     eva.page.get_by_role("button", name="Send now").click()
     eva.see("No connection", "#notice")
     node.start()
-    eva.see(text, seconds=20)
+    eva.see(text)
     expect(eva.page.locator("#composer textarea")).to_have_value("")
     token = node.ctl("token", "issue", "sam")[0]["secret"]
     entries = node.ctl("case", "history", case, token=token)
@@ -152,9 +154,10 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
     screens = [Screen(browser, node.link("eva")) for _ in range(4)]
     screens.append(Screen(browser, node.link("sam"), locale="sv"))
     views = ["mine", "waiting", "queue.phones", "solved", "owner.bo"]
+    begun = time.monotonic()
     for screen, view in zip(screens, views):
-        screen.page.goto(f"{node.address}/desk/{view}")
-        screen.page.wait_for_timeout(300)  # Let the event stream start.
+        with screen.page.expect_response(lambda response: "/events?" in response.url and view in response.url):
+            screen.page.goto(f"{node.address}/desk/{view}")
         screen.asked = 0
 
         def count(request, screen=screen):
@@ -191,20 +194,17 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
             done += 1
     assert done > 10, f"only {done} changes were allowed, seed {SEED}"
     for screen, view in zip(screens, views):
-        if screen.page.locator("#arrived").is_visible():
-            screen.page.locator("#arrived").click()
-            screen.page.mouse.move(700, 5)
-        fresh = screen.context.new_page()
+        # A tab of the same browser would take over the stream.
+        fresh = browser.new_context(storage_state=screen.context.storage_state(), locale=screen.page.evaluate("navigator.language")).new_page()
         fresh.goto(f"{node.address}/desk/{view}")
-        fresh.wait_for_timeout(200)  # Let the page's script finish.
         wanted = fresh.evaluate(SCREEN)
-        fresh.close()
+        fresh.context.close()
         ends = time.monotonic() + 20
         while (found := screen.page.evaluate(SCREEN)) != wanted and time.monotonic() < ends:
-            screen.page.wait_for_timeout(50)
+            screen.show_arrived()
         differences = [pair for pair in zip(found, wanted) if pair[0] != pair[1]]
         assert found == wanted, f"{view}, seed {SEED}: {len(found)}, {len(wanted)}, {differences[:2]}"
-        assert screen.asked <= 2, f"{view} was asked for {screen.asked} times"
+        assert screen.asked <= 1 + (time.monotonic() - begun) // REFRESH_SECONDS, f"{view} was asked for {screen.asked} times"
 
 
 @pytest.mark.long

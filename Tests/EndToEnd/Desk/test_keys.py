@@ -66,7 +66,9 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     expect(page.locator("#cases li b")).to_have_text(["Ny adress från fredag"])
 
     # A key also waits for a page that is loaded anew.
+    release = holding("**/board")
     keys.type("gb?")
+    release()
     expect(page.locator("h1")).to_have_text("Dashboard")
     expect(page.locator("#keys")).to_contain_text("My casesG M")
     expect(page.locator("#keys")).to_be_visible()

@@ -45,6 +45,8 @@ def send_test_mail(admin, address, outcome):
     section.locator("[name=me]").fill("mia@kund.example")
     section.get_by_role("button", name="Send me a test email").click()
     admin.see("Became a case", "main", 30)
+    # The page loads itself again until the test has ended, and its button then says so.
+    section.get_by_role("button", name="Send me a test email").wait_for()
     admin.see(outcome, "main")
 
 

@@ -146,7 +146,7 @@ def test_every_email_is_translated(node, browser, company):
         visitor.goto(node.address + path)
         visitor.locator("[name=email]").fill(address)
         visitor.keyboard.press("Enter")
-        visitor.wait_for_load_state()
+        visitor.get_by_role("status").wait_for()
 
     def has(*words):
         return any(all(word in f"{to}@" + mail.get_body("plain").get_content() for word in words) for to, mail in company)

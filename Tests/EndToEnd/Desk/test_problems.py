@@ -29,6 +29,8 @@ def mailbox_before_people(node, browser, pictures, admin):
     admin.page.locator("[name=me]").fill("mia@kund.example")
     admin.page.get_by_role("button", name="Send me a test").click()
     admin.see("its queue default has no agents", "main", 30)
+    # The page loads itself again until the test has ended, and its button then says so.
+    admin.see("Send me a test email", "main")
     expect(admin.page.locator("main")).not_to_contain_text("Became a case")
     look(pictures, admin, "admin")
     admin.page.get_by_role("link", name="Fix this").click()
@@ -62,7 +64,7 @@ def open_pages_learn_of_a_problem(post, node, browser, pictures, admin, eva, bo)
     until("the relay is listed", lambda: problems(node) == [("relay", "help@example.com")])
     # Any change brings the stream's next heartbeat, which would otherwise take 15 s.
     node.ctl("case", "note", case, "--text", "Waits.", token=bo)
-    eva.see("help@example.com sends no email", "#problems", 20)
+    eva.see("help@example.com sends no email", "#problems")
     words = eva.page.locator("#problems span[lang=en]")
     expect(words).to_contain_text("onnect")
     expect(words).to_be_hidden()
@@ -79,7 +81,7 @@ def open_pages_learn_of_a_problem(post, node, browser, pictures, admin, eva, bo)
     node.ctl("mail", "retry")
     until("the relay works again", lambda: problems(node) == [])
     node.ctl("case", "note", case, "--text", "Has left.", token=bo)
-    expect(eva.page.locator("#problems")).to_be_hidden(timeout=20_000)
+    expect(eva.page.locator("#problems")).to_be_hidden()
 
 
 @pytest.mark.long

@@ -16,7 +16,7 @@ def archived(node, token, *words):
     """A case that has ended and was archived."""
     case = node.ctl("case", "create", *words, token=token)[0]["id"]
     node.ctl("case", "close", case, "--notes", "Done.", token=token)
-    until("the night comes", lambda: node.ctl("case", "show", case, token=token)[0]["status"] == "archived", 30)
+    until("the night comes", lambda: node.ctl("case", "show", case, token=token)[0]["status"] == "archived")
     return case
 
 
@@ -34,7 +34,8 @@ def test_old_cases_are_found(node, browser, samples, pictures):
     eva = Screen(browser, node.link("eva"))
     for words in ["070-123 45 67", "akerstrom", "OLD invoice"]:
         eva.page.locator("input[name=q]").fill(words)
-        eva.page.keyboard.press("Enter")
+        with eva.page.expect_navigation():
+            eva.page.keyboard.press("Enter")
         eva.see("An old invoice", "#cases .group ~ li")
     expect(eva.page.locator("#cases .group")).to_have_text("Closed")
     eva.see("It does not read messages.", "#reach")

@@ -40,7 +40,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     page.get_by_role("button", name="Send anyway").click()
     expect(undo).to_be_visible()
     page.goto("about:blank")
-    until("the reply is sent", lambda: "Well considered." in floor.said(case), 5)
+    until("the reply is sent", lambda: "Well considered." in floor.said(case))
     with page.expect_response("**/reply"):
         page.goto(f"{node.address}/desk/mine/{case}")
     page.wait_for_function("() => !Object.keys(localStorage).some(name => name.startsWith('released'))")
@@ -51,7 +51,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     page.locator("[data-delay]").evaluate("delay => delay.dataset.delay = 1")
     eva.write("One more thing.")
     eva.press("Send")
-    until("the reply is sent", lambda: "One more thing." in floor.said(case), 10)
+    until("the reply is sent", lambda: "One more thing." in floor.said(case))
 
     # A step on the same case does not overtake the reply.
     page.goto(f"{node.address}/desk/mine/{other}")
@@ -84,7 +84,7 @@ def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outb
     page = sam.page
 
     def received(count):
-        until("the emails leave", lambda: len(outbox) == count, 20)
+        until("the emails leave", lambda: len(outbox) == count)
         mails = dict(outbox)
         outbox.clear()
         return mails

@@ -52,7 +52,7 @@ def test_a_writer_is_warned_of_others_news(floor):
     field.fill("To the first question.")
     eva.page.evaluate(HIDE, True)
     floor.mail("Re: Two answers", number, "Never mind, it works.")
-    eva.page.wait_for_timeout(600)  # Let the update reach the hidden tab, which does not show it.
+    eva.see("Never mind, it works.", f"#case-{case}")  # A hidden tab updates its list, but not the conversation.
     eva.page.evaluate(HIDE, False)
     eva.see("Never mind, it works.")
     eva.press("Send and keep open")

@@ -58,7 +58,7 @@ def old_email_waits_for_the_admin(cluster, post):
     put(post, "help", letter("Lamp", "<p>It is <b>dark</b>.</p>", subtype="html"), hours_ago=3)
     lamp = case(cluster, "Lamp")
     assert not cases(cluster, "Old")
-    until("the SLA counts from the arrival", lambda: any(entry.get("to") == "late" for entry in history(cluster, lamp)), 20)
+    until("the SLA counts from the arrival", lambda: any(entry.get("to") == "late" for entry in history(cluster, lamp)))
     cluster.ctl("admin", "mailbox", "import", "help@example.com", "unread")
     until("the old emails", lambda: len(cases(cluster, "Old")) == 3)
     return lamp
@@ -144,7 +144,7 @@ def test_closing_waits_for_a_mailbox_that_is_locked(cluster, post):
     assert cases(cluster, "Lamp")[0]["status"] == "resolved" and failures(post, "dovecot.log", "auth failed") == 1
     (cluster.work / "sending").write_text(PASSWORD)
     connect(cluster, "help", "--smtp-password-file", "sending", password="another")
-    until("the closing", lambda: cases(cluster, "Lamp")[0]["status"] == "closed", 20)
+    until("the closing", lambda: cases(cluster, "Lamp")[0]["status"] == "closed")
 
 
 @pytest.mark.long

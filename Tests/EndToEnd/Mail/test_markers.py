@@ -238,7 +238,7 @@ def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
         for name in CUSTOMERS:
             watches.callback(trial.listen(name).kill)
         trial.control()
-        until("the Bcc copy has left", lambda: any(name.startswith("MARK") for name, _ in relay.mails), 20)
+        until("the Bcc copy has left", lambda: any(name.startswith("MARK") for name, _ in relay.mails))
         for number in range(actions):
             if number % 50 < 2:
                 trial.create() if number % 2 else trial.mail()

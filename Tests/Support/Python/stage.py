@@ -60,7 +60,13 @@ class Screen:
         self.page.wait_for_url(lambda address: "signin" not in address)
 
     def see(self, words, where="#log", seconds=20):
+        """Waits for the words, and then for their page's scripts, so that the next key or click reaches them."""
         expect(self.page.locator(where)).to_contain_text(words, timeout=seconds * 1_000)
+        self.page.wait_for_load_state()
+
+    def show_arrived(self):
+        """Presses the button for new cases, if it is there. One step in the page, because an update can hide the button."""
+        self.page.evaluate("document.querySelector('#arrived:not([hidden])')?.click()")
 
     def set_availability(self, word):
         self.page.locator("#availability summary").click()
