@@ -88,8 +88,11 @@ function hold(form, button, { delay, ...words }) {
   const movesOn = id && button?.value !== "keep-open";
   message.done = withLock(message.name, async () => {
     const result = await earlier ? await prepare(message) : { isStopped: true };
+    // The form is empty until the text is back, and an update must not take it for an unused one.
+    const isRefused = result && !(result.answer && isAccepted(result));
+    if (isRefused) await giveBack(message, result.answer && result);
     delete form.dataset.underWay;
-    if (result && !(result.answer && isAccepted(result))) return giveBack(message, result.answer && result);
+    if (isRefused) return false;
     const strip = countDown(message, Number(delay)), row = document.getElementById(`case-${id}`);
     const bubble = id && !movesOn && form.isConnected ? showPending(message) : null;
     row?.setAttribute("data-sending", "");

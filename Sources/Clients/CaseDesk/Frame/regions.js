@@ -155,7 +155,7 @@ function exchangeComposer(next, kept) {
   const gained = kinds(next) - kinds(form);
   // A begun reply also keeps its Send button when a colleague takes the case. Sending then says what has happened.
   if (gained < 0 && isBegun(form)) return next?.remove();
-  if (!gained || form && isBegun(form) && "underWay" in form.dataset) return;
+  if (!gained || form && "underWay" in form.dataset) return;
   const isFocused = form?.contains(document.activeElement);
   // The place for a draft that can't be sent comes and goes with the reply tab.
   document.querySelector("#kept")?.remove();
