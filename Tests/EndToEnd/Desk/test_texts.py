@@ -144,7 +144,7 @@ def test_a_writer_is_told_that_a_colleague_has_taken_the_case(floor):
     eva.write("Careful words.")
     floor.node.ctl("case", "take", case, token=floor.tokens["sam"])
     eva.see("Sam Holm", "#moves")
-    eva.page.locator("#composer").get_by_role("button", name="Send", exact=True).click()
+    eva.press("Send")
     eva.see("Sam Holm", "#notice")
     expect(eva.page.locator("#composer textarea")).to_have_value("Careful words.")
     assert not floor.said(case)[1:]
@@ -203,9 +203,10 @@ def test_a_hidden_desk_notifies_its_agent(floor):
     eva.page.locator("#alerts summary").click()
     for name in ("Desktop notification", "Sound"):
         eva.page.get_by_label(name, exact=True).check()
+    case, _ = floor.mail("Nothing works")
+    eva.see("5", "#count-waiting")  # The stream of events has begun.
     eva.page.evaluate("told.length = 0")
     eva.page.evaluate(HIDE, True)
-    case, _ = floor.mail("Nothing works")
     node.ctl("case", "reassign", case, "--to", "eva", "--reason", "yours", token=floor.tokens["sam"])
     expect(eva.page).to_have_title(re.compile(r"^● \("))
     until("a notification and a sound", lambda: {"Nothing works", "tone"} <= set(eva.page.evaluate("told")))
