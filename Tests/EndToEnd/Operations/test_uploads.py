@@ -91,10 +91,10 @@ def test_stalled_uploads_block_nobody_and_are_cut_off(cluster, ann):
     assert ann.upload(2 * MIB)[0] == 200
     assert ann.post(f"/cases/{ann.case}/comment", "text=" + "word+" * 8_000).status == 303
     await_reset(by_grpc)
+    # The three large ones exceed the budget. If one is refused rather than evicted, it holds no memory, and its connection is idle.
     for connection in held:
         with connection, contextlib.suppress(ConnectionError):
-            while connection.recv(4_096):
-                pass
+            assert connection.recv(12) in (b"", b"HTTP/1.1 503")
 
 
 def case_in(cluster, customer, shard=None):
