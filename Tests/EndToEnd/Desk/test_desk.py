@@ -20,7 +20,7 @@ from stage import Screen
 PAGE_BYTES_MAX = 100_000
 PAGE_REQUESTS_MAX = 10
 ANSWER_BYTES_MAX = 20_000
-# A page asks for itself again after this time at the earliest, and once if its stream could not begin early enough.
+# The shortest period of a page's own refresh. It may ask once more, when its stream begins.
 REFRESH_SECONDS = 45
 
 
