@@ -2361,6 +2361,7 @@ package enum CasesMethods {
     package static let execute = ProtocolMethod<ExecuteRequest, Receipt>(path: "/casecluster.v1.Cases/Execute")
     package static let get = ProtocolMethod<GetRequest, Case>(path: "/casecluster.v1.Cases/Get")
     package static let list = ProtocolMethod<ListRequest, ListResponse>(path: "/casecluster.v1.Cases/List")
+    package static let search = ProtocolMethod<SearchRequest, SearchResponse>(path: "/casecluster.v1.Cases/Search")
     package static let count = ProtocolMethod<CountRequest, CountResponse>(path: "/casecluster.v1.Cases/Count")
     package static let desk = ProtocolMethod<DeskRequest, DeskResponse>(path: "/casecluster.v1.Cases/Desk")
     package static let figures = ProtocolMethod<FiguresRequest, FiguresResponse>(path: "/casecluster.v1.Cases/Figures")

@@ -334,6 +334,27 @@ extension CaseClient {
             try await client.read(CasesMethods.list, request, options)
         }
 
+        /// Searches the titles, messages, notes and details of the cases that the caller may read. Staff
+        /// only. A word can be found about a second after it was written.
+        /// - Parameters:
+        ///   - query: Words, "quoted phrases" and filters, all of which must match. Any text is valid; only its first
+        ///     1,024 bytes count. Letter case and accents are ignored, and the last word may be the beginning
+        ///     of a word.
+        ///     The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
+        ///     `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
+        ///     field. A value with spaces needs quotes.
+        ///   - pageSize: The page size, from 1 to 100. 0 selects the default of 20.
+        ///   - pageToken: The token from the previous page of the same query.
+        ///   - options: The deadline and token of this call.
+        public func search(
+            _ query: String,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> SearchResponse {
+            try await client.read(CasesMethods.search, .with { $0.query = query; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        }
+
         /// Counts the cases that match each of several list requests.
         /// - Parameters:
         ///   - lists: 1 to 50 list requests. Their sort orders, page sizes and page tokens are ignored.

@@ -293,6 +293,20 @@ extension Token {
     }
 }
 
+extension SearchResponse {
+    /// The search has covered the cases created at or after this time. Unset on the last page.
+    public var searchedSince: Date? {
+        get { Date?(milliseconds: searchedSinceMs) }
+        set { searchedSinceMs = newValue.milliseconds }
+    }
+
+    /// While an index is being rebuilt: it holds the cases created at or after this time.
+    public var indexedSince: Date? {
+        get { Date?(milliseconds: indexedSinceMs) }
+        set { indexedSinceMs = newValue.milliseconds }
+    }
+}
+
 extension ParkAction {
     /// The time at which the case resumes by itself.
     public var until: Date? {

@@ -1,0 +1,160 @@
+// Written by Protocol/generate from casecluster/v1/search.proto. Do not edit.
+
+import Primitives
+
+/// A search in all cases that the caller may read, archived ones included.
+public struct SearchRequest: Hashable, Sendable, CallMessage {
+    /// Words, "quoted phrases" and filters, all of which must match. Any text is valid; only its first
+    /// 1,024 bytes count. Letter case and accents are ignored, and the last word may be the beginning
+    /// of a word.
+    /// The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
+    /// `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
+    /// field. A value with spaces needs quotes.
+    public var query: String = ""
+    /// The page size, from 1 to 100. 0 selects the default of 20.
+    public var pageSize: UInt32 = 0
+    /// The token from the previous page of the same query.
+    public var pageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
+        writer.plain(1, self.query)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.query = try reader.plain(1)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "query", 2: "page_size", 3: "page_token"] }
+}
+
+/// A page of search results.
+public struct SearchResponse: Hashable, Sendable, CallMessage {
+    /// The matching cases, newest first. A page may be short or empty before the end.
+    public var hits: [SearchHit] = []
+    /// The token for the next page. Empty at the end.
+    public var nextPageToken: String = ""
+    /// The search has covered the cases created at or after this time. Unset on the last page.
+    package var searchedSinceMs: Int64 = 0
+    /// True if a search index is being rebuilt or has fallen behind, so that cases may be missing.
+    public var incomplete: Bool = false
+    /// While an index is being rebuilt: it holds the cases created at or after this time.
+    package var indexedSinceMs: Int64 = 0
+    /// True if older cases were matched by whole words only. `ListRequest.words` finds parts of words
+    /// in the titles, names and numbers of all cases.
+    public var partsLimited: Bool = false
+    /// True if messages were not searched, because the cluster's version is below 5.
+    public var titlesOnly: Bool = false
+    /// The filters with an unknown value, such as `queue:nowhere`. They were searched as words.
+    public var unknownFilters: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(8, self.unknownFilters)
+        writer.plain(7, self.titlesOnly)
+        writer.plain(6, self.partsLimited)
+        writer.plain(5, self.indexedSinceMs)
+        writer.plain(4, self.incomplete)
+        writer.plain(3, self.searchedSinceMs)
+        writer.plain(2, self.nextPageToken)
+        writer.repeated(1, self.hits)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.hits = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+        self.searchedSinceMs = try reader.plain(3)
+        self.incomplete = try reader.plain(4)
+        self.indexedSinceMs = try reader.plain(5)
+        self.partsLimited = try reader.plain(6)
+        self.titlesOnly = try reader.plain(7)
+        self.unknownFilters = try reader.repeated(8)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters"] }
+}
+
+/// A case that a search found.
+public struct SearchHit: Hashable, Sendable, CallMessage {
+    /// The case, as a list shows it.
+    public var record: Case = .init()
+    /// The case's title, with the matches marked.
+    public var title: [TextRun] = []
+    /// Up to three passages with matches, in the order of the conversation. Empty if only the title or
+    /// the filters matched.
+    public var passages: [Passage] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.passages)
+        writer.repeated(2, self.title)
+        writer.unlessEmpty(1, self.record)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: Case = try reader.optional(1) { self.record = value }
+        self.title = try reader.repeated(2)
+        self.passages = try reader.repeated(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "record", 2: "title", 3: "passages"] }
+}
+
+/// An excerpt from a case, on one line.
+public struct Passage: Hashable, Sendable, CallMessage {
+    /// The number of the history entry. 0 for the case's details: customer, tags and custom fields.
+    public var entry: UInt64 = 0
+    /// The display name of the entry's author.
+    public var author: String = ""
+    /// True if the customer can't read the entry.
+    public var staffOnly: Bool = false
+    /// The excerpt, with "…" where it was cut.
+    public var text: [TextRun] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(4, self.text)
+        writer.plain(3, self.staffOnly)
+        writer.plain(2, self.author)
+        writer.plain(1, self.entry)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.author = try reader.plain(2)
+        self.staffOnly = try reader.plain(3)
+        self.text = try reader.repeated(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "staff_only", 4: "text"] }
+}
+
+/// A piece of a text. The pieces, joined, give the text.
+public struct TextRun: Hashable, Sendable, CallMessage {
+    /// Plain text, not HTML.
+    public var text: String = ""
+    /// True if the piece matches the query.
+    public var isMatch: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.isMatch)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.isMatch = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "is_match"] }
+}
