@@ -62,6 +62,7 @@ KEYS = {
     "Token": "id=token_id principal kind created_at expires_at revoked",
     "Reply": "name text",
     "Widget": "name queue sites colour greeting? privacy_link? key_made_at",
+    "CustomField": "name display_name? kind choices position",
     "Setting": "name value default=default_value description",
     "DirectoryChange": "number at by role origin? subject name? removed fields",
     "FieldChange": "name before? after?",

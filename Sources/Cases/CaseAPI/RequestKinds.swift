@@ -41,6 +41,7 @@ extension PutTeamRequest: PutRequest {}
 extension PutQueueRequest: PutRequest {}
 extension PutReplyRequest: PutRequest {}
 extension PutWidgetRequest: PutRequest {}
+extension PutFieldRequest: PutRequest {}
 
 extension ListPrincipalsResponse: DirectoryPage {}
 extension ListTeamsResponse: DirectoryPage {}
@@ -48,6 +49,7 @@ extension ListQueuesResponse: DirectoryPage {}
 extension ListRepliesResponse: DirectoryPage {}
 extension ListTokensResponse: DirectoryPage {}
 extension ListWidgetsResponse: DirectoryPage {}
+extension ListFieldsResponse: DirectoryPage {}
 
 extension Queue {
     /// Sets whether the owner's reply makes a case pending, for every cluster version. Read the

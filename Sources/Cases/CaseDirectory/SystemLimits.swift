@@ -1,3 +1,4 @@
+import CaseModel
 import Primitives
 
 /// Limits on the system group's data, all of which is kept in memory on every node.
@@ -60,6 +61,17 @@ package enum SystemLimits {
     /// The maximum number of mailboxes. The same limit applies to OAuth providers. The coordinator
     /// needs one thread and one connection per mailbox.
     package static let mailboxesMax = 50
+    /// The maximum number of defined custom fields. A case holds twice as many, which leaves room for
+    /// the keys of programs.
+    package static let customFieldsMax = CaseLimits.fieldsMax / 2
+    /// The maximum length of a custom field's name, which people type in a search.
+    package static let fieldNameBytesMax = 64
+    /// The maximum number of a custom field's choices, and their bytes together. Every page with a
+    /// case has all of them.
+    package static let choicesMax = 200
+    package static let choicesBytesMax = 4_096
+    /// The highest position of a custom field.
+    package static let fieldPositionMax: UInt32 = 1_000
     /// The maximum number of widgets. The script that sites load has the colour of each.
     package static let widgetsMax = 50
     /// The maximum length of a widget's name, which is part of URLs.

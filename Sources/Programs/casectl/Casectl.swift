@@ -52,7 +52,8 @@ struct Casectl: AsyncParsableCommand {
                 name: "Directory",
                 subcommands: [
                     AgentCommand.self, RequesterCommand.self, TeamCommand.self, QueueCommand.self,
-                    WidgetCommand.self, SavedReplyCommand.self, TokenCommand.self,
+                    FieldCommand.self, WidgetCommand.self, SavedReplyCommand.self,
+                    TokenCommand.self,
                     SettingsCommand.self,
                     AuditCommand.self,
                 ]

@@ -172,7 +172,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.tags }
         _modify { Box.makeUnique(&box); yield &box.value.tags }
     }
-    /// At most 64 custom fields.
+    /// At most 64 custom fields. A value must fit its `CustomField`, if there is one.
     public var fields: [NamedValue] {
         get { box.value.fields }
         _modify { Box.makeUnique(&box); yield &box.value.fields }
@@ -2086,10 +2086,12 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var queues: ListQueuesResponse?
         internal var principals: ListPrincipalsResponse = .init()
         internal var replies: ListRepliesResponse = .init()
+        internal var fields: [CustomField] = []
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(150, self.fields)
             writer.unlessEmpty(10, self.replies)
             writer.unlessEmpty(9, self.principals)
             writer.optional(8, self.queues)
@@ -2113,6 +2115,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             self.queues = try reader.optional(8)
             if let value: ListPrincipalsResponse = try reader.optional(9) { self.principals = value }
             if let value: ListRepliesResponse = try reader.optional(10) { self.replies = value }
+            self.fields = try reader.repeated(150)
         }
     }
 
@@ -2169,6 +2172,11 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }
     }
+    /// The definitions of custom fields. Set only if the request has a `case_id`.
+    public var fields: [CustomField] {
+        get { box.value.fields }
+        _modify { Box.makeUnique(&box); yield &box.value.fields }
+    }
 
     public init(
     ) {
@@ -2181,7 +2189,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 150: "fields"] }
 }
 
 /// The number of cases that wait in a queue.

@@ -25,6 +25,29 @@ public enum Presence: UInt8, ProtoEnumeration {
     }
 }
 
+/// The values that a custom field takes.
+public enum FieldKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// Any text.
+    case text = 1
+    /// A decimal number, such as -12.50.
+    case number = 2
+    /// One of the field's choices.
+    case choice = 3
+    /// A day, such as 2030-01-31.
+    case date = 4
+
+    public var label: String {
+        switch self {
+        case .text: "text"
+        case .number: "number"
+        case .choice: "choice"
+        case .date: "date"
+        }
+    }
+}
+
 /// The reason why waiting cases cannot be assigned.
 public enum Obstacle: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
@@ -546,7 +569,8 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         get { box.value.origin }
         _modify { Box.makeUnique(&box); yield &box.value.origin }
     }
-    /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget or node.
+    /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget, field or
+    /// node.
     public var subject: String {
         get { box.value.subject }
         _modify { Box.makeUnique(&box); yield &box.value.subject }
@@ -663,8 +687,8 @@ public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
 public struct RestoreRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The kind of entry: "team", "queue", "reply", "widget" or "principal". Required. A widget comes
-    /// back without its signing key.
+    /// The kind of entry: "team", "queue", "reply", "widget", "field" or "principal". Required. A
+    /// widget comes back without its signing key.
     public var subject: String = ""
     /// The entry's name. Required.
     public var name: String = ""
@@ -1283,6 +1307,100 @@ public struct ListWidgetsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widgets", 2: "more", 3: "directory_version"] }
 }
 
+/// The definition of a custom field. A node checks each new value in `Case.fields` that has this
+/// name. Values of other names are stored unchecked. Customers see neither.
+public struct CustomField: Hashable, Sendable, CallMessage {
+    /// The key in `Case.fields`, and in a search for `KEY:value`: at most 64 ASCII letters, digits, `-`
+    /// and `_`. Required.
+    public var name: String = ""
+    /// The label at the desk. Empty selects the name.
+    public var displayName: String = ""
+    /// The values that the field takes. It can't be changed later.
+    public var kind: FieldKind?
+    /// The values of a choice, in the order in which they are offered: 1 to 200, of 4,096 bytes
+    /// together. A case keeps a value that is no longer among them.
+    public var choices: [String] = []
+    /// The desk shows fields by rising position, from 1 to 1,000. With 0, a new field comes last, and
+    /// another stays where it is.
+    public var position: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.position)
+        writer.repeated(4, self.choices)
+        writer.optional(3, self.kind)
+        writer.plain(2, self.displayName)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.displayName = try reader.plain(2)
+        self.kind = try reader.known(3)
+        self.choices = try reader.repeated(4)
+        self.position = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "display_name", 3: "kind", 4: "choices", 5: "position"] }
+}
+
+/// Adds or replaces the definition of a custom field.
+public struct PutFieldRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The complete definition. Required.
+    public var field: CustomField = .init()
+    /// See PutPrincipalRequest.
+    public var onlyNew: Bool = false
+    /// See PutPrincipalRequest.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.directoryVersion)
+        writer.plain(3, self.onlyNew)
+        writer.unlessEmpty(2, self.field)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: CustomField = try reader.optional(2) { self.field = value }
+        self.onlyNew = try reader.plain(3)
+        self.directoryVersion = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "field", 3: "only_new", 4: "directory_version"] }
+}
+
+/// A page of the definitions of custom fields.
+public struct ListFieldsResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var fields: [CustomField] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.fields)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.fields = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "fields", 2: "more", 3: "directory_version"] }
+}
+
 /// A request for a widget's new signing key.
 public struct NewSigningKeyRequest: Hashable, Sendable, CallMessage {
     /// The widget's name. Required.
@@ -1777,6 +1895,9 @@ package enum DirectoryMethods {
     package static let removeWidget = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveWidget")
     package static let listWidgets = ProtocolMethod<ListDirectoryRequest, ListWidgetsResponse>(path: "/casecluster.v1.Directory/ListWidgets")
     package static let newSigningKey = ProtocolMethod<NewSigningKeyRequest, NewSigningKeyResponse>(path: "/casecluster.v1.Directory/NewSigningKey")
+    package static let putField = ProtocolMethod<PutFieldRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutField")
+    package static let removeField = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveField")
+    package static let listFields = ProtocolMethod<ListDirectoryRequest, ListFieldsResponse>(path: "/casecluster.v1.Directory/ListFields")
     package static let board = ProtocolMethod<BoardRequest, BoardResponse>(path: "/casecluster.v1.Directory/Board")
     package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
     package static let signIn = ProtocolMethod<SignInRequest, SignInResponse>(path: "/casecluster.v1.Directory/SignIn")

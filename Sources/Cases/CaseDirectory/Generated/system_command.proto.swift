@@ -217,6 +217,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Adds or replaces a widget. Without a signing key, it keeps the one that it has.
     case putWidget(WidgetRecord)
     case removeWidget(String)
+    case putField(CustomFieldRecord)
+    case removeField(String)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -266,6 +268,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .renewSession: 51
         case .putWidget: 90
         case .removeWidget: 91
+        case .putField: 150
+        case .removeField: 151
         }
     }
 
@@ -420,6 +424,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(90, value90)
         case .removeWidget(let value91):
             writer.put(91, value91)
+        case .putField(let value150):
+            writer.put(150, value150)
+        case .removeField(let value151):
+            writer.put(151, value151)
         }
     }
 
@@ -572,6 +580,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .putWidget(try reader.take())
         case 91:
             self = .removeWidget(try reader.take())
+        case 150:
+            self = .putField(try reader.take())
+        case 151:
+            self = .removeField(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -622,6 +634,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.renewSession(let left51), .renewSession(let right51)): return left51.hasSameBytes(as: right51)
         case (.putWidget(let left90), .putWidget(let right90)): return left90 == right90
         case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
+        case (.putField(let left150), .putField(let right150)): return left150 == right150
+        case (.removeField(let left151), .removeField(let right151)): return left151.hasSameBytes(as: right151)
         default: return true
         }
     }
@@ -722,6 +736,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putWidget(_):
             needed = 5
         case .removeWidget(_):
+            needed = 5
+        case .putField(_):
+            needed = 5
+        case .removeField(_):
             needed = 5
         }
         return needed

@@ -29,6 +29,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case backup(BackupRecord)
     case restoration(Restoration)
     case widget(WidgetRecord)
+    case field(CustomFieldRecord)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -54,6 +55,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .backup: 19
         case .restoration: 20
         case .widget: 21
+        case .field: 22
         }
     }
 
@@ -101,6 +103,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(20, value20)
         case .widget(let value21):
             writer.put(21, value21)
+        case .field(let value22):
+            writer.put(22, value22)
         }
     }
 
@@ -148,6 +152,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .restoration(try reader.take())
         case 21:
             self = .widget(try reader.take())
+        case 22:
+            self = .field(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -197,6 +203,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .restoration(_):
             needed = 4
         case .widget(_):
+            needed = 5
+        case .field(_):
             needed = 5
         }
         return needed
@@ -796,6 +804,55 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// The definition of a custom field. See `v1.CustomField` for the fields.
+package struct CustomFieldRecord: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var title: String
+    /// Nil only in a command.
+    package var kind: FieldKind?
+    package var choices: [String]
+    package var position: UInt32
+
+    package init(
+        name: String = "",
+        title: String = "",
+        kind: FieldKind? = nil,
+        choices: [String] = [],
+        position: UInt32 = 0
+    ) {
+        self.name = name
+        self.title = title
+        self.kind = kind
+        self.choices = choices
+        self.position = position
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.position)
+        writer.repeated(4, self.choices)
+        writer.optional(3, self.kind)
+        writer.plain(2, self.title)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.kind = try reader.optional(3)
+        self.choices = try reader.repeated(4)
+        self.position = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.kind == right.kind else { return false }
+        guard left.choices.hasSameBytes(as: right.choices) else { return false }
+        guard left.position == right.position else { return false }
+        return true
+    }
+}
+
 /// An account in the directory: a staff member, an AI agent, an admin, an intake channel or a
 /// requester.
 package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
@@ -1164,6 +1221,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case backup = 19
         case restoration = 20
         case widget = 21
+        case field = 22
 
         package var label: String {
             switch self {
@@ -1179,6 +1237,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .backup: "backup"
             case .restoration: "restoration"
             case .widget: "widget"
+            case .field: "field"
             }
         }
 
@@ -1189,6 +1248,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .backup: 4
             case .restoration: 4
             case .widget: 5
+            case .field: 5
             default: .first
             }
         }

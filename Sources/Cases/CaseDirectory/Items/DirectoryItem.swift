@@ -61,6 +61,8 @@ enum DirectoryEdit {
         case .putReply(let reply): self = .put(reply)
         case .putWidget(let widget): self = .put(widget)
         case .removeWidget(let name): self = .remove(WidgetRecord.self, name)
+        case .putField(let field): self = .put(field)
+        case .removeField(let name): self = .remove(CustomFieldRecord.self, name)
         default: return nil
         }
     }
@@ -84,6 +86,7 @@ extension SystemRecord {
         case .provider(let provider): provider
         case .reply(let reply): reply
         case .widget(let widget): widget
+        case .field(let field): field
         default: nil
         }
     }

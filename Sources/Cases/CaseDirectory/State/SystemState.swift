@@ -33,6 +33,7 @@ package struct SystemState: Sendable, Equatable {
     var providerTable = Table<TextKey, MailProviderRecord>()
     var replyTable = Table<TextKey, CannedReply>()
     var widgetTable = Table<TextKey, WidgetRecord>()
+    var fieldTable = Table<TextKey, CustomFieldRecord>()
     var results = ResultMemory()
     /// The ids of removed principals.
     var formerNames = Table<TextKey, PrincipalID>()

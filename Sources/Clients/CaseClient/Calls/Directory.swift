@@ -107,6 +107,23 @@ extension CaseClient.Directory {
         try await put(DirectoryMethods.putWidget, condition, options) { $0.widget = widget }
     }
 
+    /// Adds or replaces the definition of a custom field. Its kind can't be changed.
+    @discardableResult
+    public func put(
+        _ field: CustomField,
+        if condition: DirectoryCondition = .always,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> UInt64 {
+        try await put(DirectoryMethods.putField, condition, options) { $0.field = field }
+    }
+
+    /// The definitions of all custom fields, in the order of their positions.
+    public func fields(
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> [CustomField] {
+        try await pages(DirectoryMethods.listFields, \.fields, \.name, options).byPosition
+    }
+
     /// All widgets, sorted by name.
     public func widgets(
         options: CaseCallOptions = CaseCallOptions()

@@ -186,6 +186,19 @@ extension CaseClient {
             try await client.write(DirectoryMethods.newSigningKey, .with { $0.widget = widget }, options).key
         }
 
+        /// Removes the definition of a custom field. Cases keep their values.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func removeField(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.removeField, .with { $0.name = name }, options).directoryVersion
+        }
+
         /// Returns each agent's case load and the waiting cases. All staff and admins may call this.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
@@ -273,8 +286,8 @@ extension CaseClient {
         /// Restores a removed queue, team, saved reply or staff member with all of its data except tokens.
         /// Supervisors may restore saved replies.
         /// - Parameters:
-        ///   - subject: The kind of entry: "team", "queue", "reply", "widget" or "principal". Required. A widget comes
-        ///     back without its signing key.
+        ///   - subject: The kind of entry: "team", "queue", "reply", "widget", "field" or "principal". Required. A
+        ///     widget comes back without its signing key.
         ///   - name: The entry's name. Required.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.

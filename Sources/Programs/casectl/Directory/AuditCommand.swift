@@ -105,9 +105,10 @@ protocol RestorableEntry {
 extension TeamCommand: RestorableEntry { static let subject = "team" }
 extension QueueCommand: RestorableEntry { static let subject = "queue" }
 extension SavedReplyCommand: RestorableEntry { static let subject = "reply" }
+extension FieldCommand: RestorableEntry { static let subject = "field" }
 extension AgentCommand: RestorableEntry { static let subject = "principal" }
 
-/// Implements `restore` for teams, queues, saved replies and staff.
+/// Implements `restore` for teams, queues, saved replies, custom fields and staff.
 struct RestoreEntry<Entry: RestorableEntry>: AsyncParsableCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(

@@ -516,6 +516,18 @@ extension Widget: JSONConvertible {
     }
 }
 
+extension CustomField: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "display_name": JSONValue.optional(displayName),
+            "kind": kind.label,
+            "choices": choices,
+            "position": position
+        ]
+    }
+}
+
 extension Setting: JSONConvertible {
     var json: JSONValue {
         [

@@ -14,6 +14,13 @@ struct TestDirectory: DirectoryLookup {
         ["": Self.fallback, "billing": Self.billing][name]
     }
 
+    func customField(named name: String) -> CustomField? {
+        let kinds: [String: FieldKind] = ["amount": .number, "due": .date, "plan": .choice]
+        return kinds[name].map { kind in
+            .with { ($0.name, $0.kind, $0.choices) = (name, kind, ["Basic", "Pro"]) }
+        }
+    }
+
     func agentFacts(named name: String) -> AgentFacts? { name == "anna" ? Self.anna : nil }
 
     func hasRequester(named name: String) -> Bool { name == "rolf" }

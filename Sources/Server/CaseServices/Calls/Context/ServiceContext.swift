@@ -182,6 +182,10 @@ struct DirectoryView: DirectoryLookup {
             ? version.state.defaultQueueFacts : version.state.queueFacts(QueueID(name))
     }
 
+    func customField(named name: String) -> CustomField? {
+        version.state.item(CustomFieldRecord.self, named: name)?.definition
+    }
+
     func agentFacts(named name: String) -> AgentFacts? {
         var facts = version.state.agentFacts(PrincipalID(name))
         if let id = facts?.id {

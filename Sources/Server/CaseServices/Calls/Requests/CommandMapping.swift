@@ -8,6 +8,8 @@ package protocol DirectoryLookup {
     /// The agent, supervisor or AI agent of this name.
     func agentFacts(named name: String) -> AgentFacts?
     func hasTeam(named name: String) -> Bool
+    /// The definition of the custom field of this name, if there is one.
+    func customField(named name: String) -> CustomField?
     /// Returns the requester identified by this mail address or phone number, or nil if neither
     /// identifies one.
     func requesterPrincipal(address: String, phone: String) -> PrincipalID?
@@ -47,7 +49,7 @@ extension CreateRequest {
             queue: facts,
             priority: priority ?? .normal,
             tags: try tags.names("tags"),
-            fields: try fields.checked("fields"),
+            fields: try fields.checked("fields", against: directory),
             links: links,
             asOwner: asOwner,
             sendsMessage: send
@@ -221,7 +223,7 @@ extension UpdateAction {
             requesterAddress: requesterAddress,
             requesterPhone: try requesterPhone?.number("update.requester_phone", directory),
             priority: priority,
-            fields: try fields.checked("update.fields")
+            fields: try fields.checked("update.fields", against: directory)
         )
         return .update(update)
     }
@@ -251,6 +253,29 @@ extension [NamedValue] {
             )
         }
         return self
+    }
+
+    /// Checks the values of custom fields, and returns them as cases store them. A shard can't do
+    /// that, because it has no directory.
+    func checked(
+        _ field: String,
+        against directory: some DirectoryLookup
+    ) throws(RequestError) -> [NamedValue] {
+        var pairs = try checked(field)
+        for (position, pair) in enumerated() {
+            guard let definition = directory.customField(named: pair.name) else { continue }
+            guard let value = definition.value(from: pair.value) else {
+                let taken =
+                    switch definition.kind {
+                    case .number: "a number such as 1250.50"
+                    case .date: "a day such as 2030-01-31"
+                    default: "one of: \(definition.choices.joined(separator: ", "))"
+                    }
+                throw RequestError("\(field)[\(position)].value", "\(pair.name) takes \(taken)")
+            }
+            pairs[position].value = value
+        }
+        return pairs
     }
 }
 

@@ -82,6 +82,7 @@ struct DeskService: Sendable {
         }
         if page.opened != nil {
             page.replies = all.items(CannedReply.self, of: state, into: \.replies)
+            page.fields = state.all(CustomFieldRecord.self).map(\.definition)
         }
         return page
     }

@@ -90,7 +90,7 @@ struct ChangesService: Sendable {
             guard let subject = DirectoryChangeRecord.Subject(restorable: request.subject) else {
                 throw WireError.invalid(
                     "subject",
-                    "must be team, queue, reply, widget or principal"
+                    "must be team, queue, reply, widget, field or principal"
                 )
             }
             let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
@@ -130,6 +130,7 @@ struct ChangesService: Sendable {
             case .team(let team): return .putTeam(team)
             case .queue(let queue): return .putQueue(queue)
             case .reply(let reply): return .putReply(reply)
+            case .field(let field): return .putField(field)
             case .widget(var widget):
                 // The audit log has no secrets, so the widget comes back without its signing key.
                 widget.keyMadeAt = .zero
@@ -152,7 +153,7 @@ struct ChangesService: Sendable {
 
 extension DirectoryChangeRecord.Subject {
     fileprivate init?(restorable label: String) {
-        let restorable = [Self.team, .queue, .reply, .widget, .principal]
+        let restorable = [Self.team, .queue, .reply, .widget, .field, .principal]
         guard let found = restorable.first(where: { $0.label == label }) else { return nil }
         self = found
     }

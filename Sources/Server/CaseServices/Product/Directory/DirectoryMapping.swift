@@ -52,6 +52,27 @@ extension CannedReply: PublishedItem {
     }
 }
 
+extension CustomFieldRecord: PublishedItem {
+    init(_ field: CustomField) {
+        self.init(
+            name: field.name,
+            title: field.displayName,
+            kind: field.kind,
+            choices: field.choices,
+            position: field.position
+        )
+    }
+
+    var definition: CustomField {
+        .with {
+            ($0.name, $0.displayName, $0.kind) = (name, title, kind)
+            ($0.choices, $0.position) = (choices, position)
+        }
+    }
+
+    func message(under version: ClusterVersion) -> CustomField { definition }
+}
+
 extension TeamRecord: PublishedItem {
     func message(under version: ClusterVersion) -> Team {
         .with { ($0.name, $0.displayName) = (name, title) }

@@ -30,6 +30,10 @@ struct DirectoryService: Sendable {
         put(&router, DirectoryMethods.putReply, "reply", \.reply) {
             .putReply(CannedReply(name: $0.name, text: $0.text))
         }
+        put(&router, DirectoryMethods.putField, "field", \.field) {
+            .putField(CustomFieldRecord($0))
+        }
+        remove(&router, DirectoryMethods.removeField) { .removeField($0) }
         context.serve(&router, DirectoryMethods.putQueue, putQueue)
         context.serve(&router, DirectoryMethods.removeQueue, removeQueue)
         remove(&router, DirectoryMethods.revokeToken) { .revokeToken($0) }
@@ -98,6 +102,7 @@ struct DirectoryService: Sendable {
         list(&router, DirectoryMethods.listTeams, TeamRecord.self, into: \.teams)
         list(&router, DirectoryMethods.listQueues, WorkQueue.self, into: \.queues)
         list(&router, DirectoryMethods.listReplies, CannedReply.self, into: \.replies)
+        list(&router, DirectoryMethods.listFields, CustomFieldRecord.self, into: \.fields)
         list(&router, DirectoryMethods.listTokens) { state, page, _ in
             page.cut(state.tokens, into: \.tokens, name: { $0.id }, Token.init)
         }
