@@ -22,6 +22,9 @@ package protocol DirectoryPage: CallMessage {
 
 extension CreateRequest: KeyedRequest {}
 extension ExecuteRequest: KeyedRequest {}
+extension ChangeCustomerRequest: KeyedRequest {}
+extension MergeCustomersRequest: KeyedRequest {}
+extension UndoCustomerMergeRequest: KeyedRequest {}
 extension SamplesRequest: KeyedRequest {}
 extension SetSettingRequest: KeyedRequest {}
 extension SetSettingsRequest: KeyedRequest {}

@@ -2086,12 +2086,18 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var queues: ListQueuesResponse?
         internal var principals: ListPrincipalsResponse = .init()
         internal var replies: ListRepliesResponse = .init()
+        internal var customer: Customer?
+        internal var customersCaseCount: UInt64 = 0
+        internal var suggestedCustomer: Customer?
         internal var fields: [CustomField] = []
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(150, self.fields)
+            writer.optional(132, self.suggestedCustomer)
+            writer.plain(131, self.customersCaseCount)
+            writer.optional(130, self.customer)
             writer.unlessEmpty(10, self.replies)
             writer.unlessEmpty(9, self.principals)
             writer.optional(8, self.queues)
@@ -2115,6 +2121,9 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             self.queues = try reader.optional(8)
             if let value: ListPrincipalsResponse = try reader.optional(9) { self.principals = value }
             if let value: ListRepliesResponse = try reader.optional(10) { self.replies = value }
+            self.customer = try reader.optional(130)
+            self.customersCaseCount = try reader.plain(131)
+            self.suggestedCustomer = try reader.optional(132)
             self.fields = try reader.repeated(150)
         }
     }
@@ -2152,7 +2161,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.history }
         _modify { Box.makeUnique(&box); yield &box.value.history }
     }
-    /// The cases that have the same customer as `opened`, active cases first.
+    /// The cases of all identities of the customer of `opened`, active cases first.
     public var customersCases: ListResponse {
         get { box.value.customersCases }
         _modify { Box.makeUnique(&box); yield &box.value.customersCases }
@@ -2172,6 +2181,22 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }
     }
+    /// The customer of `opened`. Absent for an AI agent.
+    public var customer: Customer? {
+        get { box.value.customer }
+        _modify { Box.makeUnique(&box); yield &box.value.customer }
+    }
+    /// The number of that customer's cases, of which `customers_cases` is the first page.
+    public var customersCaseCount: UInt64 {
+        get { box.value.customersCaseCount }
+        _modify { Box.makeUnique(&box); yield &box.value.customersCaseCount }
+    }
+    /// Another known customer, who has the address or number that the visitor of `opened` typed. The
+    /// two may be the same person, but nothing proves it.
+    public var suggestedCustomer: Customer? {
+        get { box.value.suggestedCustomer }
+        _modify { Box.makeUnique(&box); yield &box.value.suggestedCustomer }
+    }
     /// The definitions of custom fields. Set only if the request has a `case_id`.
     public var fields: [CustomField] {
         get { box.value.fields }
@@ -2189,7 +2214,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 150: "fields"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields"] }
 }
 
 /// The number of cases that wait in a queue.

@@ -303,6 +303,113 @@ extension CaseClient {
 }
 
 extension CaseClient {
+    /// The calls of the service `Customers`.
+    public var customers: Customers { Customers(client: self) }
+
+    /// The customer service, for agents and supervisors. A profile groups a customer's identities for
+    /// staff, and gives no access to any case. Changes need cluster version 5.
+    ///
+    /// The field `customer` of each request takes any of: a `Customer.id`, an email address, a phone
+    /// number, a `mailto:`, `tel:` or `visitor:` URI, a requester's name in the directory, or the ID of
+    /// a case, which stands for that case's customer.
+    public struct Customers: Sendable {
+        let client: CaseClient
+
+        /// Reads a customer, with a page of the cases of all their identities. It works without a profile
+        /// too. A reviewer reads only the customers of their teams' cases.
+        /// - Parameters:
+        ///   - customer: The customer: an ID, an email address, a phone number, or the ID of one of their cases.
+        ///   - pageSize: The number of cases, from 1 to 500. 0 selects the default of 50.
+        ///   - pageToken: The token from the previous page.
+        ///   - withDeleted: If true, the cases in the trash are listed too. Supervisors only.
+        ///   - options: The deadline and token of this call.
+        public func get(
+            _ customer: String,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            withDeleted: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> CustomerResponse {
+            try await client.read(CustomersMethods.get, .with { $0.customer = customer; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.withDeleted = withDeleted }, options)
+        }
+
+        /// Finds customers by the beginnings of words in their name, company or addresses, or by a phone
+        /// number.
+        /// - Parameters:
+        ///   - words: The text that was typed, at most 256 bytes. Letter case and accents are ignored.
+        ///   - limit: The maximum number of customers, from 1 to 50. 0 selects the default of 10.
+        ///   - profilesOnly: If true, only profiles are searched, which is much cheaper. Otherwise the customers of the
+        ///     cases that the caller may see fill the rest of the list.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The customers, those with a profile first.
+        public func find(
+            _ words: String,
+            limit: UInt32 = 0,
+            profilesOnly: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Customer] {
+            try await client.read(CustomersMethods.find, .with { $0.words = words; $0.limit = limit; $0.profilesOnly = profilesOnly }, options).customers
+        }
+
+        /// Changes a profile. If the customer has none, the call creates it.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func change(
+            _ request: ChangeCustomerRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> CustomerReceipt {
+            try await client.command(CustomersMethods.change, request, options)
+        }
+
+        /// Makes one customer of two. The older profile gets the other's identities and notes, and its
+        /// name, company and language where it has none. Neither customer needs a profile beforehand.
+        /// - Parameters:
+        ///   - customer: One customer. Required.
+        ///   - other: The other customer. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func merge(
+            _ customer: String,
+            with other: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> CustomerReceipt {
+            try await client.command(CustomersMethods.merge, .with { $0.customer = customer; $0.other = other }, options)
+        }
+
+        /// Removes from a profile whatever a merge added. The other customer is then as before the merge.
+        /// - Parameters:
+        ///   - customer: The customer. Required.
+        ///   - number: The merge's `CustomerMerge.number`. 0 selects the latest.
+        ///   - options: The idempotency key, deadline and token of this call.
+        @discardableResult
+        public func undoMerge(
+            _ customer: String,
+            number: UInt64 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> CustomerReceipt {
+            try await client.command(CustomersMethods.undoMerge, .with { $0.customer = customer; $0.number = number }, options)
+        }
+
+        /// As a supervisor, permanently erases one batch of a customer's cases, and the profile after the
+        /// last one. Repeat the call with the response's `customer` until `done`. It is safe to repeat.
+        /// - Parameters:
+        ///   - customer: The customer. Required.
+        ///   - reason: The reason, which each erased case keeps: leave names out.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func eraseBatch(
+            _ customer: String,
+            reason: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> CustomerErasure {
+            try await client.write(CustomersMethods.erase, .with { $0.customer = customer; $0.reason = reason }, options.slow)
+        }
+    }
+}
+
+extension CaseClient {
     /// The calls of the service `Cases`.
     public var cases: Cases { Cases(client: self) }
 

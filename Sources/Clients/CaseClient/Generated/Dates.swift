@@ -293,6 +293,22 @@ extension Token {
     }
 }
 
+extension CustomerNote {
+    /// The time at which the note was written.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
+extension CustomerMerge {
+    /// The time of the merge.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
 extension SearchResponse {
     /// The search has covered the cases created at or after this time. Unset on the last page.
     public var searchedSince: Date? {

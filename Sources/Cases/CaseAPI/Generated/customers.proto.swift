@@ -1,0 +1,445 @@
+// Written by Protocol/generate from casecluster/v1/customers.proto. Do not edit.
+
+import Primitives
+
+/// A person who contacts the help desk, with or without a profile.
+public struct Customer: Hashable, Sendable, CallMessage {
+    /// Names the customer in other calls: `profile-` and 13 characters if they have a profile,
+    /// otherwise their identity.
+    public var id: String = ""
+    /// The profile's version, which every change increases by one. 0 if there is no profile.
+    public var version: UInt64 = 0
+    /// The profile's name, or else the name on the latest case. May be empty.
+    public var name: String = ""
+    /// The company. May be empty.
+    public var company: String = ""
+    /// The language as a code, such as `sv` or `pt-BR`. May be empty.
+    public var language: String = ""
+    /// At most 16 identities, spelled as in `Requester.principal`, in the order of their addition.
+    public var identities: [String] = []
+    /// The email addresses among the identities.
+    public var addresses: [String] = []
+    /// The phone numbers among the identities, in E.164 format.
+    public var phones: [String] = []
+    /// The notes of staff, oldest first. `Find` leaves them out.
+    public var notes: [CustomerNote] = []
+    /// The merges that can be undone, oldest first. `Find` leaves them out.
+    public var merges: [CustomerMerge] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(10, self.merges)
+        writer.repeated(9, self.notes)
+        writer.repeated(8, self.phones)
+        writer.repeated(7, self.addresses)
+        writer.repeated(6, self.identities)
+        writer.plain(5, self.language)
+        writer.plain(4, self.company)
+        writer.plain(3, self.name)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.name = try reader.plain(3)
+        self.company = try reader.plain(4)
+        self.language = try reader.plain(5)
+        self.identities = try reader.repeated(6)
+        self.addresses = try reader.repeated(7)
+        self.phones = try reader.repeated(8)
+        self.notes = try reader.repeated(9)
+        self.merges = try reader.repeated(10)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges"] }
+}
+
+/// A note about a customer. Only staff can read it.
+public struct CustomerNote: Hashable, Sendable, CallMessage {
+    /// Identifies the note within its profile.
+    public var number: UInt64 = 0
+    /// The text.
+    public var text: String = ""
+    /// The author's name in the directory.
+    public var by: String = ""
+    /// The author's display name.
+    public var byName: String = ""
+    /// The time at which the note was written.
+    package var atMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.atMs)
+        writer.plain(4, self.byName)
+        writer.plain(3, self.by)
+        writer.plain(2, self.text)
+        writer.plain(1, self.number)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.by = try reader.plain(3)
+        self.byName = try reader.plain(4)
+        self.atMs = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "text", 3: "by", 4: "by_name", 5: "at"] }
+}
+
+/// The record of another customer who was merged into a profile.
+public struct CustomerMerge: Hashable, Sendable, CallMessage {
+    /// Identifies the merge within its profile.
+    public var number: UInt64 = 0
+    /// The other customer's name. May be empty.
+    public var name: String = ""
+    /// The identities that the merge added, and that undoing it removes.
+    public var identities: [String] = []
+    /// The directory name of the person who merged.
+    public var by: String = ""
+    /// That person's display name.
+    public var byName: String = ""
+    /// The time of the merge.
+    package var atMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.atMs)
+        writer.plain(5, self.byName)
+        writer.plain(4, self.by)
+        writer.repeated(3, self.identities)
+        writer.plain(2, self.name)
+        writer.plain(1, self.number)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.identities = try reader.repeated(3)
+        self.by = try reader.plain(4)
+        self.byName = try reader.plain(5)
+        self.atMs = try reader.plain(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "name", 3: "identities", 4: "by", 5: "by_name", 6: "at"] }
+}
+
+/// Selects a customer and a page of their cases.
+public struct GetCustomerRequest: Hashable, Sendable, CallMessage {
+    /// The customer: an ID, an email address, a phone number, or the ID of one of their cases.
+    public var customer: String = ""
+    /// The number of cases, from 1 to 500. 0 selects the default of 50.
+    public var pageSize: UInt32 = 0
+    /// The token from the previous page.
+    public var pageToken: String = ""
+    /// If true, the cases in the trash are listed too. Supervisors only.
+    public var withDeleted: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.withDeleted)
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
+        writer.plain(1, self.customer)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.customer = try reader.plain(1)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
+        self.withDeleted = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "page_size", 3: "page_token", 4: "with_deleted"] }
+}
+
+/// A customer and a page of their cases.
+public struct CustomerResponse: Hashable, Sendable, CallMessage {
+    /// The customer. An identity that has neither a profile nor a case gives one without a name.
+    public var customer: Customer = .init()
+    /// Active cases, newest first, followed by ended ones. An agent who can see one of the customer's
+    /// cases gets those of other teams as outlines.
+    public var cases: [Case] = []
+    /// The token for the next page. Empty at the end of the list.
+    public var nextPageToken: String = ""
+    /// The number of cases on all pages.
+    public var caseCount: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.caseCount)
+        writer.plain(3, self.nextPageToken)
+        writer.repeated(2, self.cases)
+        writer.unlessEmpty(1, self.customer)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: Customer = try reader.optional(1) { self.customer = value }
+        self.cases = try reader.repeated(2)
+        self.nextPageToken = try reader.plain(3)
+        self.caseCount = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "cases", 3: "next_page_token", 4: "case_count"] }
+}
+
+/// A search for customers.
+public struct FindCustomersRequest: Hashable, Sendable, CallMessage {
+    /// The text that was typed, at most 256 bytes. Letter case and accents are ignored.
+    public var words: String = ""
+    /// The maximum number of customers, from 1 to 50. 0 selects the default of 10.
+    public var limit: UInt32 = 0
+    /// If true, only profiles are searched, which is much cheaper. Otherwise the customers of the
+    /// cases that the caller may see fill the rest of the list.
+    public var profilesOnly: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.profilesOnly)
+        writer.plain(2, self.limit)
+        writer.plain(1, self.words)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.words = try reader.plain(1)
+        self.limit = try reader.plain(2)
+        self.profilesOnly = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "limit", 3: "profiles_only"] }
+}
+
+/// The result of a search for customers.
+public struct FindCustomersResponse: Hashable, Sendable, CallMessage {
+    /// The customers, those with a profile first.
+    public var customers: [Customer] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.customers)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.customers = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customers"] }
+}
+
+/// Changes to a profile. They take effect together or not at all. Absent fields stay unchanged.
+public struct ChangeCustomerRequest: Hashable, Sendable, CallMessage {
+    /// The idempotency key, as in `ExecuteRequest`.
+    public var idempotencyKey: String = ""
+    /// The customer. Required.
+    public var customer: String = ""
+    /// The `Customer.version` that the caller last read. Another version is refused with ABORTED. If
+    /// absent, the version is not checked.
+    public var expectedVersion: UInt64?
+    /// The name, at most 320 bytes.
+    public var name: String?
+    /// The company, at most 320 bytes.
+    public var company: String?
+    /// The language's code, or empty for none.
+    public var language: String?
+    /// Addresses, numbers or other identities to add. One that belongs to another profile is refused
+    /// with the kind `other-customer`: merge the two instead.
+    public var addIdentities: [String] = []
+    /// The identities to remove. One must remain.
+    public var removeIdentities: [String] = []
+    /// A note to add, at most 2,000 bytes. A profile holds 50 notes.
+    public var addNote: String = ""
+    /// The number of a note to remove, or 0. To edit a note, remove it and add the new text.
+    public var removeNote: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.removeNote)
+        writer.plain(9, self.addNote)
+        writer.repeated(8, self.removeIdentities)
+        writer.repeated(7, self.addIdentities)
+        writer.optional(6, self.language)
+        writer.optional(5, self.company)
+        writer.optional(4, self.name)
+        writer.optional(3, self.expectedVersion)
+        writer.plain(2, self.customer)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.customer = try reader.plain(2)
+        self.expectedVersion = try reader.optional(3)
+        self.name = try reader.optional(4)
+        self.company = try reader.optional(5)
+        self.language = try reader.optional(6)
+        self.addIdentities = try reader.repeated(7)
+        self.removeIdentities = try reader.repeated(8)
+        self.addNote = try reader.plain(9)
+        self.removeNote = try reader.plain(10)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "customer", 3: "expected_version", 4: "name", 5: "company", 6: "language", 7: "add_identities", 8: "remove_identities", 9: "add_note", 10: "remove_note"] }
+}
+
+/// Two customers who are the same person.
+public struct MergeCustomersRequest: Hashable, Sendable, CallMessage {
+    /// The idempotency key, as in `ExecuteRequest`.
+    public var idempotencyKey: String = ""
+    /// One customer. Required.
+    public var customer: String = ""
+    /// The other customer. Required.
+    public var other: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.other)
+        writer.plain(2, self.customer)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.customer = try reader.plain(2)
+        self.other = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "customer", 3: "other"] }
+}
+
+/// Identifies a merge of two customers.
+public struct UndoCustomerMergeRequest: Hashable, Sendable, CallMessage {
+    /// The idempotency key, as in `ExecuteRequest`.
+    public var idempotencyKey: String = ""
+    /// The customer. Required.
+    public var customer: String = ""
+    /// The merge's `CustomerMerge.number`. 0 selects the latest.
+    public var number: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.number)
+        writer.plain(2, self.customer)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.customer = try reader.plain(2)
+        self.number = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "customer", 3: "number"] }
+}
+
+/// The result of a change to a profile.
+public struct CustomerReceipt: Hashable, Sendable, CallMessage {
+    /// The `Customer.id` of the profile that was written.
+    public var id: String = ""
+    /// The profile's version after the change.
+    public var version: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version"] }
+}
+
+/// Identifies the customer to erase.
+public struct EraseCustomerRequest: Hashable, Sendable, CallMessage {
+    /// The customer. Required.
+    public var customer: String = ""
+    /// The reason, which each erased case keeps: leave names out.
+    public var reason: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.customer)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.customer = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "reason"] }
+}
+
+/// The progress of erasing a customer. Backups and the mailboxes at the email provider are always
+/// out of its reach.
+public struct CustomerErasure: Hashable, Sendable, CallMessage {
+    /// Names the customer in the next call. A case's ID no longer does once that case is erased.
+    public var customer: String = ""
+    /// The number of cases that were erased.
+    public var erased: UInt64 = 0
+    /// The number of cases that remain.
+    public var remaining: UInt64 = 0
+    /// True if all cases and the profile are gone. The fields below are set only then.
+    public var done: Bool = false
+    /// Up to 100 cases of other customers that hold one of the addresses or numbers.
+    public var otherCases: [String] = []
+    /// The connected mailboxes, whose folders may hold the customer's emails.
+    public var mailboxes: [String] = []
+    /// True if the cluster has a backup, which holds the data until its copies expire.
+    public var hasBackup: Bool = false
+    /// The customer's entries in the directory. An admin removes them.
+    public var requesters: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(8, self.requesters)
+        writer.plain(7, self.hasBackup)
+        writer.repeated(6, self.mailboxes)
+        writer.repeated(5, self.otherCases)
+        writer.plain(4, self.done)
+        writer.plain(3, self.remaining)
+        writer.plain(2, self.erased)
+        writer.plain(1, self.customer)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.customer = try reader.plain(1)
+        self.erased = try reader.plain(2)
+        self.remaining = try reader.plain(3)
+        self.done = try reader.plain(4)
+        self.otherCases = try reader.repeated(5)
+        self.mailboxes = try reader.repeated(6)
+        self.hasBackup = try reader.plain(7)
+        self.requesters = try reader.repeated(8)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "erased", 3: "remaining", 4: "done", 5: "other_cases", 6: "mailboxes", 7: "has_backup", 8: "requesters"] }
+}
+
+/// The methods of `casecluster.v1.Customers`.
+package enum CustomersMethods {
+    package static let get = ProtocolMethod<GetCustomerRequest, CustomerResponse>(path: "/casecluster.v1.Customers/Get")
+    package static let find = ProtocolMethod<FindCustomersRequest, FindCustomersResponse>(path: "/casecluster.v1.Customers/Find")
+    package static let change = ProtocolMethod<ChangeCustomerRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Change")
+    package static let merge = ProtocolMethod<MergeCustomersRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Merge")
+    package static let undoMerge = ProtocolMethod<UndoCustomerMergeRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/UndoMerge")
+    package static let erase = ProtocolMethod<EraseCustomerRequest, CustomerErasure>(path: "/casecluster.v1.Customers/Erase")
+}
