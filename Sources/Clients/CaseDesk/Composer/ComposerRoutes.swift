@@ -32,7 +32,8 @@ extension DeskRoutes {
         for (path, isEmail) in [("new", false), ("new/email", true)] {
             page(router, RouterPath(path)) { session, _, _ in
                 let queues = try await client.directory.queues(options: .init(token: session.token))
-                var new = NewCaseForm(session.t, isEmail: isEmail)
+                let fields = try await client.directory.fields(options: .init(token: session.token))
+                var new = NewCaseForm(session.t, isEmail: isEmail, fields: fields)
                 new.requireSender(among: queues)
                 return html(try await newCasePage(new, queues, session))
             }
@@ -88,7 +89,8 @@ extension DeskRoutes {
         isEmail: Bool
     ) async throws -> Response {
         let queues = try await client.directory.queues(options: .init(token: session.token))
-        var new = NewCaseForm(session.t, values, isEmail: isEmail, queues: queues)
+        let fields = try await client.directory.fields(options: .init(token: session.token))
+        var new = NewCaseForm(session.t, values, isEmail: isEmail, queues: queues, fields: fields)
         let isCheck = values.given("check") != nil
         if isCheck { new.requireSender(among: queues) }
         guard new.form.isValid else {

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import Translations
 import WebPages
 
@@ -7,17 +8,25 @@ struct NewCaseForm: Sendable {
     private(set) var form: Form
     let isEmail: Bool
     private var copies: CopyFields?
+    private let fields: [CustomField]
 
     /// An empty form.
-    init(_ t: Language, isEmail: Bool) {
+    init(_ t: Language, isEmail: Bool, fields: [CustomField]) {
         form = Form(t)
-        self.isEmail = isEmail
+        (self.isEmail, self.fields) = (isEmail, fields)
     }
 
     /// Checks a submission.
-    init(_ t: Language, _ values: FormValues, isEmail: Bool, queues: [Queue]) {
+    init(_ t: Language, _ values: FormValues, isEmail: Bool, queues: [Queue], fields: [CustomField])
+    {
         form = Form(t, values)
-        self.isEmail = isEmail
+        (self.isEmail, self.fields) = (isEmail, fields)
+        for field in fields {
+            let typed = form[Self.input(of: field)]
+            if typed.utf8.count > CaseLimits.fieldValueBytesMax || field.value(from: typed) == nil {
+                form.reject(Self.input(of: field), field.advice(t))
+            }
+        }
         _ = form.required("text")
         let address = isEmail ? form.required("address") : form["address"]
         if !address.isEmpty { form.reject(malformed: address, in: "address") }
@@ -33,6 +42,10 @@ struct NewCaseForm: Sendable {
         copies?.rejectOwn(of: queues, in: &form)
     }
 
+    var customFields: [Field] { fields.map { $0.field(Self.input(of: $0), in: form) } }
+
+    private static func input(of field: CustomField) -> String { "field.\(field.name)" }
+
     /// Rejects an email that could not leave, because no queue has an address to send from.
     mutating func requireSender(among queues: [Queue]) {
         guard isEmail, !queues.contains(where: \.hasEmail) else { return }
@@ -45,6 +58,8 @@ struct NewCaseForm: Sendable {
             $0.message = form.values["text"]
             $0.queue = form["queue"]
             $0.requester = .init(name: form["name"], address: form["address"], phone: form["phone"])
+            $0.fields = fields.map { NamedValue($0.name, form[Self.input(of: $0)]) }
+                .filter { !$0.value.isEmpty }
             $0.files = form.values.files
             $0.asOwner = asOwner
             $0.send = isEmail

@@ -49,7 +49,7 @@ struct NewCasePage: Component {
             novalidate data-live>\(Frame.hidden("key", key))
             <header>\(tab("/new/email", t("Email"), isChosen: new.isEmail))\(tab("/new", t("Internal note"), isChosen: !new.isEmail))\
             <small class="as-note">\(t("The customer sees only the subject"))</small></header>
-            <div class="heads">\(fields)</div>\(text)\(tools.panels)
+            <div class="heads">\(fields)\(new.customFields.map(\.html))</div>\(text)\(tools.panels)
             <footer><span id="ways"><button class="primary" title="\(submit) (Ctrl Enter)">\(submit)</button>\
             <button type="reset" class="bare">\(t("Discard"))</button>\(new.isEmail ? delay.html : nil)</span>\(tools.buttons)</footer></form>
             """

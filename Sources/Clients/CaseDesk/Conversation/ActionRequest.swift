@@ -42,6 +42,7 @@ struct ActionRequest {
                     $0.requesterAddress = form.given("address")
                     $0.requesterPhone = form.given("phone")
                     $0.priority = Priority(label: form["priority"])
+                    $0.fields = form.given("field").map { [NamedValue($0, form["value"])] } ?? []
                 }
             )
         case "escalate":

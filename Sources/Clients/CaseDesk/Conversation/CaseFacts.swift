@@ -77,12 +77,12 @@ struct CaseFacts: Component {
         if let survey = record.survey {
             facts.append((t("CSAT"), "\(survey.rating) / 5 \(survey.text)"))
         }
-        return facts + record.fields.map { ($0.name, "\($0.value)") }
+        return facts + customFields
     }
 
     /// Renders a value that opens a small form, or plain text if the user may not change it.
     /// `command` names the change in the palette.
-    private func editable(
+    func editable(
         _ value: HTML,
         by action: String,
         command: String,

@@ -11,17 +11,19 @@ struct CaseForm {
     let form: Form
     let isRefused: Bool
 
-    /// `values` fill the form unless it is the one that was refused.
+    /// `values` fill the form unless it is the one that was refused. `advice` has better words than
+    /// the general ones for an invalid value, by the field's name.
     init(
         _ id: String,
         _ t: Language,
         values: [String: String] = [:],
-        rejection: DeskPage.RejectedForm?
+        rejection: DeskPage.RejectedForm?,
+        advice: [String: String] = [:]
     ) {
         let refused = rejection?.form["part"] == id ? rejection : nil
         self.id = id
         isRefused = refused != nil
-        form = refused?.checked(t) ?? Form(t, FormValues(values))
+        form = refused?.checked(t, advice: advice) ?? Form(t, FormValues(values))
     }
 
     func field(
@@ -69,8 +71,12 @@ extension DeskPage.RejectedForm {
         }
     }
 
-    fileprivate func checked(_ t: Language) -> Form {
+    fileprivate func checked(_ t: Language, advice: [String: String] = [:]) -> Form {
         var checked = Form(t, form)
+        for (name, words) in advice
+        where error.kind == .invalidRequest && error.field.hasSuffix(".\(name)") {
+            checked.reject(name, words)
+        }
         if error.kind != .staleVersion { checked.reject(error, fields: fieldNames) }
         return checked
     }

@@ -23,6 +23,7 @@ struct CasePane {
             customer: t.customer(of: record),
             name: { content.name(of: $0) },
             queues: content.allQueues,
+            fields: opened.fields,
             senders: SenderButtons(
                 t: t,
                 record: record,

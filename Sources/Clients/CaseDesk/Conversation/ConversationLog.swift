@@ -15,6 +15,8 @@ struct ConversationLog {
     let name: (String) -> String
     /// The help desk's queues, for their display names.
     let queues: [Queue]
+    /// The definitions of custom fields, for their labels.
+    var fields: [CustomField] = []
     var senders: SenderButtons?
     /// The number of the entry that last changed the customer, or 0.
     var customerChangedAt: UInt64 = 0

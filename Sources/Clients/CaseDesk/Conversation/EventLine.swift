@@ -139,13 +139,15 @@ struct EventLine {
         }
     }
 
-    /// A custom field is shown by its own name.
+    /// A custom field without a definition is shown by its name.
     private var fieldTitle: String {
         switch entry.field {
         case "requester.name": t("Customer's name")
         case "requester.address": t("Email address")
         case "requester.phone": t("Phone number")
-        default: String(entry.field.trimmingPrefix("fields."))
+        default:
+            log.fields.first { "fields.\($0.name)" == entry.field }?.title
+                ?? String(entry.field.trimmingPrefix("fields."))
         }
     }
 }

@@ -27,6 +27,8 @@ struct Desk: Sendable {
         /// The colleagues who are also viewing the case.
         var readers: [String]
         var replies: [SavedReply]
+        /// The definitions of custom fields, by position.
+        var fields: [CustomField]
     }
 
     struct Content: Sendable {
@@ -140,7 +142,8 @@ struct Desk: Sendable {
             hasMoreOthers: others.count > Self.othersShown
                 || !page.customersCases.nextPageToken.isEmpty,
             readers: page.viewers,
-            replies: page.replies.replies
+            replies: page.replies.replies,
+            fields: page.fields.byPosition
         )
     }
 

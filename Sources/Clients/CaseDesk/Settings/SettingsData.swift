@@ -27,6 +27,7 @@ struct SettingsData: Sendable {
     /// People and programs, without customers.
     var staff: [Principal] = []
     var replies: [SavedReply] = []
+    var fields: [CustomField] = []
     var widgets: [Widget] = []
     /// True if the help desk can send email to the visitors of `widget`.
     var sendsEmail = true

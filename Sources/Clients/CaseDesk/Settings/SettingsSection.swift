@@ -4,7 +4,7 @@ import Translations
 /// A page of the settings, in the order of their menu.
 enum SettingsSection: String, CaseIterable, Sendable {
     case general, people, teams, integrations
-    case queues, hours, slas, replies
+    case queues, hours, slas, fields, replies
     case mailboxes, email
     case automaticEmails = "automatic-emails"
     case chat, form
@@ -28,6 +28,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .queues: t("Queues")
         case .hours: t("Business hours")
         case .slas: t("SLAs")
+        case .fields: t("Custom fields")
         case .replies: t("Saved replies")
         case .mailboxes: t("Mailboxes")
         case .email: t("Outgoing email")
@@ -50,6 +51,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .queues: t("Each case waits in a queue until it is assigned.")
         case .hours: t("SLA targets and reminders count only the time in which a queue is open.")
         case .slas: t("Set how soon customers get a response. Only business hours count.")
+        case .fields: t("Agents fill these in beside each conversation. Customers never see them.")
         case .replies: t("Agents insert these texts into their replies.")
         case .mailboxes:
             t(
@@ -84,6 +86,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .people, .integrations: "principal"
         case .teams: "team"
         case .queues: "queue"
+        case .fields: "field"
         case .replies: "reply"
         case .chat, .form: "widget"
         default: nil

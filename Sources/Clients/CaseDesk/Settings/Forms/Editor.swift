@@ -10,6 +10,7 @@ enum SettingsEntry: Equatable {
     case team(Team)
     case principal(Principal)
     case reply(SavedReply)
+    case field(CustomField)
     case widget(Widget)
 }
 

@@ -56,6 +56,7 @@ struct AuditPage {
         case "queue": names = data.queues.map(\.name)
         case "principal": names = data.staff.map(\.name)
         case "widget": names = data.widgets.map(\.name)
+        case "field": names = data.fields.map(\.name)
         case "reply": names = data.replies.map(\.name)
         default: return false
         }
@@ -96,6 +97,7 @@ struct AuditLabels {
             ) + [({ $0 == "keeps_open" }, t("Keep a case open when its owner replies"), Toggle())],
             "team": labels(data.editor(of: Team())),
             "widget": labels(data.editor(of: Widget())),
+            "field": labels(data.editor(of: CustomField.with { $0.kind = .choice })),
             "reply": labels(data.editor(of: SavedReply())),
             "principal": [({ $0 == "role" }, t("Role"), Choice(options: roles))]
                 + labels(data.editor(ofPerson: agent), data.editor(ofProgram: agent)),

@@ -31,6 +31,12 @@ struct AuditSentence {
                 removed: t.markup("\(who) removed the saved reply \(what)."),
                 changed: t.markup("\(who) changed the saved reply \(what).")
             )
+        case "field":
+            choose(
+                added: t.markup("\(who) added the custom field \(what)."),
+                removed: t.markup("\(who) removed the custom field \(what)."),
+                changed: t.markup("\(who) changed the custom field \(what).")
+            )
         case "widget":
             choose(
                 added: t.markup("\(who) added the widget \(what)."),

@@ -63,6 +63,10 @@ extension SettingsData {
             return teams.first { $0.name == name }.map {
                 entryPage($0.title, editor(of: $0), t("Remove team"), after: members(of: $0))
             }
+        case .fields:
+            return fields.first { $0.name == name }.map {
+                entryPage($0.title, editor(of: $0), t("Remove custom field"), before: usage(of: $0))
+            }
         case .replies:
             return replies.first { $0.name == name }.map {
                 entryPage($0.name, editor(of: $0), t("Remove saved reply"))
@@ -88,6 +92,7 @@ extension SettingsData {
         case .integrations: new = editor(ofProgram: nil)
         case .teams: new = editor(of: Team?.none)
         case .queues: new = editor(of: Queue?.none)
+        case .fields: new = editor(of: CustomField?.none)
         case .replies: new = editor(of: SavedReply?.none)
         case .chat, .form: new = editor(of: Widget?.none)
         default: return nil

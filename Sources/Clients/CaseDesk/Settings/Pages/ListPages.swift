@@ -3,7 +3,7 @@ import CaseLabels
 import Translations
 import WebPages
 
-/// The lists of people, programs, teams, queues and saved replies.
+/// The lists of people, programs, teams, queues, custom fields and saved replies.
 extension SettingsData {
     /// The most people on one page. The other lists have limits in the directory.
     private static let peopleMax = 200
@@ -16,6 +16,7 @@ extension SettingsData {
         case .integrations: t("Add AI agent or channel")
         case .teams: t("Add team")
         case .queues: t("Add queue")
+        case .fields: t("Add custom field")
         case .chat, .form: t("Add another widget")
         default: t("Add saved reply")
         }
@@ -28,6 +29,7 @@ extension SettingsData {
             case .integrations: programTable.html
             case .teams: teamTable.html
             case .queues: queueTable.html
+            case .fields: fieldTable.html
             default: replyTable.html
             }
         let add: HTML = """
@@ -107,6 +109,20 @@ extension SettingsData {
                     SettingsPage.name(String(items: queue.addresses.map(Self.plain))),
                 ]
             }
+        )
+    }
+
+    private var fieldTable: Table {
+        table(
+            [t("Name"), t("Type"), t("Key")],
+            fields.map { field in
+                [
+                    link(field.title, .fields, field.name),
+                    "\(fieldKinds.words(for: field.kind?.label ?? "", t))",
+                    #"<code translate="no">\#(field.name)</code>"#,
+                ]
+            },
+            empty: t("There are no custom fields yet.")
         )
     }
 

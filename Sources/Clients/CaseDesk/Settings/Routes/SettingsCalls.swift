@@ -40,6 +40,9 @@ struct SettingsCalls: Sendable {
         if isNeeded(by: .replies, .audit) {
             data.replies = sorted(try await directory.replies(options: options), by: \.name)
         }
+        if isNeeded(by: .fields, .audit) {
+            data.fields = try await directory.fields(options: options)
+        }
         if isNeeded(by: .people, .teams, .integrations, .telephone) {
             data.tokens = try await directory.tokens(options: options).filter {
                 !$0.revoked && $0.expiresAt.map { $0 > session.now } ?? true
@@ -115,6 +118,7 @@ struct SettingsCalls: Sendable {
         switch subject {
         case "team": try await directory.removeTeam(name, options: options)
         case "queue": try await directory.removeQueue(name, options: options)
+        case "field": try await directory.removeField(name, options: options)
         case "widget": try await directory.removeWidget(name, options: options)
         case "principal": try await directory.removePrincipal(name, options: options)
         default: try await directory.put(SavedReply.with { $0.name = name }, options: options)
@@ -130,6 +134,7 @@ struct SettingsCalls: Sendable {
         case .queue(let queue): try await directory.put(queue, if: condition, options: options)
         case .team(let team): try await directory.put(team, if: condition, options: options)
         case .widget(let widget): try await directory.put(widget, if: condition, options: options)
+        case .field(let field): try await directory.put(field, if: condition, options: options)
         case .reply(let reply): try await directory.put(reply, if: condition, options: options)
         case .principal(let person):
             try await directory.put(person, if: condition, options: options)
@@ -181,6 +186,13 @@ struct SettingsCalls: Sendable {
                 taken.union(data.widgets.map(\.name))
             )
             return (.widget(widget), widget.name)
+        case .field(var field):
+            field.name = identifier(
+                field.displayName,
+                or: "field",
+                taken.union(data.fields.map(\.name))
+            )
+            return (.field(field), field.name)
         case .reply, .settings: return (entry, "")
         }
     }
