@@ -199,6 +199,17 @@ import Testing
         } catch { return error.field }
     }
 
+    @Test func onlyDefinedFieldsAreChecked() throws {
+        let free = NamedValue("crm", " anything ")
+        let found = try new { $0.fields = [free, NamedValue("plan", "pro")] }
+        #expect(found.fields == [free, NamedValue("plan", "Pro")])
+        #expect(field { $0.fields = [free, NamedValue("due", "soon")] } == "fields[1].value")
+        let reason = "amount takes a number such as 1250.50"
+        #expect(throws: RequestError("update.fields[0].value", reason)) {
+            try action(.update(.with { $0.fields = [NamedValue("amount", "much")] }))
+        }
+    }
+
     @Test func minimalRequestGetsTheDefaults() throws {
         let found = try new()
         #expect(found.title.isEmpty && found.channel == .api && found.priority == .normal)
