@@ -92,8 +92,13 @@ extension CaseQuery {
     /// True if the query's filters use only SQL columns, so that most case records need not be
     /// decoded. The exceptions are cases that were shared with another team, escalated to another
     /// team, or withdrawn by their requester.
-    package var isByColumns: Bool {
-        tag == nil && words == nil && !mayBeOver && scope?.onlyCase == nil
-            && scope?.role != .requester
+    package var isByColumns: Bool { tag == nil && isByIndexes }
+
+    /// Like `isByColumns`, but allows a tag. Tags have an index from cluster version 5 on.
+    package var isByIndexes: Bool {
+        words == nil && !mayBeOver && scope?.onlyCase == nil && scope?.role != .requester
     }
+
+    /// True if the query names a customer, or a customer asks.
+    var isOfRequester: Bool { !requesters.isEmpty || scope?.role == .requester && !includesOthers }
 }

@@ -9,20 +9,27 @@ struct CaseSelection {
         case text(String)
     }
 
-    private(set) var sql = ""
-    /// SQL that counts the matching rows. Each result row has a queue name (empty for the total)
-    /// and a count.
-    private(set) var countSQL = ""
-    private(set) var values: [Value] = []
-    private var conditions: [String] = []
+    /// One term of a WHERE clause, with the values of its parameters.
+    struct Condition {
+        let text: String
+        var values: [Value] = []
+        /// True if the index of the list's order can seek by this term.
+        var isOfOrder = false
+    }
+
+    private(set) var conditions: [Condition] = []
+    /// True if a filter lists no value, so that no case matches.
+    private var isEmpty = false
+    var values: [Value] { conditions.flatMap(\.values) }
     /// SQL that selects each case's id, closing time and searchable text, in list order from the
     /// cursor on.
     private(set) var textSQL = ""
     private(set) var textValues: [Value] = []
     /// SQL that selects one case if it matches the query. Bind the case's id after `values`.
     private(set) var oneSQL = ""
-    private let query: CaseQuery
-    private let part: Part
+    let query: CaseQuery
+    let part: Part
+    let rows: Rows
 
     /// A subset of the shard's cases.
     enum Part: Equatable {
@@ -39,14 +46,14 @@ struct CaseSelection {
         var table: String { self == .archived ? "archived" : "cases" }
     }
 
-    /// Selects rows by how an agent's access is checked. `sure` selects rows whose columns prove
-    /// that the agent may see the case. `doubtful` selects rows whose record must be decoded to
-    /// decide. `ownElsewhere` selects the agent's own cases in other teams, a part of `sure`.
+    /// Selects rows by how an agent's access is checked. The columns prove access to `ownTeams`, and
+    /// to `ownElsewhere`, the agent's own cases in other teams. For `doubtful` rows the record must
+    /// be decoded to decide. These three have an index each, and together they are `all`.
     enum Rows {
         case all
-        case sure
-        case doubtful
+        case ownTeams
         case ownElsewhere
+        case doubtful
     }
 
     /// Returns nil if `part` can't contain a match. A non-empty `queues` replaces the query's queue
@@ -59,30 +66,26 @@ struct CaseSelection {
     ) {
         self.query = query
         self.part = part
-        guard Self.concerns(query, part) else { return nil }
+        self.rows = rows
+        guard Self.concerns(query, part), part != .archived || rows != .doubtful else { return nil }
         if queues.isEmpty {
-            add("queue = ?", query.queue?.rawValue)
+            add("queue = ?", query.queue?.rawValue, isOfOrder: query.sort == .queue)
         } else {
             addAny("queue", queues.map(\.rawValue))
         }
         addFilters()
         addScope(isArchived: part == .archived, rows)
-        let filters = (conditions.count, values.count)
+        guard !isEmpty else { return nil }
+        let filters = conditions.count
         addCursor()
-        let cursor = conditions.dropFirst(filters.0).joined(separator: " AND ")
+        let cursor = Array(conditions.dropFirst(filters))
         let table = part.table
         textSQL = """
-            SELECT id, closed_at, words FROM \(table) INDEXED BY \(table)_words\
-            \(cursor.isEmpty ? "" : " WHERE \(cursor)") ORDER BY \(order)
+            SELECT id, closed_at, words FROM \(table) INDEXED BY \(table)_words
+            WHERE \(cursor.text) ORDER BY \(order)
             """
-        textValues = Array(values.dropFirst(filters.1))
-        let rest = conditions.isEmpty ? "" : " WHERE " + conditions.joined(separator: " AND ")
-        sql = "SELECT record FROM \(table)\(rest) ORDER BY \(order)"
-        oneSQL = "SELECT record FROM \(table)\(rest)\(rest.isEmpty ? " WHERE" : " AND") id = ?"
-        countSQL =
-            queues.isEmpty
-            ? "SELECT '', count(*) FROM \(table)\(rest)"
-            : "SELECT queue, count(*) FROM \(table)\(rest) GROUP BY queue"
+        textValues = cursor.flatMap(\.values)
+        oneSQL = "SELECT record FROM \(table) NOT INDEXED WHERE \(conditions.text) AND id = ?"
     }
 
     private static func concerns(_ query: CaseQuery, _ part: Part) -> Bool {
@@ -100,61 +103,68 @@ struct CaseSelection {
     private mutating func addFilters() {
         if query.sort == .queue {
             // This must match the partial index's condition, so that SQLite can use the index.
-            conditions.append("status IN (1, 2)")
+            add("status IN (1, 2)", isOfOrder: true)
         }
-        if query.sort == .due { conditions.append("promised_at IS NOT NULL") }
+        if query.sort == .due { add("promised_at IS NOT NULL", isOfOrder: true) }
         if case .stage(_, let status) = part {
             // The range must match the partial index's condition, so that SQLite can use the index.
-            conditions.append("status BETWEEN 1 AND 6 AND status = ?")
-            values.append(.integer(Int64(status.rawValue)))
+            // Without the `+`, SQLite would compile the statement again for each bound value, to
+            // see whether another partial index fits it.
+            let number = Value.integer(Int64(status.rawValue))
+            add("status BETWEEN 1 AND 6 AND status = +?", values: [number], isOfOrder: true)
         } else if query.statuses.isEmpty {
-            conditions.append("status <> \(CaseStatus.deleted.rawValue)")
+            add("status <> \(CaseStatus.deleted.rawValue)")
         } else {
-            add("status", query.statuses.map(\.rawValue))
+            add(Self.any("status", query.statuses.map(\.rawValue)))
         }
         // When listing deleted cases, omit the permanently erased ones, which can't be restored. An
         // erased case has an empty requester.
-        if query.statuses.contains(.deleted) { conditions.append("requester <> ''") }
-        if query.isUnread { conditions.append("unread = 1") }
+        if query.statuses.contains(.deleted) { add(Self.notErased) }
+        if query.isUnread { add("unread = 1") }
         if query.isInCall {
             // A case has this timer exactly while it is in a call.
             let kind = CaseTimer.Kind.call.rawValue
-            conditions.append("id IN (SELECT case_id FROM timers WHERE kind = \(kind))")
+            add("id IN (SELECT case_id FROM timers WHERE kind = \(kind))")
         }
-        if !query.priorities.isEmpty { add("priority", query.priorities.map(\.rawValue)) }
+        if !query.priorities.isEmpty { add(Self.any("priority", query.priorities.map(\.rawValue))) }
         add("team = ?", query.team?.rawValue)
         add("owner = ?", query.owner?.rawValue)
         if !query.requesters.isEmpty { addAny("requester", query.requesters.map(\.rawValue)) }
         if let queues = query.needsHelpIn?.queues {
             // This must match the partial index's condition, so that SQLite can use the index.
-            conditions.append("turn = \(CaseRecord.needsHelpTurn)")
+            add("turn = \(CaseRecord.needsHelpTurn)")
             addAny("queue", queues.map(\.rawValue))
         }
         if let channel = query.channel {
-            conditions.append("channel = \(channel.rawValue)")
+            add("channel = ?", values: [.integer(Int64(channel.rawValue))])
         }
         if let since = query.updatedSince {
-            conditions.append("updated_at >= ?")
-            values.append(.integer(since.rawValue))
+            let isOfOrder = order.hasPrefix("updated_at")
+            add(Self.updatedSince, values: [.integer(since.rawValue)], isOfOrder: isOfOrder)
         }
     }
 
-    /// Adds an `IN` condition. The values are sorted so that equal queries produce the same SQL.
-    private mutating func add(_ column: String, _ numbers: [UInt8]) {
-        let list = Set(numbers).sorted().map(String.init).joined(separator: ", ")
-        conditions.append("\(column) IN (\(list))")
+    /// This must match the condition of the archive's partial indexes.
+    static let notErased = "requester <> ''"
+    static let updatedSince = "updated_at >= ?"
+
+    /// Returns an `IN` condition. The values are sorted so that equal queries produce the same SQL.
+    static func any(_ column: String, _ numbers: [UInt8]) -> String {
+        "\(column) IN (\(Set(numbers).sorted().map(String.init).joined(separator: ", ")))"
     }
 
-    private mutating func add(_ condition: String, _ text: String?) {
-        guard let text else { return }
-        conditions.append(condition)
-        values.append(.text(text))
+    private mutating func add(_ text: String, values: [Value] = [], isOfOrder: Bool = false) {
+        conditions.append(Condition(text: text, values: values, isOfOrder: isOfOrder))
+    }
+
+    private mutating func add(_ condition: String, _ text: String?, isOfOrder: Bool = false) {
+        if let text { add(condition, values: [.text(text)], isOfOrder: isOfOrder) }
     }
 
     private mutating func addAny(_ column: String, _ texts: [String]) {
         let marks = texts.map { _ in "?" }.joined(separator: ", ")
-        conditions.append("\(column) IN (\(marks))")
-        values += texts.map { .text($0) }
+        add("\(column) IN (\(marks))", values: texts.map { .text($0) })
+        if texts.isEmpty { isEmpty = true }
     }
 
     /// Adds SQL conditions that filter out cases the actor may not see. `CaseMachine.maySee` makes
@@ -163,7 +173,7 @@ struct CaseSelection {
         guard let actor = query.scope else { return }
         if query.statuses.contains(.deleted), ![.supervisor, .system, .intake].contains(actor.role)
         {
-            conditions.append("status <> \(CaseStatus.deleted.rawValue)")
+            add("status <> \(CaseStatus.deleted.rawValue)")
         }
         guard !query.includesOthers else { return }
         switch actor.role {
@@ -175,14 +185,14 @@ struct CaseSelection {
             let marks = actor.teams.map { _ in "?" }.joined(separator: ", ")
             // This must match the partial index's condition, so that SQLite can use the index.
             let others = "(status IN (2, 3)\(isArchived ? "" : " OR shared = 1"))"
+            let names = (actor.teams.map(\.rawValue) + [actor.id.rawValue]).map(Value.text)
             switch rows {
-            case .all: conditions.append("(team IN (\(marks)) OR owner = ? OR \(others))")
-            case .sure: conditions.append("(team IN (\(marks)) OR owner = ?)")
-            case .ownElsewhere: conditions.append("team NOT IN (\(marks)) AND owner = ?")
+            case .all: add("(team IN (\(marks)) OR owner = ? OR \(others))", values: names)
+            case .ownTeams: addAny("team", actor.teams.map(\.rawValue))
+            case .ownElsewhere: add("team NOT IN (\(marks)) AND owner = ?", values: names)
             case .doubtful:
-                conditions.append("\(others) AND NOT (team IN (\(marks)) OR owner IS ?)")
+                add("\(others) AND NOT (team IN (\(marks)) OR owner IS ?)", values: names)
             }
-            values += actor.teams.map { .text($0.rawValue) } + [.text(actor.id.rawValue)]
         case .reviewer: addAny("team", actor.teams.map(\.rawValue))
         case .aiAgent: addAny("queue", actor.queues.map(\.rawValue))
         case .supervisor, .system, .intake, .admin: break
@@ -190,33 +200,34 @@ struct CaseSelection {
     }
 
     private mutating func addCursor() {
-        if part == .live { conditions.append("\(endedAt) IS NULL") }
-        if part == .ended { conditions.append("\(endedAt) IS NOT NULL") }
+        if part == .live { add("closed_at IS NULL", isOfOrder: true) }
+        if part == .ended { add("closed_at IS NOT NULL", isOfOrder: true) }
         guard let after = query.after, after.parts.count == partCount else { return }
         var parts = after.parts
+        let term: String
         switch query.sort {
-        case .created: conditions.append("id > ?")
-        case .createdDescending: conditions.append("id < ?")
-        case .updated: conditions.append("(updated_at, id) > (?, ?)")
-        case .updatedDescending: conditions.append("(updated_at, id) < (?, ?)")
-        case .queue: conditions.append("(-priority, -turn, queued_at, id) > (?, ?, ?, ?)")
-        case .due: conditions.append("(promised_at, id) > (?, ?)")
+        case .created: term = "id > ?"
+        case .createdDescending: term = "id < ?"
+        case .updated: term = "(updated_at, id) > (?, ?)"
+        case .updatedDescending: term = "(updated_at, id) < (?, ?)"
+        case .queue: term = "(-priority, -turn, queued_at, id) > (?, ?, ?, ?)"
+        case .due: term = "(promised_at, id) > (?, ?)"
         case .work where isOfStage:
             parts[0] %= 2
-            conditions.append("(\(Self.urgency), -priority, id) > (?, ?, ?, ?)")
+            term = "(\(Self.urgency), -priority, id) > (?, ?, ?, ?)"
         case .work:
             parts = parts.dropFirst().map { 0 &- $0 }
-            conditions.append("(updated_at, id) < (?, ?)")
+            term = "(updated_at, id) < (?, ?)"
         case .liveFirst:
             // Active and ended cases are queried separately. Use the page cursor only if it points
             // at the kind of case that this query lists.
             guard after.isEnded == (part != .live) else { return }
             parts.removeFirst()
-            conditions.append(after.isEnded ? "(\(endedAt), id) < (?, ?)" : "id < ?")
+            term = after.isEnded ? "(closed_at, id) < (?, ?)" : "id < ?"
         }
         let descending: Set<CaseSort> = [.createdDescending, .updatedDescending, .liveFirst]
         let isNegated = descending.contains(query.sort)
-        values += parts.map { .integer(isNegated ? 0 &- $0 : $0) }
+        add(term, values: parts.map { .integer(isNegated ? 0 &- $0 : $0) }, isOfOrder: true)
     }
 
     private var partCount: Int {
@@ -229,7 +240,7 @@ struct CaseSelection {
         }
     }
 
-    private var order: String {
+    var order: String {
         switch query.sort {
         case .created: "id"
         case .createdDescending: "id DESC"
@@ -238,14 +249,14 @@ struct CaseSelection {
         case .queue: "priority DESC, turn DESC, queued_at, id"
         case .due: "promised_at, id"
         case .work: isOfStage ? "\(Self.urgency), priority DESC, id" : "updated_at DESC, id DESC"
-        case .liveFirst: part == .live ? "id DESC" : "\(endedAt) DESC, id DESC"
+        case .liveFirst: part == .live ? "id DESC" : "closed_at DESC, id DESC"
         }
     }
 
     /// The first two sort terms of a live stage, spelled as in the index `cases_by_urgency`.
     private static let urgency = "priority <> 4, ifnull(promised_at, \(Int64.max))"
 
-    private var isOfStage: Bool { if case .stage = part { true } else { false } }
+    var isOfStage: Bool { if case .stage = part { true } else { false } }
 
     /// Returns the key from which the selection continues after a row. The row itself may be at
     /// another stage, because only its record tells.
@@ -254,12 +265,6 @@ struct CaseSelection {
             return CaseSortKey(of: record, in: query.sort)
         }
         return CaseSortKey(of: record, at: stage)
-    }
-
-    /// The `closed_at` column. In a query for one customer, a unary `+` disables this column's
-    /// index, so that SQLite uses the more selective requester index.
-    private var endedAt: String {
-        query.requesters.isEmpty && query.scope?.role != .requester ? "closed_at" : "+closed_at"
     }
 
     /// Checks the conditions that SQL columns can't express.
@@ -273,4 +278,9 @@ struct CaseSelection {
         guard let tag = query.tag else { return true }
         return record.tags.contains { $0.utf8.elementsEqual(tag.utf8) }
     }
+}
+
+extension [CaseSelection.Condition] {
+    /// The terms as one SQL expression.
+    var text: String { isEmpty ? "1" : map(\.text).joined(separator: " AND ") }
 }

@@ -1,11 +1,11 @@
 import CaseModel
 import GRDB
+import GRDBSQLite
 import Primitives
 import ReplicaStore
-import Synchronization
 
-/// List queries. SQL filters by column. Conditions without a column (tags, permissions) are checked
-/// on the decoded record.
+/// List queries. SQL filters by column and tag. The other conditions, such as permissions, are
+/// checked on the decoded record. `ListPlan.swift` explains the choice of indexes.
 extension ShardReader {
     package func list(_ query: CaseQuery) throws(StoreError) -> CasePage {
         guard query.scope.map({ $0.role != .admin }) ?? true else { return CasePage() }
@@ -52,12 +52,15 @@ extension ShardReader {
         limit: Int
     ) throws(StoreError) -> CasePage {
         var pages: [CasePage] = []
+        let isIndexed = try version() >= 5
         for part in parts {
             guard let selection = CaseSelection(query, of: part) else { continue }
             if let words = query.words, query.looksThroughTexts {
                 pages.append(try search(selection, words, limit: limit))
+            } else if isIndexed, let page = try walk(selection, limit: limit) {
+                pages.append(page)
             } else {
-                pages.append(try page(selection, query, limit: limit))
+                pages.append(try lookUp(selection, limit: limit, isIndexed: isIndexed))
             }
         }
         return Self.merge(pages, sort: query.sort, limit: limit)
@@ -75,7 +78,7 @@ extension ShardReader {
         for (index, query) in queries.enumerated() {
             var group = query
             group.after = nil
-            if query.isByColumns { group.queue = nil }
+            if query.isByIndexes { group.queue = nil }
             groups[group, default: []].append(index)
         }
         for (group, indices) in groups {
@@ -102,20 +105,23 @@ extension ShardReader {
         in queues: [QueueID]
     ) throws(StoreError) -> [QueueID: UInt64] {
         guard query.scope.map({ $0.role != .admin }) ?? true else { return [:] }
-        let isAgents = query.isByColumns && query.scope?.role == .agent
-        var parts: [CaseSelection.Rows] = isAgents ? [.sure, .doubtful] : [.all]
+        let isIndexed = try version() >= 5
+        var parts = query.indexedRows
         var found: [QueueID: UInt64] = [:]
         if query.isTallied {
             found = try tallies(query, in: queues)
-            parts = !isAgents ? [] : query.isOfUnowned ? [.doubtful] : [.doubtful, .ownElsewhere]
+            parts.removeAll { $0 == .all || $0 == .ownTeams }
         }
         for part in [CaseSelection.Part.all, .archived] {
             for rows in parts {
                 let selection = CaseSelection(query, in: queues, of: part, rows)
                 guard let selection else { continue }
-                let isExact = query.isByColumns && rows != .doubtful
-                let sql = isExact ? selection.countSQL : selection.sql
-                let select = try statement(sql, selection.values)
+                let isExact = selection.isExact(isIndexed: isIndexed)
+                let select = try statement(
+                    isExact
+                        ? selection.count(byQueue: !queues.isEmpty, isIndexed: isIndexed)
+                        : selection.records(isIndexed: isIndexed)
+                )
                 defer { select.reset() }
                 var examined = 0
                 while examined < Self.examinedMax, try select.step() {
@@ -147,29 +153,49 @@ extension ShardReader {
         return select
     }
 
-    private func page(
-        _ selection: CaseSelection,
-        _ query: CaseQuery,
-        limit: Int
-    ) throws(StoreError) -> CasePage {
-        let select = try statement(selection.sql, selection.values)
+    private func statement(_ plan: ListPlan) throws(StoreError) -> PreparedStatement {
+        try statement(plan.sql, plan.values)
+    }
+
+    /// Reads a page in the list's order. Returns nil if the matches are too rare for that.
+    private func walk(_ selection: CaseSelection, limit: Int) throws(StoreError) -> CasePage? {
+        guard let plan = selection.walk else { return nil }
+        let select = try statement(plan)
         defer { select.reset() }
-        var page = CasePage()
-        var examined = 0
-        while try select.step() {
-            let record = try select.value(0, as: CaseRecord.self)
-            examined += 1
-            if selection.admits(record) { page.records.append(record) }
-            // Limit the rows examined, so that a search for a rare tag can't hold the read
-            // transaction open for long. The next page continues here.
-            if page.records.count >= limit || examined >= Self.examinedMax {
-                page.next = selection.cursor(after: record)
-                break
+        var page = PageReading(selection, limit: limit, examinedMax: Self.examinedMax)
+        var gap = 0
+        while !page.isDone, try select.step() {
+            gap = select.isNull(0) ? gap + 1 : 0
+            guard gap <= gapMax else { return nil }
+            if gap == 0 { page.add(try select.value(0)) }
+        }
+        return page.page
+    }
+
+    /// Reads a page through the index of a filter.
+    private func lookUp(
+        _ whole: CaseSelection,
+        limit: Int,
+        isIndexed: Bool
+    ) throws(StoreError) -> CasePage {
+        var pages: [CasePage] = []
+        for rows in isIndexed && !whole.query.isNarrow ? whole.query.indexedRows : [.all] {
+            guard let selection = CaseSelection(whole.query, of: whole.part, rows) else { continue }
+            let rowsMax = selection.isExact(isIndexed: isIndexed) ? limit : Self.examinedMax
+            let select = try statement(selection.ids(limit: rowsMax, isIndexed: isIndexed))
+            defer { select.reset() }
+            let load = "SELECT record FROM \(whole.part.table) WHERE id = ?"
+            var page = PageReading(selection, limit: limit, examinedMax: rowsMax)
+            while !page.isDone, try select.step() {
+                let record: CaseRecord? = try sql.first(load, select.integer(0)) { try $0.value(0) }
+                guard let record else { throw .corrupt(detail: "an index names a missing case") }
+                page.add(record)
             }
+            pages.append(page.page)
         }
-        if query.scope?.role == .requester {
-            page.records = page.records.map { $0.redactedForRequester() }
-        }
+        var page = Self.merge(pages, sort: whole.query.sort, limit: limit)
+        // Callers rely on a full page having a cursor.
+        if page.records.count == limit { page.next = page.records.last.map(whole.cursor) }
         return page
     }
 
@@ -194,21 +220,46 @@ extension ShardReader {
     }
 }
 
-/// Decides which list statements are cached. Compiling a statement takes longer than running most
-/// list queries.
-///
-/// Only the first `textsMax` distinct SQL strings are cached, because callers can produce many
-/// variants and a connection's cache never evicts.
+/// A page that is being filled with a selection's records.
+private struct PageReading {
+    private let selection: CaseSelection
+    private let limit: Int
+    /// The number of records that may still be examined. The limit keeps a list with few matches
+    /// from holding the read transaction open for long.
+    private var remaining: Int
+    private(set) var page = CasePage()
+
+    init(_ selection: CaseSelection, limit: Int, examinedMax: Int) {
+        (self.selection, self.limit, remaining) = (selection, limit, examinedMax)
+    }
+
+    var isDone: Bool { page.next != nil }
+
+    mutating func add(_ record: CaseRecord) {
+        remaining -= 1
+        if selection.admits(record) {
+            let isRequester = selection.query.scope?.role == .requester
+            page.records.append(isRequester ? record.redactedForRequester() : record)
+        }
+        if page.records.count >= limit || remaining == 0 {
+            page.next = selection.cursor(after: record)
+        }
+    }
+}
+
+/// Caches list statements, because compiling one takes longer than running most of them.
 enum ListTexts {
-    static let textsMax = 64
-    private static let kept = Mutex<Set<String>>([])
+    /// The number of statements above which a connection forgets them all. Callers can produce many
+    /// variants, and the connection's cache never evicts by itself. A statement takes about 5 kB.
+    static let textsMax = 192
 
     static func statement(_ sql: String, in db: Database) throws(StoreError) -> PreparedStatement {
-        let isKept = kept.withLock { kept in
-            if kept.count < textsMax { kept.insert(sql) }
-            return kept.contains(sql)
+        var (count, statement) = (0, sqlite3_next_stmt(db.sqliteConnection, nil))
+        while statement != nil {
+            count += 1
+            statement = sqlite3_next_stmt(db.sqliteConnection, statement)
         }
-        return isKept
-            ? try PreparedStatement(db, sql) : try PreparedStatement(uncached: sql, in: db)
+        if count > textsMax { db.clearSchemaCache() }
+        return try PreparedStatement(db, sql)
     }
 }

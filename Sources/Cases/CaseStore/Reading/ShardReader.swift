@@ -8,6 +8,8 @@ import ReplicaStore
 /// Several reads share one snapshot, because opening a snapshot costs more than a small read.
 package struct ShardReader {
     let db: Database
+    /// Tests lower this limit, so that short lists are read in both ways.
+    var gapMax = ListPlan.gapMax
     var sql: SQLConnection { SQLConnection(db) }
 
     /// Returns the shard's state in this snapshot. Its applied index shows how fresh the results

@@ -34,6 +34,12 @@ enum ShardSchema {
         record BLOB NOT NULL
         """
 
+    /// The columns that `cases_tags` and `archived_tags` share.
+    private static let tagColumns = """
+        tag TEXT NOT NULL, status INTEGER NOT NULL, id INTEGER NOT NULL, team TEXT NOT NULL,
+        queue TEXT NOT NULL, channel INTEGER NOT NULL, priority INTEGER NOT NULL
+        """
+
     /// The schema migrations of each cluster version. They only add to the schema, and never change
     /// after release.
     ///
@@ -87,8 +93,29 @@ enum ShardSchema {
             """
             CREATE INDEX cases_by_urgency ON cases (
                 status, priority <> 4, ifnull(promised_at, 9223372036854775807), priority DESC, id,
-                queue, team, owner, shared
+                queue, team, owner, shared, channel
             ) WHERE status BETWEEN 1 AND 6
+            """
+        ),
+        // Without these, a list with a rare filter would scan all cases. No index of `cases` holds
+        // `updated_at`, so a comment changes none of them. Erased cases are never listed.
+        (
+            5,
+            """
+            CREATE INDEX cases_by_kind ON cases (team, queue, status, channel, priority);
+            CREATE INDEX archived_by_kind ON archived (
+                team, queue, status, channel, priority, updated_at DESC, closed_at
+            ) WHERE requester <> '';
+            CREATE INDEX archived_owned ON archived (
+                owner, status, team, updated_at DESC, closed_at, queue, channel, priority
+            ) WHERE owner IS NOT NULL AND requester <> '';
+            CREATE TABLE cases_tags (
+                \(tagColumns), PRIMARY KEY (tag, status, id DESC)
+            ) WITHOUT ROWID;
+            CREATE TABLE archived_tags (
+                \(tagColumns), updated_at INTEGER NOT NULL, closed_at INTEGER,
+                PRIMARY KEY (tag, status, id DESC)
+            ) WITHOUT ROWID
             """
         ),
         // Each page of the desk asks for the calls in progress, which would scan all timers.
@@ -250,6 +277,7 @@ enum ShardSchema {
         ("automatic", "address"), ("refused", "seq"), ("tallies", "queue, team, status"),
         ("service", "id"),
         ("figures", "quarter, queue, team, agent, channel"),
+        ("cases_tags", "tag, status, id DESC"), ("archived_tags", "tag, status, id DESC"),
         ("chunks", "file, number"), ("file_uses", "case_id, file"),
         ("uploads", "case_id, holder, file"),
     ]

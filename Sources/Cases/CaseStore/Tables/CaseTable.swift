@@ -65,6 +65,7 @@ final class CaseTable {
     private let sql: SQLConnection
     private let columns: [CaseColumn]
     private let insert, insertArchived, update, updateArchived: String
+    private var tags: TagTable? { version >= 5 ? TagTable(sql: sql) : nil }
 
     /// Matches unfinished cases, and deleted cases that can still be restored. The text must equal
     /// the condition of the partial index `cases_of_queue`, so that SQLite uses that index.
@@ -95,10 +96,12 @@ final class CaseTable {
     func insert(_ stored: StoredCase) throws(StoreError) {
         assert(!stored.isArchived, "a new case is live")
         try run(insert, stored, columns)
+        try tags?.insert(stored)
     }
 
     /// Updates a case's row. `old` must be the row's current content.
     func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
+        try tags?.update(stored, over: old)
         guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
         // Leave the indexed columns out of the UPDATE if none has changed, for example after a
         // comment. SQLite rewrites the index of every column that an UPDATE sets, even if the value
@@ -110,8 +113,11 @@ final class CaseTable {
 
     /// Moves a case's record to the `archived` table. Its history stays in `changes`.
     func archive(_ stored: StoredCase) throws(StoreError) {
+        // The row may be older than the writer's last state of the case, so read it.
+        if let tags, let old = try Self.load(stored.record.id, sql) { try tags.remove(old) }
         try sql.run("DELETE FROM cases WHERE id = ?", stored.record.id)
         try run(insertArchived, stored, columns)
+        try tags?.insert(stored)
     }
 
     private func run(

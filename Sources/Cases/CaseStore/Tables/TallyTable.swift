@@ -46,12 +46,12 @@ struct TallyTable {
 }
 
 extension CaseQuery {
-    /// True if the `tallies` table can count this query: it filters only by queue, team and status,
-    /// and matches only live cases.
+    /// True if the `tallies` table can count this query: it filters only by queue, team and status.
+    /// Deleted cases are an exception, because the table counts the erased ones with them.
     var isTallied: Bool {
         isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
             && channel == nil && updatedSince == nil && needsHelpIn == nil && !isUnread && !isInCall
-            && (sort == .queue || !statuses.isEmpty && statuses.allSatisfy(\.isLive))
+            && (sort == .queue || !statuses.isEmpty && !statuses.contains(.deleted))
             && sort != .due && [nil, .supervisor, .agent, .reviewer].contains(scope?.role)
     }
 

@@ -186,6 +186,7 @@ final class ShardWriter {
         where migration.version > memory.state.version && migration.version <= version {
             try translating { try sql.db.execute(sql: migration.sql) }
         }
+        if memory.state.version < 5, version >= 5 { try TagTable(sql: sql).fill() }
         memory.state.version = version
         cases = CaseTable(sql, version: version)
     }

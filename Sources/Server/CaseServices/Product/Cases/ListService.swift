@@ -99,7 +99,7 @@ struct ListService: Sendable {
         _ reply: MessageReply<ListResponse>,
         _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
-        page(query, isWhole: !query.isByColumns, reply) { [self] page, consistency in
+        page(query, isWhole: !query.isByIndexes, reply) { [self] page, consistency in
             customers(query, page.records, consistency, reply) { [self] records in
                 let found = found + records
                 let remaining = query.limit - records.count

@@ -22,8 +22,11 @@ import Testing
         let actors: [Actor?] = [
             nil, People.kim, People.anna, People.sven, People.robot, People.boss, People.quality,
         ]
+        // Many filters together seldom match a case, so half of the queries have few.
+        let odds = Bool.random(using: &random) ? 3 : 8
         func maybe<Value>(_ values: [Value], _ random: inout SeededGenerator) -> Value? {
-            Int.random(in: 0..<3, using: &random) == 0 ? values.randomElement(using: &random) : nil
+            Int.random(in: 0..<odds, using: &random) == 0
+                ? values.randomElement(using: &random) : nil
         }
         var query = CaseQuery(scope: actors.randomElement(using: &random) ?? nil)
         query.sort = CaseSort.allCases.randomElement(using: &random) ?? .created
@@ -43,7 +46,8 @@ import Testing
         }
         query.needsHelpIn = maybe([[], [People.queue.id]], &random).map { QueueList($0) }
         query.channel = maybe([.email, .chat], &random)
-        query.tag = maybe(["vip"], &random)
+        query.priorities = maybe([[.urgent], [.low, .high]], &random) ?? []
+        query.tag = Int.random(in: 0..<3, using: &random) == 0 ? "vip" : nil
         query.updatedSince = maybe([noon + .days(3)], &random)
         let words = ["kim", "LIGHT example", "title 7", "Title", "nobody"]
         query.words = maybe(words, &random).map { CaseWords($0) }
@@ -76,6 +80,7 @@ import Testing
                 && query.team.map { $0 == record.team } ?? true
                 && query.owner.map { $0 == record.owner } ?? true
                 && (query.requesters.isEmpty || query.requesters.contains(requester))
+                && (query.priorities.isEmpty || query.priorities.contains(record.priority))
                 && query.channel.map { $0 == record.channel } ?? true
                 && query.tag.map { record.tags.contains($0) } ?? true
                 && query.updatedSince.map { $0 <= record.updatedAt } ?? true
@@ -117,17 +122,30 @@ import Testing
         }
     }
 
-    @Test(arguments: UInt64(1)...8)
+    /// Some shards begin with the indexes of version 5, some get them last, and some may lack them.
+    @Test(arguments: UInt64(1)...9)
     func listsMatchANaiveFilter(seed: UInt64) throws {
-        let log = RandomLog(seed: seed, count: 400)
+        let log = RandomLog(seed: seed, count: 400, hasChats: seed % 3 == 0)
         let (directory, store) = try store(log)
         defer { withExtendedLifetime(directory) {} }
+        if seed % 3 == 1 {
+            var maker = log.maker
+            maker.add(.raiseVersion(.newest))
+            _ = try store.apply(maker.entries)
+        }
         var random = SeededGenerator(seed: seed)
         for round in 0..<60 {
             var query = drawQuery(&random)
             let expected = plainly(query, log.naive.cases)
             query.limit = 1_000
-            let whole = try store.read { reader throws(StoreError) in try reader.list(query) }
+            func list(_ query: CaseQuery) throws -> CasePage {
+                try store.read { reader throws(StoreError) in
+                    var reader = reader
+                    reader.gapMax = [0, 2, ListPlan.gapMax][round % 3]
+                    return try reader.list(query)
+                }
+            }
+            let whole = try list(query)
             #expect(
                 whole.records.map(\.id) == expected.map(\.id),
                 "SIM_SEED=\(seed) round=\(round) \(query)"
@@ -139,7 +157,7 @@ import Testing
             query.limit = Int.random(in: 1...7, using: &random)
             var pieces: [CaseRecord] = []
             repeat {
-                let page = try store.read { reader throws(StoreError) in try reader.list(query) }
+                let page = try list(query)
                 #expect(page.records.count <= query.limit)
                 pieces += page.records
                 query.after = page.next
@@ -271,16 +289,25 @@ import Testing
                 return lines.joined(separator: "; ")
             }
         }
+        func walk(_ query: CaseQuery, _ part: CaseSelection.Part = .all) throws -> String {
+            try plan(try #require(CaseSelection(query, of: part)?.walk).sql)
+        }
+        func lookUp(
+            _ query: CaseQuery,
+            _ part: CaseSelection.Part = .all,
+            _ rows: CaseSelection.Rows = .all
+        ) throws -> String {
+            let selection = try #require(CaseSelection(query, of: part, rows))
+            return try plan(selection.ids(limit: 1, isIndexed: true).sql)
+        }
         var queue = CaseQuery(scope: nil)
         queue.queue = People.queue.id
         queue.sort = .queue
-        let served = try #require(CaseSelection(queue, of: .all))
-        let servedPlan = try plan(served.sql)
+        let servedPlan = try walk(queue)
         #expect(servedPlan.contains("cases_waiting") && !servedPlan.contains("TEMP B-TREE"))
         var own = CaseQuery(scope: People.kim)
         own.sort = .createdDescending
-        let requested = try #require(CaseSelection(own, of: .all))
-        #expect(try plan(requested.sql).contains("cases_requested"))
+        #expect(try lookUp(own).contains("cases_requested"))
         let dueMails = try plan(DeliveryTable.selectDueSQL)
         #expect(dueMails.contains("deliveries_next") && !dueMails.contains("TEMP B-TREE"))
         #expect(
@@ -300,8 +327,7 @@ import Testing
         var waiting = CaseQuery(scope: People.anna)
         waiting.sort = .queue
         #expect(waiting.isTallied)
-        let others = try #require(CaseSelection(waiting, of: .all, .doubtful))
-        #expect(try plan(others.sql).contains("cases_elsewhere"))
+        #expect(try lookUp(waiting, .all, .doubtful).contains("cases_elsewhere"))
         // A search reads only the text index. A customer's cases are found through the requester
         // index.
         var search = CaseQuery(scope: People.anna)
@@ -314,14 +340,41 @@ import Testing
             #expect(try plan(all.oneSQL).contains("PRIMARY KEY (rowid=?)"), "\(part)")
             var theirs = search
             theirs.requesters = [People.kim.id]
-            let customers = try #require(CaseSelection(theirs, of: part))
-            #expect(try plan(customers.sql).contains("_requested"), "\(part)")
+            #expect(try lookUp(theirs, part).contains("_requested"), "\(part)")
         }
-        let inTurn = try plan(try #require(CaseSelection(waiting, of: .all)).sql)
+        let inTurn = try walk(waiting)
         #expect(inTurn.contains("cases_in_turn") && !inTurn.contains("TEMP B-TREE"))
         var work = CaseQuery(scope: People.anna)
         (work.sort, work.queue) = (.work, People.queue.id)
-        let stage = try plan(try #require(CaseSelection(work, of: .stage(.toAnswer, .open))).sql)
+        let stage = try walk(work, .stage(.toAnswer, .open))
         #expect(stage.contains("cases_by_urgency") && !stage.contains("TEMP B-TREE"), "\(stage)")
+        // In every order a walk sorts nothing, and the lookup of every filter seeks its matches.
+        let filters: [(seek: String, set: (inout CaseQuery) -> Void)] = [
+            ("queue=? AND status=?", { $0.statuses = [.new, .parked, .archived] }),
+            ("queue=? AND status=?", { $0.queue = People.queue.id }),
+            ("queue=? AND status=?", { $0.team = People.team }),
+            ("status=? AND channel=?", { $0.channel = .call }),
+            ("channel=? AND priority=?", { $0.priorities = [.urgent] }),
+            ("_owned (owner=?", { $0.owner = People.bo.id }),
+            ("_tags USING PRIMARY KEY (tag=?", { $0.tag = "vip" }),
+            ("updated_at>?", { $0.updatedSince = noon }),
+        ]
+        for sort in CaseSort.allCases {
+            var parts: [CaseSelection.Part] = [.all, .archived]
+            if sort == .liveFirst { parts = [.live, .ended, .archived] }
+            if sort == .work { parts.append(.stage(.parked, .parked)) }
+            if sort == .queue || sort == .due { parts = [.all] }
+            for (seek, set) in filters {
+                for (part, scope) in parts.flatMap({ [($0, People.boss), ($0, People.anna)] }) {
+                    var query = CaseQuery(scope: scope)
+                    query.sort = sort
+                    set(&query)
+                    let walked = try walk(query, part)
+                    #expect(!walked.contains("TEMP B-TREE"), "\(sort) \(part): \(walked)")
+                    let found = try lookUp(query, part, query.indexedRows[0])
+                    #expect(found.contains(seek), "\(sort) \(part): \(found)")
+                }
+            }
+        }
     }
 }
