@@ -204,9 +204,12 @@ import Testing
         let found = try new { $0.fields = [free, NamedValue("plan", "pro")] }
         #expect(found.fields == [free, NamedValue("plan", "Pro")])
         #expect(field { $0.fields = [free, NamedValue("due", "soon")] } == "fields[1].value")
+        let update = UpdateAction.with { $0.fields = [NamedValue("amount", "much")] }
         let reason = "amount takes a number such as 1250.50"
         #expect(throws: RequestError("update.fields[0].value", reason)) {
-            try action(.update(.with { $0.fields = [NamedValue("amount", "much")] }))
+            try ExecuteRequest.with { $0.action = .update(update) }.caseAction(
+                directory: TestDirectory()
+            )
         }
     }
 
