@@ -1,11 +1,13 @@
 // Texts and conclusions that casectl and the desk both show.
 
 extension LinkKind? {
-    /// The phrase shown before the linked case's ID: `follows`, `see also` or `goes on in`.
+    /// The phrase shown before the linked case's ID, such as `follows` or `see also`.
     public var words: String {
         switch self {
         case .followUpOf: "follows"
         case .followedUpBy: "goes on in"
+        case .mergedInto: "merged into"
+        case .mergedFrom: "merged from"
         default: "see also"
         }
     }

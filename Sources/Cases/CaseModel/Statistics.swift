@@ -181,18 +181,20 @@ extension CaseStep {
         // resolve it again without answering, it is still the same solution.
         let isSameSolution =
             before?.answeredSolution != nil && record.reopenCount == before?.reopenCount
-        let isSolution = isEnd && !isThanks && !isSameSolution && status?.isLive == true
+        let isMerge = audit.action == .merge
+        let isSolution = isEnd && !isThanks && !isMerge && !isSameSolution && status?.isLive == true
         if isSolution, record.status == .resolved || record.isAnswered {
             count(record.owner) {
                 $0.resolved += 1
                 $0.solution.add(age)
             }
         }
-        if isThanks, record.status == .closed {
-            // This follow-up case was only a customer's thank-you, so subtract it from the number
-            // of created cases.
+        let isNoCase = isThanks && record.status == .closed || isMerge
+        if isNoCase || audit.action == .undoMerge && record.status.isLive {
+            // A follow-up that was only a thank-you, or a case that is merged, was no matter of its
+            // own. Subtract it from the number of created cases, until a merge is undone.
             let began = StatisticsKey(record, agent: nil, at: record.createdAt)
-            found[began, default: CaseStatistics()].created -= 1
+            found[began, default: CaseStatistics()].created += isNoCase ? -1 : 1
         } else if record.status == .closed, status != .closed {
             count(record.owner) {
                 $0.closed += 1

@@ -447,10 +447,14 @@ struct NaiveShard {
         switch CaseMachine.step(old, command, at: now, facts: facts, newID: newID) {
         case .failure(let refusal): return .refused(refusal)
         case .success(let step)
-        where (old?.queue != step.record.queue || command.action == .restore)
+        where
+            (old?.queue != step.record.queue || command.action == .restore
+            || command.action.name == .undoMerge && step.record.status.isLive)
             && closed[step.record.queue].map { $0 > now } ?? false:
             return .refused(.queueClosed(step.record.queue))
         case .success(let step):
+            let followUp = command.followUp(of: step.record, service.queues).map { carryOut($0) }
+            if case .refused(let refusal) = followUp { return .refused(refusal) }
             if let position {
                 cases[position] = step.record
             } else {
@@ -467,7 +471,7 @@ struct NaiveShard {
             note(step, after: old, command)
             dispatch.note(step)
             events[step.record.id, default: []] += step.events
-            return .accepted(step.receipt)
+            return followUp ?? .accepted(step.receipt)
         }
     }
 }

@@ -344,6 +344,17 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         ///
         /// The message's sender becomes the new case's customer. The result refers to the new case.
         case split(SplitAction)
+        /// Close a case, and continue its matter in another one.
+        ///
+        /// Nothing moves: staff read both cases as one conversation, and replies to either reach the other
+        /// case. No customer sees the other's messages. Your replies go to the other case's customer. If
+        /// the outcome is unknown, repeat the command with the same key, which finishes it.
+        case merge(MergeAction)
+        /// Open a merged case again.
+        ///
+        /// It returns to its owner, or else to its queue. An archived case gets a follow-up, to which the
+        /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
+        case undoMerge(UndoMergeAction)
         /// As a reviewer, rate a case and add remarks. The customer sees neither.
         case review(Review)
     }
@@ -403,6 +414,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .link(let value): writer.put(33, value)
             case .markSender(let value): writer.put(49, value)
             case .split(let value): writer.put(50, value)
+            case .merge(let value): writer.put(58, value)
+            case .undoMerge(let value): writer.put(59, value)
             case .review(let value): writer.put(51, value)
             case nil: break
             }
@@ -462,10 +475,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 33: self.action = .link(try reader.take())
             case 49: self.action = .markSender(try reader.take())
             case 50: self.action = .split(try reader.take())
+            case 58: self.action = .merge(try reader.take())
+            case 59: self.action = .undoMerge(try reader.take())
             case 51: self.action = .review(try reader.take())
             default: break
             }
-            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52])
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
         }
@@ -541,7 +556,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {
@@ -577,6 +592,41 @@ public struct SplitAction: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry"] }
+}
+
+/// The arguments for merging a case into another one.
+public struct MergeAction: Hashable, Sendable, CallMessage {
+    /// The ID of the case that goes on. It must not be closed. Required.
+    package var intoText: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.intoText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.intoText = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "into"] }
+
+    /// The ID of the case that goes on. It must not be closed. Required.
+    public var into: CaseID {
+        get { CaseID(intoText) ?? .zero }
+        set { intoText = newValue.description }
+    }
+}
+
+/// Undoes a merge. It has no arguments.
+public struct UndoMergeAction: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
 }
 
 /// The arguments for taking a case.

@@ -169,12 +169,19 @@ public enum LinkKind: UInt8, ProtoEnumeration {
     case relatedTo = 2
     /// The other case continues this one.
     case followedUpBy = 3
+    /// This case was merged into the other one. Output only. Staff only.
+    case mergedInto = 4
+    /// The other case was merged into this one, provided that it has the opposite link: an interrupted
+    /// merge leaves only this half. Output only. Staff only.
+    case mergedFrom = 5
 
     public var label: String {
         switch self {
         case .followUpOf: "follow-up-of"
         case .relatedTo: "related-to"
         case .followedUpBy: "followed-up-by"
+        case .mergedInto: "merged-into"
+        case .mergedFrom: "merged-from"
         }
     }
 }
@@ -773,10 +780,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var call: PhoneCall?
         internal var callCount: UInt32 = 0
         internal var needsCallBack: Bool = false
+        internal var isMerged: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(140, self.isMerged)
             writer.plain(107, self.needsCallBack)
             writer.plain(106, self.callCount)
             writer.optional(105, self.call)
@@ -892,6 +901,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.call = try reader.optional(105)
             self.callCount = try reader.plain(106)
             self.needsCallBack = try reader.plain(107)
+            self.isMerged = try reader.plain(140)
         }
     }
 
@@ -1199,6 +1209,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.needsCallBack }
         _modify { Box.makeUnique(&box); yield &box.value.needsCallBack }
     }
+    /// True if a merge has closed the case. Its customer's comments then go to the case that goes on,
+    /// which only staff find in `links`.
+    public var isMerged: Bool {
+        get { box.value.isMerged }
+        _modify { Box.makeUnique(&box); yield &box.value.isMerged }
+    }
 
     public init(
     ) {
@@ -1211,7 +1227,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

@@ -34,7 +34,7 @@ extension CaseRefusal {
     /// False for transient refusals.
     package var isRemembered: Bool {
         switch self {
-        case .queueClosed, .staleEpoch, .needsVersion: false
+        case .queueClosed, .staleEpoch, .needsVersion, .overtaken: false
         default: true
         }
     }

@@ -131,6 +131,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var chat: LiveChatRecord?
         internal var ringsUntil: Timestamp?
         internal var calls: CaseCalls?
+        internal var merge: CaseMerge?
+        internal var mergeSources: [MergeSource]
 
         internal init(
             id: CaseID,
@@ -208,7 +210,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             visitor: Visitor? = nil,
             chat: LiveChatRecord? = nil,
             ringsUntil: Timestamp? = nil,
-            calls: CaseCalls? = nil
+            calls: CaseCalls? = nil,
+            merge: CaseMerge? = nil,
+            mergeSources: [MergeSource] = []
         ) {
             self.id = id
             self.version = version
@@ -286,9 +290,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.chat = chat
             self.ringsUntil = ringsUntil
             self.calls = calls
+            self.merge = merge
+            self.mergeSources = mergeSources
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(141, self.mergeSources)
+            writer.optional(140, self.merge)
             writer.optional(105, self.calls)
             writer.optional(100, self.ringsUntil)
             writer.optional(95, self.chat)
@@ -444,6 +452,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.chat = try reader.optional(95)
             self.ringsUntil = try reader.optional(100)
             self.calls = try reader.optional(105)
+            self.merge = try reader.optional(140)
+            self.mergeSources = try reader.repeated(141)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -523,6 +533,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.chat == right.chat else { return false }
             guard left.ringsUntil == right.ringsUntil else { return false }
             guard left.calls == right.calls else { return false }
+            guard left.merge == right.merge else { return false }
+            guard left.mergeSources == right.mergeSources else { return false }
             return true
         }
 
@@ -539,6 +551,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if self.chat != nil { needed = max(needed, 5) }
             if self.ringsUntil != nil { needed = max(needed, 5) }
             if self.calls != nil { needed = max(needed, 5) }
+            if self.merge != nil { needed = max(needed, 5) }
+            if !self.mergeSources.isEmpty { needed = max(needed, 5) }
             return needed
         }
     }
@@ -948,6 +962,17 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.calls }
         _modify { Box.makeUnique(&box); yield &box.value.calls }
     }
+    /// The latest merge of this case into another one. It alone decides whether the case is merged.
+    package var merge: CaseMerge? {
+        get { box.value.merge }
+        _modify { Box.makeUnique(&box); yield &box.value.merge }
+    }
+    /// The cases that were merged into this one. An item whose case does not name this one in `merge`
+    /// is left from an interrupted merge or undo, and means nothing.
+    package var mergeSources: [MergeSource] {
+        get { box.value.mergeSources }
+        _modify { Box.makeUnique(&box); yield &box.value.mergeSources }
+    }
 
     package init(
         id: CaseID,
@@ -1025,9 +1050,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         visitor: Visitor? = nil,
         chat: LiveChatRecord? = nil,
         ringsUntil: Timestamp? = nil,
-        calls: CaseCalls? = nil
+        calls: CaseCalls? = nil,
+        merge: CaseMerge? = nil,
+        mergeSources: [MergeSource] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, merge: merge, mergeSources: mergeSources))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1066,6 +1093,74 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             visitor: visitor,
             chat: chat
         )
+    }
+}
+
+/// The merge that closed a case.
+package struct CaseMerge: Hashable, Sendable, ProtoMessage {
+    /// The case that goes on.
+    package var target: CaseID
+    package var at: Timestamp
+    /// The case's `waitsSince` before the merge. An undo restores it.
+    package var waitsSince: Timestamp?
+    /// An undone merge is kept, so that a retried undo still finds the target.
+    package var isUndone: Bool
+
+    package init(
+        target: CaseID,
+        at: Timestamp,
+        waitsSince: Timestamp? = nil,
+        isUndone: Bool = false
+    ) {
+        self.target = target
+        self.at = at
+        self.waitsSince = waitsSince
+        self.isUndone = isUndone
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.isUndone)
+        writer.optional(3, self.waitsSince)
+        writer.plain(2, self.at)
+        writer.plain(1, self.target)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.target = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.waitsSince = try reader.optional(3)
+        self.isUndone = try reader.plain(4)
+    }
+}
+
+/// A case that is merged into another one, as that target knows it.
+package struct MergeSource: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    /// The source's `changeVersion` when the merge began. The merge can close it only at that version.
+    package var version: UInt64
+    /// The time since which the source's customer waits for a reply that the target has not given.
+    package var waitsSince: Timestamp?
+
+    package init(
+        id: CaseID,
+        version: UInt64 = 0,
+        waitsSince: Timestamp? = nil
+    ) {
+        self.id = id
+        self.version = version
+        self.waitsSince = waitsSince
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.waitsSince)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.waitsSince = try reader.optional(3)
     }
 }
 

@@ -61,6 +61,10 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case forward = 52
     case emailReplies = 53
     case reportCall = 105
+    case merge = 140
+    case undoMerge = 141
+    case receiveMerge = 142
+    case unlinkMerge = 143
 
     package var label: String {
         switch self {
@@ -118,6 +122,10 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .forward: "forward"
         case .emailReplies: "email-replies"
         case .reportCall: "report-call"
+        case .merge: "merge"
+        case .undoMerge: "undo-merge"
+        case .receiveMerge: "receive-merge"
+        case .unlinkMerge: "unlink-merge"
         }
     }
 
@@ -129,6 +137,10 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .forward: 3
         case .emailReplies: 5
         case .reportCall: 5
+        case .merge: 5
+        case .undoMerge: 5
+        case .receiveMerge: 5
+        case .unlinkMerge: 5
         default: .first
         }
     }
@@ -634,6 +646,14 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case emailReplies
     /// Adds one event of a phone call.
     indirect case reportCall(CallReport)
+    /// The second step of a merge: closes the source. `CaseMerger` runs the steps.
+    indirect case merge(MergeOrder)
+    /// Ends a merge, and opens the source again.
+    case undoMerge(defaultQueue: QueueFacts)
+    /// The first step of a merge: links the target to the source.
+    case receiveMerge(MergeSource)
+    /// Removes the target's link to a source, if that link is older than `version`.
+    case unlinkMerge(MergeSource)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -691,6 +711,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .forward: 52
         case .emailReplies: 53
         case .reportCall: 105
+        case .merge: 140
+        case .undoMerge: 141
+        case .receiveMerge: 142
+        case .unlinkMerge: 143
         }
     }
 
@@ -882,6 +906,16 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.nest(53, since: end)
         case .reportCall(let value105):
             writer.put(105, value105)
+        case .merge(let value140):
+            writer.put(140, value140)
+        case .undoMerge(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(141, since: end)
+        case .receiveMerge(let value142):
+            writer.put(142, value142)
+        case .unlinkMerge(let value143):
+            writer.put(143, value143)
         }
     }
 
@@ -1110,6 +1144,17 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 105:
             self = .reportCall(try reader.take())
+        case 140:
+            self = .merge(try reader.take())
+        case 141:
+            let outer = try reader.enter()
+            self = .undoMerge(defaultQueue: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 142:
+            self = .receiveMerge(try reader.take())
+        case 143:
+            self = .unlinkMerge(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -1158,6 +1203,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.review(let left51), .review(let right51)): return left51 == right51
         case (.forward(let left1, let left2, let left3), .forward(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3 == right3
         case (.reportCall(let left105), .reportCall(let right105)): return left105 == right105
+        case (.merge(let left140), .merge(let right140)): return left140 == right140
+        case (.undoMerge(let left1), .undoMerge(let right1)): return left1 == right1
+        case (.receiveMerge(let left142), .receiveMerge(let right142)): return left142 == right142
+        case (.unlinkMerge(let left143), .unlinkMerge(let right143)): return left143 == right143
         default: return true
         }
     }
@@ -1272,7 +1321,54 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .reportCall(let value105):
             needed = 5
             needed = max(needed, value105.versionNeeded)
+        case .merge(let value140):
+            needed = 5
+            needed = max(needed, value140.versionNeeded)
+        case .undoMerge(_):
+            needed = 5
+        case .receiveMerge(_):
+            needed = 5
+        case .unlinkMerge(_):
+            needed = 5
         }
+        return needed
+    }
+}
+
+/// The arguments for closing the source of a merge.
+package struct MergeOrder: Hashable, Sendable, ProtoMessage {
+    package var target: CaseID
+    /// The source's `changeVersion` that the target was linked for. At any other version the command is
+    /// refused as `overtaken`. With 0 it therefore only checks the rules and the idempotency key.
+    package var version: UInt64
+    /// The reason why the target can't take the case. The source's shard stores it under the key.
+    package var obstacle: CaseRefusal?
+
+    package init(
+        target: CaseID,
+        version: UInt64 = 0,
+        obstacle: CaseRefusal? = nil
+    ) {
+        self.target = target
+        self.version = version
+        self.obstacle = obstacle
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.obstacle)
+        writer.plain(2, self.version)
+        writer.plain(1, self.target)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.target = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.obstacle = try reader.optional(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if let item = self.obstacle { needed = max(needed, item.versionNeeded) }
         return needed
     }
 }
@@ -2540,6 +2636,9 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     /// The command needs this cluster version. This refusal is not stored, so a retry works after an
     /// upgrade.
     case needsVersion(ClusterVersion)
+    /// The source of a merge has changed since the target was linked. This refusal is not stored,
+    /// and the merge begins again.
+    case overtaken
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -2567,6 +2666,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .draftsOnly: 21
         case .noWay: 22
         case .needsVersion: 23
+        case .overtaken: 140
         }
     }
 
@@ -2657,6 +2757,9 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             writer.nest(22, since: end)
         case .needsVersion(let value23):
             writer.put(23, value23)
+        case .overtaken:
+            let end = writer.count
+            writer.nest(140, since: end)
         }
     }
 
@@ -2765,6 +2868,11 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 23:
             self = .needsVersion(try reader.take())
+        case 140:
+            let outer = try reader.enter()
+            self = .overtaken
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -2843,6 +2951,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             needed = max(needed, value1.versionNeeded)
         case .needsVersion(_):
             break
+        case .overtaken:
+            needed = 5
         }
         return needed
     }

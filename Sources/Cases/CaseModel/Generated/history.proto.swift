@@ -567,6 +567,14 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case repliesUnseen(after: UInt64, mail: Interaction?)
     /// A phone system or a timer reported an event of a phone call.
     indirect case callChanged(CallChange)
+    /// This case was merged into the named one.
+    case mergedInto(CaseID)
+    /// The merge of this case into the named one was undone.
+    case mergeUndone(CaseID)
+    /// Another case is being merged into this one.
+    case mergeReceived(MergeSource)
+    /// The named case is not merged into this one any more.
+    case mergeUnlinked(CaseID)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -599,6 +607,10 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .reviewed: 26
         case .repliesUnseen: 27
         case .callChanged: 105
+        case .mergedInto: 140
+        case .mergeUndone: 141
+        case .mergeReceived: 142
+        case .mergeUnlinked: 143
         }
     }
 
@@ -714,6 +726,14 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.nest(27, since: end)
         case .callChanged(let value105):
             writer.put(105, value105)
+        case .mergedInto(let value140):
+            writer.put(140, value140)
+        case .mergeUndone(let value141):
+            writer.put(141, value141)
+        case .mergeReceived(let value142):
+            writer.put(142, value142)
+        case .mergeUnlinked(let value143):
+            writer.put(143, value143)
         }
     }
 
@@ -832,6 +852,14 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 105:
             self = .callChanged(try reader.take())
+        case 140:
+            self = .mergedInto(try reader.take())
+        case 141:
+            self = .mergeUndone(try reader.take())
+        case 142:
+            self = .mergeReceived(try reader.take())
+        case 143:
+            self = .mergeUnlinked(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -865,6 +893,10 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.reviewed(let left26), .reviewed(let right26)): return left26 == right26
         case (.repliesUnseen(let left1, let left2), .repliesUnseen(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.callChanged(let left105), .callChanged(let right105)): return left105 == right105
+        case (.mergedInto(let left140), .mergedInto(let right140)): return left140 == right140
+        case (.mergeUndone(let left141), .mergeUndone(let right141)): return left141 == right141
+        case (.mergeReceived(let left142), .mergeReceived(let right142)): return left142 == right142
+        case (.mergeUnlinked(let left143), .mergeUnlinked(let right143)): return left143 == right143
         default: return true
         }
     }
@@ -930,6 +962,14 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .callChanged(let value105):
             needed = 5
             needed = max(needed, value105.versionNeeded)
+        case .mergedInto(_):
+            needed = 5
+        case .mergeUndone(_):
+            needed = 5
+        case .mergeReceived(_):
+            needed = 5
+        case .mergeUnlinked(_):
+            needed = 5
         }
         return needed
     }

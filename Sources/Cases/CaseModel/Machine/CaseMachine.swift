@@ -190,6 +190,7 @@ package enum CaseMachine {
         let rules = row.guards.filter {
             [
                 .escalatedToActor, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
+                .merged, .notMerged,
             ].contains($0)
         }
         guard !rules.isEmpty || row.when != nil else { return true }

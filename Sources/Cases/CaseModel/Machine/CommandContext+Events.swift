@@ -158,6 +158,8 @@ extension CommandContext {
         case .split(let entry, _):
             guard let newID else { throw .missing(field: "id") }
             return [.linked(CaseLinkRecord(kind: .relatedTo, other: newID, entry: entry))]
+        case .merge, .undoMerge, .receiveMerge, .unlinkMerge:
+            return try mergeEvents(effects)
         case .followQueue(let team):
             guard team != record.team else { throw .alreadyDone(action: .followQueue) }
             return [.queueChanged(from: record.queue, to: QueueFacts(id: record.queue, team: team))]
@@ -274,6 +276,9 @@ extension CommandContext {
         case .takeBack:
             guard let queue = try formerQueue(), queue != current else { return nil }
             return queue
+        case .undoMerge(let defaultQueue):
+            let queue = queueAfterUndo(default: defaultQueue)
+            return queue == current ? nil : queue
         case .escalate(_, .queue(let id), _):
             guard id != record.queue else { return nil }
             guard let queue = command.escalationQueue, queue.id == id else {

@@ -32,6 +32,7 @@ struct CommandContext {
         case .agentAnswered: hasAgentAnswered
         case .callerWaits: isCallerWaiting
         case .callChangesQueue: callChangesQueue
+        case .sourceAwaitsReply: sourceAwaitsReply
         case .aiAgentOwns: record.ownerRole == .aiAgent
         case .solutionStands: record.answeredSolution != nil
         case .isUnansweredFollowUp:
@@ -110,6 +111,14 @@ struct CommandContext {
             guard !record.isErased else { throw .alreadyDone(action: .erase) }
         case .trashTimeOver:
             try demand(record.eraseAt, by: at)
+        case .targetIsLinked:
+            try checkMergeOrder()
+        case .merged:
+            guard record.mergedInto == nil else { return }
+            throw .wrongStatus(action: command.action.name, status: record.status)
+        case .notMerged:
+            guard let merge = record.merge, merge.at == record.closedAt else { return }
+            throw .wrongStatus(action: command.action.name, status: record.status)
         }
     }
 

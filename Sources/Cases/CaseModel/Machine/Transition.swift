@@ -94,6 +94,8 @@ package struct Transition: Hashable, Sendable {
         case callerWaits
         /// The event names the dialled number at last, and that number is another queue's.
         case callChangesQueue
+        /// The customer of the case that is merged into this one waits for a reply.
+        case sourceAwaitsReply
     }
 
     /// A precondition of a transition.
@@ -155,6 +157,12 @@ package struct Transition: Hashable, Sendable {
         case notErased
         /// The case has been in the recycle bin for at least `CaseLimits.trashTime`.
         case trashTimeOver
+        /// The merge's target was linked to the case as it is now, and no phone call of it rings.
+        case targetIsLinked
+        /// The case is merged into another one.
+        case merged
+        /// The case was not closed by a merge.
+        case notMerged
     }
 
     /// The side effects of a transition.
@@ -170,6 +178,8 @@ package struct Transition: Hashable, Sendable {
         package static let internalNote = Effects(rawValue: 1 << 2)
         /// The message is attributed to a third party.
         package static let thirdParty = Effects(rawValue: 1 << 3)
+        /// The shard creates a follow-up case with the same command.
+        package static let followUp = Effects(rawValue: 1 << 4)
     }
 }
 

@@ -17,7 +17,7 @@ extension CaseMachine {
     /// action and role against a separate, hand-written statement of the domain rules.
     /// `Deploy/Guide/lifecycle.md` is generated from this table.
     package static let table: [Transition] =
-        creation + distribution + handling + ending + messages + calls + delivery + housekeeping
+        creation + distribution + handling + ending + merging + messages + calls + delivery + housekeeping
 
     private static let creation: [Transition] = [
         Row([], .create, by: [.requester, .teamAgent, .supervisor, .aiAgent, .intake], to: .status(.new)),
@@ -96,8 +96,18 @@ extension CaseMachine {
         Row([.deleted], .erase, by: .supervisor, to: .same, guards: [.notErased, .carriedBeforeVersion5(.reason)]),
         Row([.deleted], .erase, by: .system, to: .same, guards: [.notErased, .trashTimeOver]),
         Row([.archived], .erase, by: .system, to: .status(.deleted)),
-        Row(ended, .submitSurvey, by: [.requester, .link], to: .same, guards: [.once]),
+        Row(ended, .submitSurvey, by: [.requester, .link], to: .same, guards: [.notMerged, .once]),
         Row(ended, .markRead, by: [.teamAgent, .owner, .supervisor], to: .same, guards: [.unread]),
+    ]
+
+    /// Transitions that merge two cases, or undo that. `CaseMerger` runs them in order.
+    private static let merging: [Transition] = [
+        Row([.parked, .pending, .resolved], .receiveMerge, by: [.teamAgent, .supervisor], to: .work, when: .sourceAwaitsReply, since: 5),
+        Row(beforeClosed, .receiveMerge, by: [.teamAgent, .supervisor], to: .same, guards: [.notForSupervisors], since: 5),
+        Row(beforeClosed, .merge, by: [.teamAgent, .supervisor], to: .status(.closed), guards: [.notForSupervisors, .targetIsLinked], since: 5),
+        Row([.closed], .undoMerge, by: [.teamAgent, .supervisor], to: .work, guards: [.merged], since: 5),
+        Row([.archived], .undoMerge, by: [.teamAgent, .supervisor], to: .same, guards: [.merged], effects: .followUp, since: 5),
+        Row(beforeClosed + ended, .unlinkMerge, by: [.teamAgent, .supervisor, .system], to: .same, since: 5),
     ]
 
     /// Transitions for comments, drafts and automatic replies.

@@ -187,6 +187,7 @@ extension CaseRecord {
         case .interactionAttached(let contact, _):
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
         case .callChanged(let change): apply(change, at: at)
+        case .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked: applyMerge(event, at: at)
         case .noteAdded, .repliesUnseen:
             break
         }
@@ -354,7 +355,7 @@ extension CaseRecord {
         // Clear the resolution only if the case is active again. Ended cases keep `resolvedAt` for
         // the statistics.
         if to.isLive {
-            if action == .comment, let resolvedAt, let reopenWindow {
+            if action == .comment || action == .receiveMerge, let resolvedAt, let reopenWindow {
                 answeredSolution = AnsweredSolution(
                     at: resolvedAt,
                     reopenWindow: reopenWindow,
@@ -363,6 +364,7 @@ extension CaseRecord {
             }
             closesNotBefore = nil
             resolvedAt = nil
+            closedAt = nil
             reopenWindow = nil
             solutionAfter = 0
         } else {
@@ -415,6 +417,7 @@ extension CaseRecord {
         tags = []
         fields = []
         links = []
+        (merge, mergeSources) = (nil, [])
         escalation = nil
         returnedFrom = nil
         backSince = nil
@@ -479,7 +482,7 @@ extension ActionName {
     var isMark: Bool {
         switch self {
         case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
-            .helped, .followQueue, .review, .emailReplies, .reportCall:
+            .helped, .followQueue, .review, .emailReplies, .reportCall, .unlinkMerge:
             true
         default: false
         }

@@ -99,7 +99,7 @@ extension ShardWriter {
         switch step {
         case .failure(let refusal): return .failure(refusal)
         case .success(let step)
-        where (stored?.record.queue != step.record.queue || step.audit.action == .restore)
+        where (stored?.record.queue != step.record.queue || step.revives)
             && isClosed(step.record.queue):
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
@@ -112,6 +112,11 @@ extension ShardWriter {
                 // Create the new case before updating the case being split, so that nothing is
                 // written if the creation is refused.
                 let made = try split(entry, of: step.record, command, defaultQueue: queue, &changes)
+                if case .success = made { try write(step, command, over: stored, &changes) }
+                return made
+            }
+            if let followUp = command.followUp(of: step.record, memory.state.service) {
+                let made = try execute(followUp, &changes)
                 if case .success = made { try write(step, command, over: stored, &changes) }
                 return made
             }

@@ -267,6 +267,23 @@ extension CaseOperation {
         }))
     }
 
+    /// Close a case, and continue its matter in another one.
+    ///
+    /// Nothing moves: staff read both cases as one conversation, and replies to either reach the other
+    /// case. No customer sees the other's messages. Your replies go to the other case's customer. If
+    /// the outcome is unknown, repeat the command with the same key, which finishes it.
+    public static func merge(into: CaseID) -> CaseOperation {
+        CaseOperation(.merge(.with {
+            $0.into = into
+        }))
+    }
+
+    /// Open a merged case again.
+    ///
+    /// It returns to its owner, or else to its queue. An archived case gets a follow-up, to which the
+    /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
+    public static let undoMerge = CaseOperation(.undoMerge(.init()))
+
     /// As a reviewer, rate a case and add remarks. The customer sees neither.
     public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
         CaseOperation(.review(.init(mark: mark, remarks: remarks)))
@@ -348,6 +365,11 @@ extension CaseOperation {
             self = .markSender(value("address"), as: kind)
         case "split":
             self = .split(entry: UInt64(value("entry")) ?? 0)
+        case "merge":
+            guard let into = CaseID(value("into")) else { return nil }
+            self = .merge(into: into)
+        case "undo-merge":
+            self = .undoMerge
         case "review":
             self = .review(mark: UInt32(value("mark")) ?? 0, remarks: value("remarks"))
         default: return nil

@@ -168,6 +168,15 @@ struct LinkVerb: CaseVerb {
     func action() throws -> CaseOperation { .link(kind, to: try CaseID(checking: to)) }
 }
 
+struct MergeVerb: CaseVerb {
+    @Option(help: .init("The case that goes on. It must not be closed.", valueName: "id"))
+    var into: String
+
+    @OptionGroup var target: VerbOptions
+
+    func action() throws -> CaseOperation { .merge(into: try CaseID(checking: into)) }
+}
+
 extension SubmitSurveyVerb {
     func validate() throws {
         guard (1...5).contains(rating) else { throw ValidationError("--rating: 1 to 5") }

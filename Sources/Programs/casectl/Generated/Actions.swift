@@ -9,7 +9,7 @@ extension CaseCommand {
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
         CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, ThanksVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, RestoreVerb.self, EraseVerb.self]),
-        CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, ReviewVerb.self])
+        CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, MergeVerb.self, UndoMergeVerb.self, ReviewVerb.self])
     ]
     static let formerNames = [
         "case comment --file": "--attach",
@@ -552,6 +552,26 @@ struct SplitVerb: CaseVerb {
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
         .split(entry: entry)
+    }
+}
+
+extension MergeVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "merge",
+        abstract: "Close a case, and continue its matter in another one.",
+        discussion: "Nothing moves: staff read both cases as one conversation, and replies to either reach the other case. No customer sees the other's messages. Your replies go to the other case's customer. If the outcome is unknown, repeat the command with the same key, which finishes it.\n\nEXAMPLES\n  casectl case merge ID --into OTHER_ID"
+    )
+}
+
+struct UndoMergeVerb: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "undo-merge",
+        abstract: "Open a merged case again.",
+        discussion: "It returns to its owner, or else to its queue. An archived case gets a follow-up, to which the result refers. Messages that came meanwhile stay on the other case, and can be split off."
+    )
+    @OptionGroup var target: VerbOptions
+    func action() throws -> CaseOperation {
+        .undoMerge
     }
 }
 

@@ -46,6 +46,8 @@ extension ExecuteRequest {
         case .link(let body): try body.action(directory)
         case .markSender(let body): try .markSender(.init(address: Check.name(body.address, "mark_sender.address", bytesMax: CaseLimits.nameBytesMax), kind: body.kind))
         case .split(let body): try body.action(directory)
+        case .merge(let body): try body.action(directory)
+        case .undoMerge(let body): try body.action(directory)
         case .review(let body): try .review(.init(mark: body.mark, remarks: Check.length(body.remarks, "review.remarks", bytesMax: CaseLimits.textBytesMax)))
         }
     }

@@ -32,7 +32,8 @@ enum ShardQuestion {
         20: GetFile.self,
         21: ReadSecretKeys.self,
         22: CountHeld.self,
-        95: PassHint.self
+        95: PassHint.self,
+        140: ReadChunk.self
     ]
 }
 
@@ -59,6 +60,7 @@ extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
 extension PassHint { static let fieldNumber: UInt64 = 95 }
+extension ReadChunk { static let fieldNumber: UInt64 = 140 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -329,6 +331,48 @@ package struct ReadRecord: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.id = try reader.plain(1)
+    }
+}
+
+/// Reads one chunk of a stored file, to copy it to the shard of a merge's target.
+package struct ReadChunk: Hashable, Sendable, ProtoMessage {
+    package var file: SHA256Digest
+    package var number: UInt64
+
+    package init(
+        file: SHA256Digest,
+        number: UInt64 = 0
+    ) {
+        self.file = file
+        self.number = number
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.number)
+        writer.plain(1, self.file)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.file = try reader.plain(1)
+        self.number = try reader.plain(2)
+    }
+}
+
+package struct StoredChunk: Hashable, Sendable, ProtoMessage {
+    package var content: [UInt8]
+
+    package init(
+        content: [UInt8] = []
+    ) {
+        self.content = content
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.content)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.content = try reader.plain(1)
     }
 }
 

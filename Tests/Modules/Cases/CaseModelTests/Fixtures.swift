@@ -172,6 +172,11 @@ enum Fixture {
         case .markSender: return .markSender(Sender(address: "ben@example.net", kind: .participant))
         case .forward: return .forward(to: "lab@example.net", text: "Can you look?", entry: 0)
         case .split: return .split(entry: 2, defaultQueue: queue)
+        case .merge: return .merge(MergeOrder(target: otherID, version: 5))
+        case .undoMerge: return .undoMerge(defaultQueue: queue)
+        case .receiveMerge:
+            return .receiveMerge(MergeSource(id: otherID, version: 1, waitsSince: now))
+        case .unlinkMerge: return .unlinkMerge(MergeSource(id: otherID, version: 2))
         case .review: return .review(Review(mark: 4, remarks: "Kind."))
         case .followQueue: return .followQueue(billing)
         case .park: return .park(reason: "stock", until: now + .days(1))

@@ -9,6 +9,7 @@ extension Case {
         self.init(forStaff ? record : record.redactedForRequester())
         waitsForCustomer = record.status == .pending && record.pendingReason == .requester
         chat?.isLive = record.isLiveChat
+        isMerged = record.mergedInto != nil
         guard forStaff else {
             queuedAtMs = 0
             return
@@ -16,6 +17,10 @@ extension Case {
         if record.status == .deleted { dueAtMs = record.eraseAt?.rawValue ?? 0 }
         // Omit the CC recipients. Only the response to `Get` includes them.
         copies = []
+        let merges =
+            record.mergeSources.map { CaseLinkRecord(kind: .mergedFrom, other: $0.id) }
+            + (record.mergedInto.map { [CaseLinkRecord(kind: .mergedInto, other: $0)] } ?? [])
+        links += merges.map { CaseLink($0) }
         noAnswer = record.isUnanswered
         silenceSolves = record.noReply?.solvedFor != nil
         messageIsOptional = record.needsNoMessage
@@ -70,7 +75,10 @@ extension CaseLink {
 
     /// Converts the link to the model type. Throws if its kind or id is invalid.
     package func model(_ field: String) throws(RequestError) -> CaseLinkRecord {
-        CaseLinkRecord(
+        guard kind != .mergedInto, kind != .mergedFrom else {
+            throw RequestError("\(field).kind", "is set only by a merge")
+        }
+        return CaseLinkRecord(
             kind: try Check.present(kind, "\(field).kind"),
             other: try CaseID(field: "\(field).case_id", caseIDText)
         )

@@ -193,6 +193,18 @@ extension SplitAction {
     }
 }
 
+extension MergeAction {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        .merge(MergeOrder(target: try CaseID(field: "merge.into", intoText)))
+    }
+}
+
+extension UndoMergeAction {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        .undoMerge(defaultQueue: try directory.resolve("", "undo_merge"))
+    }
+}
+
 extension CaseLink {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         .link(try model("link"))

@@ -104,6 +104,11 @@ extension CaseEntry {
             set(.field, field: "tag", from: added ? "" : tag, to: added ? tag : "")
         case .linked(let link):
             set(.field, field: link.kind.label, to: link.other.description)
+        case .mergedInto(let id): set(.field, field: LinkKind.mergedInto.label, to: "\(id)")
+        case .mergeUndone(let id): set(.field, field: LinkKind.mergedInto.label, from: "\(id)")
+        case .mergeReceived(let source):
+            set(.field, field: LinkKind.mergedFrom.label, to: "\(source.id)")
+        case .mergeUnlinked(let id): set(.field, field: LinkKind.mergedFrom.label, from: "\(id)")
         case .surveySubmitted(let survey):
             set(.survey, text: survey.text, field: "rating", to: String(survey.rating))
         case .erased(let reason): set(.erased, text: reason)

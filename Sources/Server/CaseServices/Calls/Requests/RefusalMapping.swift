@@ -188,6 +188,8 @@ extension WireError {
                 Code.failedPrecondition, .version, "",
                 "this needs cluster version \(version): an admin raises it with casectl cluster upgrade"
             )
+        case .overtaken:
+            (Code.unavailable, .overloaded, "", "the case keeps changing: try again")
         case .staleEpoch:
             (Code.unavailable, .staleEpoch, "", "the coordinator changed just now: try again")
         }

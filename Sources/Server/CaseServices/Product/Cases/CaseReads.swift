@@ -64,9 +64,8 @@ extension GetCase: CaseRead {
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> Case {
         var answer = Case(record, forStaff: caller.role != .requester)
         let version = try shard.version()
-        answer.actions = CaseMachine.actions(openTo: caller, on: record, under: version).map(
-            \.label
-        )
+        answer.actions = CaseMachine.actions(openTo: caller, on: record, under: version)
+            .filter { $0 != .receiveMerge && $0 != .unlinkMerge }.map(\.label)
         if version >= 5 { answer.silenceSolves = false }
         guard caller.role != .requester else { return answer }
         answer.answersTo = record.mailAddress ?? ""

@@ -140,10 +140,17 @@ struct CasesService: Sendable {
         _ shard: GroupRoute<ShardMachine>,
         _ reply: MessageReply<Receipt>
     ) {
-        assignments.propose(command, scope: scope, to: shard) { result in
+        @Sendable func answer(_ result: Result<CaseReceipt, WireError>) {
             reply.answer(result, metadata: context.guidance(shard)) {
                 Receipt($0, key: scope.key)
             }
+        }
+        if let merger = CaseMerger(command, scope) { return context.run(merger, reply: answer) }
+        assignments.propose(command, scope: scope, to: shard) { result in
+            guard case .failure(let error) = result, command.actor.role == .requester,
+                error.detail.kind == ErrorKind.wrongStatus.rawValue
+            else { return answer(result) }
+            context.passOn(command, scope, refused: error, reply: answer)
         }
     }
 

@@ -32,6 +32,9 @@ struct CallJob: Sendable {
         if let waiting = cases.first(where: isJoined(byCall:)) {
             return try await report(on: try await claim(for: waiting.id))
         }
+        if let target = try await mergeTarget(among: cases) {
+            return try await report(on: try await claim(for: target))
+        }
         guard call.direction == .inbound else { return ignored }
         if let response = try await create(caller(among: cases)) { return response }
         guard let id = try await claimedCase() else {
@@ -62,7 +65,23 @@ struct CallJob: Sendable {
     /// Whether the case waits for a call back that this call repeats or makes. A call to another
     /// team's number is about something else.
     private func isJoined(byCall record: CaseRecord) -> Bool {
-        guard record.status.isLive, record.calls?.needsCallBack == true else { return false }
+        record.status.isLive && isRepeated(on: record)
+    }
+
+    /// Returns the live case that has taken over a call back from a merged case.
+    private func mergeTarget(among cases: [CaseRecord]) async throws -> CaseID? {
+        for source in cases where source.mergedInto != nil && isRepeated(on: source) {
+            guard let target = try await context.mergeTargets(of: source).last,
+                target.status.isLive
+            else { continue }
+            let spokeAt = target.calls?.recent.compactMap(\.answeredAt).max() ?? .zero
+            if spokeAt < source.calls?.current?.startedAt ?? .zero { return target.id }
+        }
+        return nil
+    }
+
+    private func isRepeated(on record: CaseRecord) -> Bool {
+        guard record.calls?.needsCallBack == true else { return false }
         return call.direction == .outbound || record.team == job.queue.team
             || record.channelInfo.contains(NamedValue("to", call.dialled.text))
     }
@@ -200,6 +219,12 @@ struct CallJob: Sendable {
             var response = response(record, .attached)
             response.duplicate = true
             return response
+        }
+        // A voicemail can follow its missed call after a merge, and somebody must listen to it.
+        if call.event == .voicemail, let target = try await context.mergeTargets(of: record).last,
+            target.status.isLive || target.status == .resolved
+        {
+            return try await report(on: target.id)
         }
         let needsCaller = record.calls?.awaitsCaller == true && !call.isBare
         let caller = needsCaller ? try await caller(among: try await customersCases()) : nil

@@ -101,15 +101,11 @@ struct IntakeJob: Sendable {
         guard context.system.machine.version.state.restoration != nil, contact.channel == .email,
             let shard = context.shard(of: id)
         else { return true }
-        guard
-            case .remembered = try await context.query(
-                ReadKey(scope(key, Self.joinMethod)),
-                of: shard
-            )
-        else {
-            return try await read(id)?.status == .deleted
+        for method in [Self.joinMethod, Self.joinTargetMethod] {
+            let earlier = try await context.query(ReadKey(scope(key, method)), of: shard)
+            if case .remembered = earlier { return true }
         }
-        return true
+        return try await read(id)?.status == .deleted
     }
 
     /// The fast path for a message that is not a reply: creates its case with a single command.
@@ -318,17 +314,29 @@ struct IntakeJob: Sendable {
         return try await context.query(ReadRecord(id), of: shard)
     }
 
-    /// Returns the case and its chain of follow-ups. A reply belongs to the last case in the chain.
-    /// A delivery report stays with the case that sent the mail.
+    /// Returns the case and its chain of follow-ups and merge targets. A reply belongs to the last
+    /// case in the chain. A delivery report stays with the case that sent the mail.
     private func withFollowUps(_ first: CaseRecord) async throws -> [CaseRecord] {
         var cases = [first]
         guard contact.automatic != .bounce else { return cases }
         while let last = cases.last, cases.count < Self.followUpsMax,
-            let next = try await followUp(of: last)
+            let next = try await successor(of: last, after: cases)
         {
             cases.append(next)
         }
         return cases
+    }
+
+    /// Returns the case that continues `record`, the last of `cases`. An automatic message stays
+    /// with a merged case, because it asks for nothing.
+    private func successor(
+        of record: CaseRecord,
+        after cases: [CaseRecord]
+    ) async throws -> CaseRecord? {
+        if let followUp = try await followUp(of: record) { return followUp }
+        guard record.mergedInto != nil, senderRole(in: cases, saying: contact.text) != .nobody
+        else { return nil }
+        return try await context.mergeTargets(of: record).first
     }
 
     /// Returns the follow-up case of `record` that this sender's message belongs in, if any. A case
@@ -370,18 +378,22 @@ struct IntakeJob: Sendable {
     /// differ from the name for creating a case, which is the fallback if adding is refused.
     /// Otherwise the fallback could look like a retry and get the same refusal.
     private static let joinMethod = "/\(IntakeService.name)/Join"
+    /// The same for the target of a merge, whose shard may hold the merged case's refusal.
+    private static let joinTargetMethod = "/\(IntakeService.name)/JoinTarget"
 
     private func join(
         _ cases: [CaseRecord],
         saying text: String
     ) async throws -> SubmitResponse {
-        let joined = scope(key, Self.joinMethod)
+        let isAcrossMerge = cases.dropLast().contains { $0.mergedInto != nil }
+        let joined = scope(key, isAcrossMerge ? Self.joinTargetMethod : Self.joinMethod)
         // Check whether an interrupted attempt already added this message. Look at all the cases,
         // because the one that got it may have closed since.
         for record in cases {
             guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
-            let earlier = try await context.query(ReadKey(joined), of: shard)
-            if case .remembered(.accepted(let receipt)) = earlier {
+            for attempt in isAcrossMerge ? [scope(key, Self.joinMethod), joined] : [joined] {
+                let earlier = try await context.query(ReadKey(attempt), of: shard)
+                guard case .remembered(.accepted(let receipt)) = earlier else { continue }
                 try await reportFailure(on: receipt.id)
                 try await self.record(receipt.id)
                 let isCustomers = self.senderRole(on: record, saying: text) == .customer
@@ -392,7 +404,7 @@ struct IntakeJob: Sendable {
         guard let record = cases.last, let shard = context.shard(of: record.id) else {
             throw WireError.notFound
         }
-        let senderRole = self.senderRole(on: record, saying: text)
+        let senderRole = self.senderRole(in: cases, saying: text)
         switch (record.status, senderRole) {
         // Discard automatic mail about a deleted case, such as a bounce, because it may quote
         // content that was erased.
@@ -411,7 +423,12 @@ struct IntakeJob: Sendable {
             return try await create(after: record, by: senderRole)
         default: break
         }
-        let (actor, action, outcome) = command(on: record, by: senderRole, saying: text)
+        let (actor, action, outcome) = command(
+            on: record,
+            through: isAcrossMerge ? cases : [],
+            by: senderRole,
+            saying: text
+        )
         let result = try await propose(
             context.command(actor, target: record.id, action: action),
             as: { .onCase($0, joined) },
@@ -423,6 +440,12 @@ struct IntakeJob: Sendable {
             try await self.record(receipt.id)
             return try await respond(receipt.id, outcome, duplicate: false)
         case .failure(.wrongStatus), .failure(.notFound):
+            if !isAcrossMerge, let merged = try await read(record.id), merged.mergedInto != nil {
+                let onward = try await withFollowUps(merged)
+                if onward.count > 1 {
+                    return try await join(cases.dropLast() + onward, saying: text)
+                }
+            }
             // The case ended after we read it, so create a new case for the message.
             return try await create(after: record, by: senderRole)
         case .failure(let refusal): throw WireError(refusal)
@@ -442,7 +465,25 @@ struct IntakeJob: Sendable {
         }
     }
 
-    private func senderRole(on record: CaseRecord, saying text: String) -> SenderRole {
+    /// Returns the sender's role in the last case of a chain. A sender who belongs to a merged case
+    /// moves its target too, but counts as the target's customer only if they are.
+    private func senderRole(in cases: [CaseRecord], saying text: String) -> SenderRole {
+        guard let last = cases.last else { return .stranger }
+        guard let source = cases.dropLast().first(where: { $0.mergedInto != nil }) else {
+            return senderRole(on: last, saying: text)
+        }
+        let own = senderRole(on: last, saying: text, continues: false)
+        let former = senderRole(on: source, saying: text)
+        if own == .customer || own == .nobody || former == .stranger { return own }
+        if source.requester == last.requester { return former }
+        return own == .stranger ? .correspondent : own
+    }
+
+    private func senderRole(
+        on record: CaseRecord,
+        saying text: String,
+        continues: Bool = true
+    ) -> SenderRole {
         SenderRole(
             of: contact,
             saying: text,
@@ -450,12 +491,14 @@ struct IntakeJob: Sendable {
             names: senderNames,
             answersOurs: !answered(on: record.id).isEmpty,
             isOurs: context.system.machine.state.isOwn(address: contact.writtenFrom),
-            isContinued: begun != nil
+            isContinued: continues && begun != nil
         )
     }
 
+    /// `chain` has the cases on the way to `record` if one of them is merged, and is otherwise empty.
     private func command(
         on record: CaseRecord,
+        through chain: [CaseRecord],
         by senderRole: SenderRole,
         saying text: String
     ) -> (actor: Actor, action: CaseAction, outcome: SubmitOutcome) {
@@ -465,7 +508,7 @@ struct IntakeJob: Sendable {
         )
         // A new Cc recipient gets the earlier messages. A case's number and a From that anybody can
         // forge must not be enough to become one.
-        if contact.origin?.proof != .proved, hints.contains(record.id),
+        if contact.origin?.proof != .proved, hints.contains(record.id) || !chain.isEmpty,
             answered(on: record.id).isEmpty
         {
             let known = record.copies.map { $0.lowercased() }
@@ -484,7 +527,7 @@ struct IntakeJob: Sendable {
         if !isNote || contact.report != nil {
             let answers = NamedValue(
                 Interaction.answersOurs,
-                !answered(on: record.id).isEmpty ? "yes" : "no"
+                (chain + [record]).contains { !answered(on: $0.id).isEmpty } ? "yes" : "no"
             )
             message.interaction?.info.append(answers)
         }

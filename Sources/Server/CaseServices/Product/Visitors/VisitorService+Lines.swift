@@ -39,6 +39,7 @@ extension VisitorService {
                 in: shard,
                 readsFirst: isRepeat || step > 0
             )
+            if version == nil { version = try await context.passOn(command, scope)?.version }
             if version == nil {
                 let next = try await followUp(id, with: command, line, access, in: shard)
                 id = next.id

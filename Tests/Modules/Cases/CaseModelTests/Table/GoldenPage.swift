@@ -20,6 +20,7 @@
 /// `R=` means that R may act and the status stays. `R>open` means that the status becomes open.
 /// `thanks` is tested on cases whose customer wrote after a solution. `remind` and `no-answer` are
 /// tested on cases that got no reply, and `email-replies` on chats with an unseen reply. `report-call` is tested with a colleague's answer.
+/// `undo-merge` is tested on merged cases, and `receive-merge` with a customer who waits.
 ///
 /// Anything not listed is refused. Other requesters, agents of other teams, AI agents of other
 /// queues and admins are always refused.
@@ -58,6 +59,9 @@ enum GoldenPage {
           report-call         IN>open C>open
           review              REV=
           forward             A= S=
+          merge               A>closed S>closed
+          receive-merge       A= S=
+          unlink-merge        A= S= SYS=
 
         escalated
           assign              S>assigned SYS>assigned
@@ -89,6 +93,9 @@ enum GoldenPage {
           report-call         IN>open C>open
           review              REV=
           forward             A= S=
+          merge               A>closed S>closed
+          receive-merge       A= S=
+          unlink-merge        A= S= SYS=
 
         assigned
           assign-to-me        A>open S>open
@@ -124,6 +131,9 @@ enum GoldenPage {
           report-call         IN>open C>open
           review              REV=
           forward             A= O= B= S=
+          merge               A>closed O>closed B>closed S>closed
+          receive-merge       A= O= B= S=
+          unlink-merge        A= O= B= S= SYS=
 
         open
           assign-to-me        A>open S>open
@@ -161,6 +171,9 @@ enum GoldenPage {
           report-call         IN= C=
           review              REV=
           forward             A= O= B= S=
+          merge               A>closed O>closed B>closed S>closed
+          receive-merge       A= O= B= S=
+          unlink-merge        A= O= B= S= SYS=
 
         parked
           escalate            O>escalated B>escalated S>escalated AIO>escalated
@@ -197,6 +210,9 @@ enum GoldenPage {
           report-call         IN>open C>open
           review              REV=
           forward             A= O= B= S=
+          merge               A>closed O>closed B>closed S>closed
+          receive-merge       A>open O>open B>open S>open
+          unlink-merge        A= O= B= S= SYS=
 
         pending
           assign-to-me        A>open S>open
@@ -234,6 +250,9 @@ enum GoldenPage {
           report-call         IN>open C>open E>open
           review              REV=
           forward             A= O= B= S=
+          merge               A>closed O>closed B>closed S>closed
+          receive-merge       A>open O>open B>open S>open
+          unlink-merge        A= O= B= S= SYS=
 
         resolved
           assign-to-me        A>open S>open
@@ -261,6 +280,9 @@ enum GoldenPage {
           report-call         IN= C=
           review              REV=
           forward             A= O= B= S=
+          merge               A>closed O>closed B>closed S>closed
+          receive-merge       A>open O>open B>open S>open
+          unlink-merge        A= O= B= S= SYS=
 
         closed
           archive             SYS>archived
@@ -276,6 +298,8 @@ enum GoldenPage {
           split               A= O= B= S=
           report-call         IN= C=
           review              REV=
+          undo-merge          A>open O>open B>open S>open
+          unlink-merge        A= O= B= S= SYS=
 
         archived
           submit-survey       R=
@@ -290,6 +314,8 @@ enum GoldenPage {
           split               A= O= B= S=
           report-call         IN= C=
           review              REV=
+          undo-merge          A= O= B= S=
+          unlink-merge        A= O= B= S= SYS=
 
         deleted
           restore             S>open B>open
@@ -316,6 +342,7 @@ enum GoldenPage {
           comment             R>new O= B= S= IN= C>new
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new
+          receive-merge       A>new O>new B>new S>new
 
         pending
           resume              O>new B>new S>new AIO>new
@@ -323,12 +350,17 @@ enum GoldenPage {
           comment             R>new O= B= S= IN= C>new E>new
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new E=
+          receive-merge       A>new O>new B>new S>new
 
         resolved
           reject-solution     R>new
           reopen              A>open O>new B>new S>new
           comment             R>new O= B= S= C>new
           delivery-failed     SYS>new IN= C>new
+          receive-merge       A>new O>new B>new S>new
+
+        closed
+          undo-merge          A>new O>new B>new S>new
 
         deleted
           restore             S>new B>new
@@ -343,6 +375,8 @@ enum GoldenPage {
           close               R>closed S>closed
           propose-solution    S>resolved
           comment             R= S>open IN= C=
+          merge               S>closed
+          receive-merge       S=
         """
 
     /// Overrides of the `moves` table if neither the reply nor the queue asks to keep the case open.

@@ -161,6 +161,12 @@ import Testing
                                 plain.waitedInVain
                             default: plain
                             }
+                        if name == .undoMerge {
+                            record.merge = CaseMerge(target: Fixture.otherID, at: Fixture.now)
+                        }
+                        if name == .unlinkMerge {
+                            record.mergeSources = [MergeSource(id: Fixture.otherID, version: 1)]
+                        }
                         if name == .helped {
                             record.alerts = [
                                 SupervisorAlertRecord(reason: .urgent, since: Fixture.now)

@@ -117,6 +117,9 @@ private struct Life {
         if record.noReply != nil, record.undelivered > 0 {
             return (.delivered(Fixture.report(entry: record.entryCount)), .system, now)
         }
+        if record.mergedInto != nil, record.status != .deleted {
+            return (Fixture.action(.undoMerge, by: .supervisor), .supervisor, now)
+        }
         if record.needsHelpSince != nil { return (.helped, .supervisor, now) }
         if record.status == .assigned,
             let owner = Fixture.Who.allCases.first(where: { $0.actor.id == record.owner })
@@ -235,7 +238,7 @@ private struct Life {
         let isMark = [
             .delivered, .deliveryFailed, .serviceLevel, .draft, .callForHelp, .helped, .followQueue,
             .review,
-            .remind, .markRead, .emailReplies, .reportCall,
+            .remind, .markRead, .emailReplies, .reportCall, .unlinkMerge,
         ].contains(action)
         if !isMark || before?.status != record.status { lastChange = record.version }
         // Invariant 9: actors can act only on cases that they may see.
@@ -244,11 +247,13 @@ private struct Life {
         let afterEnd: Set<ActionName> = [
             .split, .review,
             .archive, .submitSurvey, .link, .delete, .erase, .automaticReply, .delivered,
-            .deliveryFailed, .markRead, .emailReplies, .reportCall,
+            .deliveryFailed, .markRead, .emailReplies, .reportCall, .undoMerge, .unlinkMerge,
         ]
         if before?.status == .closed || before?.status == .archived {
             demand(afterEnd.contains(action), "a change after the end", step)
         }
+        let hasEnded = [.closed, .archived, .deleted].contains(record.status)
+        demand(record.mergedInto == nil || hasEnded, "a merged case that goes on", step)
         demand(before?.isErased != true, "a change of a tombstone", step)
         let inTheBin: Set<ActionName> = [
             .restore, .erase, .delivered, .deliveryFailed, .followQueue,
@@ -424,6 +429,8 @@ private struct Life {
             var report = CallReport(id: "c\(values.below(2))", event: event, at: now)
             (report.agent, report.interaction) = (values.maybe { _ in Fixture.freeAgent }, raw)
             return .reportCall(report)
+        case .merge:
+            return .merge(MergeOrder(target: Fixture.otherID, version: record?.changeVersion ?? 0))
         case .closeByTimer: return .closeByTimer(asOf: now)
         case .archive: return .archive(boundary: now)
         case .delivered:

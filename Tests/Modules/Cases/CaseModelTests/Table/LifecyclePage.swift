@@ -95,6 +95,7 @@ enum LifecyclePage {
     private static let effects: [(Transition.Effects, String)] = [
         (.takes, "They become the owner."), (.reopens, "Counts as reopened."),
         (.internalNote, "Kept as an internal note."), (.thirdParty, "Shown as a third party's."),
+        (.followUp, "A follow-up case is created."),
     ]
 
     private static func sentence(_ label: String) -> String {
@@ -132,6 +133,9 @@ enum LifecyclePage {
         case .helped: "Dismiss alert"
         case .serviceLevel: "SLA warning or breach"
         case .submitSurvey: "Rate (CSAT)"
+        case .merge: "Merge into another case"
+        case .receiveMerge: "Another case is merged into it"
+        case .unlinkMerge: "Another case's merge is undone"
         case .followQueue: "Follow the queue to another team"
         default: sentence(action.label)
         }
@@ -163,6 +167,7 @@ enum LifecyclePage {
         case .agentAnswered: "If an agent answers. They become the owner, even above their limit."
         case .callerWaits: "If the customer's call is missed, or leaves a voicemail."
         case .callChangesQueue: "If the dialled number becomes known, and is another queue's."
+        case .sourceAwaitsReply: "If the other case's customer waits for a reply."
         case .solutionStands: "If staff have not written since the solution."
         case .isUnansweredFollowUp: "If it is an unanswered follow-up."
         }
@@ -189,6 +194,9 @@ enum LifecyclePage {
         case .addressAndNameOnly: "Only their name and a first address, unless signed in."
         case .contactStays: "An AI agent can't change contact details."
         case .linkFromFollowUp: "Only to a later case."
+        case .targetIsLinked: "The other case must not be closed."
+        case .merged: "Only if a merge closed it."
+        case .notMerged: "Unless a merge closed it."
         case .once: "Once."
         case .notAlertedYet: "Once for each reason."
         case .notErased: "Unless it is erased."

@@ -115,6 +115,10 @@ import Testing
         _ = try run(People.mail, .reportCall(hangup), one)
         let two = try run(anna, newCase("On a call", asOwner: true), nil)
         _ = try run(anna, .link(CaseLinkRecord(kind: .relatedTo, other: two)), one)
+        _ = try run(anna, .receiveMerge(MergeSource(id: two, version: 1)), one)
+        _ = try run(anna, .merge(MergeOrder(target: one, version: 1)), two)
+        _ = try run(anna, .undoMerge(defaultQueue: People.queue), two)
+        _ = try run(anna, .unlinkMerge(MergeSource(id: two, version: 3)), one)
     }
 
     private func walkEnds(_ fixture: ShardFixture, _ run: Run) throws {
