@@ -6,7 +6,10 @@ import WebPages
 
 extension Area {
     /// Writing: replies, internal notes and new cases.
-    static let composer = Area(loads: ["Conversation", "Composer"], routes: DeskRoutes.addComposer)
+    static let composer = Area(
+        loads: ["Conversation", "Completion", "Composer"],
+        routes: DeskRoutes.addComposer
+    )
 }
 
 // A form with the field `check` is only checked: the response is 204, or the form with its errors.
@@ -30,10 +33,11 @@ extension DeskRoutes {
             return html(HTML(stringLiteral: ReplyFormat.html(values["text"]) ?? ""))
         }
         for (path, isEmail) in [("new", false), ("new/email", true)] {
-            page(router, RouterPath(path)) { session, _, _ in
+            page(router, RouterPath(path)) { session, request, _ in
                 let queues = try await client.directory.queues(options: .init(token: session.token))
                 let fields = try await client.directory.fields(options: .init(token: session.token))
                 var new = NewCaseForm(session.t, isEmail: isEmail, fields: fields)
+                new.address(to: try FormValues(query: request))
                 new.requireSender(among: queues)
                 return html(try await newCasePage(new, queues, session))
             }

@@ -38,7 +38,7 @@ struct CopyFields: Sendable {
 
     static func html(_ form: Form) -> HTML {
         let attributes: HTML =
-            #"inputmode="email" autocomplete="off" autocapitalize="off" spellcheck="false""#
+            #"inputmode="email" autocapitalize="off" spellcheck="false" \#(Completion.list.attributes)"#
         return """
             \(form.field("cc", form.t("Cc"), attributes: attributes))\
             \(form.field("bcc", form.t("Bcc"), attributes: attributes))

@@ -46,6 +46,11 @@ struct NewCaseForm: Sendable {
 
     private static func input(of field: CustomField) -> String { "field.\(field.name)" }
 
+    /// Fills in the customer whom a link's query names.
+    mutating func address(to query: FormValues) {
+        for name in ["name", "address"] { form.values[name] = query[name] }
+    }
+
     /// Rejects an email that could not leave, because no queue has an address to send from.
     mutating func requireSender(among queues: [Queue]) {
         guard isEmail, !queues.contains(where: \.hasEmail) else { return }

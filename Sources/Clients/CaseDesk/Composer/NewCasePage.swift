@@ -56,7 +56,8 @@ struct NewCasePage: Component {
     }
 
     private var fields: HTML {
-        let first: HTML = form.isValid ? #"autocomplete="off" autofocus"# : #"autocomplete="off""#
+        let focus: HTML = form.isValid ? " autofocus" : .nothing
+        let (name, address) = (Completion.name.attributes, Completion.address.attributes)
         let other: HTML = #"autocomplete="off""#
         // The first queue is the usual choice: one of the user's own, which customers write to.
         func rank(_ queue: Queue) -> Int {
@@ -67,13 +68,13 @@ struct NewCasePage: Component {
         let subject = form.field("title", t("Subject"), isRequired: new.isEmail, attributes: other)
         guard new.isEmail else {
             return """
-                \(form.field("name", t("Name"), attributes: first))\(form.field("phone", t("Phone"), .line("tel"), attributes: other))\
-                \(form.field("address", t("Email"), .line("email"), attributes: other))\(queue)\(subject)
+                \(form.field("name", t("Name"), attributes: "\(name)\(focus)"))\(form.field("phone", t("Phone"), .line("tel"), attributes: Completion.phone.attributes))\
+                \(form.field("address", t("Email"), .line("email"), attributes: address))\(queue)\(subject)
                 """
         }
         return """
-            \(form.field("address", t("To", context: "email"), .line("email"), isRequired: true, attributes: first))\
-            \(form.field("name", t("Name"), attributes: other))\(CopyFields.html(form))\(queue)\(subject)
+            \(form.field("address", t("To", context: "email"), .line("email"), isRequired: true, attributes: "\(address)\(focus)"))\
+            \(form.field("name", t("Name"), attributes: name))\(CopyFields.html(form))\(queue)\(subject)
             """
     }
 }

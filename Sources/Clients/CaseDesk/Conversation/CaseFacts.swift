@@ -16,50 +16,15 @@ struct CaseFacts: Component {
     private var content: Desk.Content { forms.content }
 
     var html: HTML {
-        let name = t.customer(of: record)
-        let requester = record.requester
-        let ways = [(Icon.mail, requester.address)]
-            .filter { !$0.1.isEmpty && $0.1 != name }
-            .map {
-                #"<li>\#($0.0.html())<span class="cut" title="\#($0.1)">\#($0.1)</span></li>"#
-                    as HTML
-            }
+        let panel = CustomerPanel(session: session, opened: opened, forms: forms)
         let facts = facts.map { "<dt>\($0.0)</dt><dd>\($0.1)</dd>" as HTML }
         let copy = t("Copy the case number")
         return """
-            <div id="customer"><section><div class="who">\(Frame.face(name, isOurs: false, isLarge: true))<b>\(name)</b></div>
-            <ul class="ways">\(ways)\(phone)</ul>\(identity)\(customer)</section>
-            <section><h2>\(t("Case"))</h2><dl>\(facts)</dl></section>\(others)
+            <div id="customer"><section>\(panel.html)<div class="edits">\(panel.forms)\(customer)</div></section>
+            <section><h2>\(t("Case"))</h2><dl>\(facts)</dl></section>\(panel.others)
             <small class="row">\(t("Case \(record.id.description)"))<button type="button" class="icon bare with-script" data-copy="\(record.id)" data-copied="\(t("Copied"))"
             data-command aria-label="\(copy)" title="\(copy)">\(Icon.copy.html())</button></small></div>
             """
-    }
-
-    /// Says how far a visitor's name and address can be trusted.
-    private var identity: HTML? {
-        guard let visitor = record.visitor else { return nil }
-        guard visitor.signedAs.isEmpty else {
-            return
-                #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(visitor.signedAs)"))</small>"#
-        }
-        let requester = record.requester
-        guard requester.principal.rawValue.hasPrefix("visitor:"),
-            !requester.name.isEmpty || !requester.address.isEmpty
-        else { return nil }
-        return
-            #"<small class="soon">\#(Icon.warning.html()) \#(t("Unverified: the visitor typed these details."))</small>"#
-    }
-
-    /// The customer's number, as a link that a softphone dials. A SIP name is only shown.
-    private var phone: HTML? {
-        let number = record.requester.phone
-        guard !number.isEmpty else { return nil }
-        let isNumber = number.utf8.allSatisfy { "+0123456789".utf8.contains($0) }
-        let shown: HTML =
-            isNumber
-            ? #"<a class="link cut" href="tel:\#(number)" data-command="\#(t("Call the customer"))" title="\#(t("Call the customer"))">\#(number)</a>"#
-            : #"<span class="cut" title="\#(number)">\#(number)</span>"#
-        return "<li>\(Icon.call.html())\(shown)</li>"
     }
 
     private var facts: [(String, HTML)] {
@@ -215,30 +180,5 @@ struct CaseFacts: Component {
             \(form.field("phone", t("Phone number"), .line("tel")))\(subject(form))\(submit(t("Save")))
             """
         )
-    }
-
-    private var others: HTML? {
-        guard !opened.others.isEmpty else { return nil }
-        let rows = opened.others.map { other -> HTML in
-            let elsewhere = t("Another team has this case")
-            let link: HTML =
-                other.isOutline
-                ? #" title="\#(elsewhere)""#
-                : #" href="/desk/\#(content.view.address)/\#(other.id)""#
-            let icon =
-                other.isOutline
-                ? Icon.people.html(elsewhere)
-                : Icon.of(other.channel).html(t.word(for: other.channel))
-            let state: HTML =
-                other.isOutline || other.closedAtMs > 0
-                ? Frame.time(other.shownAt, .short) : "<small>\(t.word(for: other.status))</small>"
-            return #"<li><a\#(link)>\#(icon)<b class="cut">\#(other.title)</b>\#(state)</a></li>"#
-        }
-        let view = DeskView.customer(record.requester.principal.rawValue)
-        let command = t("All cases of this customer")
-        return """
-            <section class="others"><header class="row"><h2>\(t("Other cases"))</h2><a class="link push" href="/desk/\(view.address)" \
-            data-command="\(command)" title="\(command)">\(t("Show all"))</a></header><ul>\(rows)</ul></section>
-            """
     }
 }

@@ -60,6 +60,7 @@ extension DeskPage.RejectedForm {
         switch action {
         case "close": ["notes": "note", "text": "note"]
         case "add-tag": ["tag": "text", "tags": "text", "add-tag": "text"]
+        case ProfileForms.action: ["add_identities": "identity", "add_note": "remark"]
         case "erase": ["sure": "sure", "reason": "reason"]
         case "transfer-to-queue", "transfer-to-agent", "reassign":
             form.given("to") == nil ? [:] : ["queue": "to", "agent": "to"]
@@ -83,7 +84,11 @@ extension DeskPage.RejectedForm {
 
     /// True if a `CaseForm` shows the error beside one of its fields.
     func isBesideField(of record: Case, _ t: Language) -> Bool {
-        form.given("part") != nil && record.actions.contains(action)
-            && checked(t).errors.keys.contains { !$0.isEmpty }
+        (record.actions.contains(action) || action == ProfileForms.action) && hasFieldError(t)
+    }
+
+    /// True if the error concerns one of the form's fields.
+    func hasFieldError(_ t: Language) -> Bool {
+        form.given("part") != nil && checked(t).errors.keys.contains { !$0.isEmpty }
     }
 }

@@ -27,6 +27,7 @@ struct CasePane {
             senders: SenderButtons(
                 t: t,
                 record: record,
+                profile: opened.customer,
                 view: content.view,
                 client: client
             ),

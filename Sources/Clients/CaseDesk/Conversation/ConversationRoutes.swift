@@ -40,6 +40,11 @@ extension DeskRoutes {
             }
             let id = try CaseID(checking: caseID)
             try await desk.execute(action, named: name, on: id, form)
+            if name == "mark-sender",
+                let merge = try await desk.updateProfile(afterMarking: form, on: id)
+            {
+                return .redirect(to: merge)
+            }
             // These steps can take the case out of the user's sight.
             let mayHide = [
                 "transfer-to-queue", "transfer-to-agent", "escalate", "decline", "delete",

@@ -6,6 +6,8 @@ import WebPages
 struct SenderButtons {
     let t: Language
     let record: Case
+    /// The case's customer. Nil for an AI agent.
+    let profile: Customer?
     let view: DeskView
     let client: CaseClient
 
@@ -21,6 +23,7 @@ struct SenderButtons {
             mayMark ? [#"<button name="as" value="\#(kind.label)">\#(title)</button>"#] : []
         }
         let (address, customer) = (entry.from, t.customer(of: record))
+        let isInProfile = profile?.addresses.contains(address.lowercased()) == true
         let choices: HTML
         if let sender = record.senders.first(where: {
             $0.address.lowercased() == address.lowercased()
@@ -31,19 +34,29 @@ struct SenderButtons {
                 case .machine: t("Automated sender")
                 default: t("Added as Cc")
                 }
-            choices = "<small>\(role)</small>\(mark(.other, t("Undo")))"
+            let added: HTML? =
+                sender.kind == .customer && isInProfile ? Frame.hidden("in-profile", "on") : nil
+            choices = "<small>\(role)</small>\(added)\(mark(.other, t("Undo")))"
         } else {
             let split: [HTML] =
                 record.actions.contains("split")
                 ? [
                     #"<button formaction="/cases/\#(record.id)/split">\#(t("Split into a new case"))</button>"#
                 ] : []
-            // The Cc button shows the sender's address, because display names can be forged.
+            let mayAdd = profile?.mayHaveProfile == true
+            let own =
+                mayAdd
+                ? t("Add \(address) to the profile of \(customer)") : t("Treat as \(customer)")
+            // The buttons show the sender's address, because display names can be forged.
             let items =
-                mark(.customer, t("Treat as \(customer)"))
+                (isInProfile ? [] : mark(.customer, own))
                 + mark(.participant, t("Add \(address) as Cc")) + split
                 + mark(.machine, t("Mark as automated sender"))
-            choices = Menu(label: t("This sender is not the customer"), items: items).html
+            let label =
+                isInProfile
+                ? t("Another address of \(customer)") : t("This sender is not the customer")
+            let adds: HTML? = mayAdd ? Frame.hidden("to-profile", "on") : nil
+            choices = "\(adds)\(Menu(label: label, items: items))"
         }
         return """
             <form class="sender row" method="post" action="/cases/\(record.id)/mark-sender?\(entry.number)" data-live>\
@@ -68,6 +81,33 @@ struct SenderButtons {
             <button class="primary">\(t("Make \(sender) the customer"))</button>
             <small>\(t("This forward then becomes an internal note."))</small></form>
             """
+    }
+}
+
+extension Desk {
+    /// Makes the customer's profile follow the choice in a sender's menu, once the case has it. A
+    /// form that is sent again finishes this step.
+    /// - Returns: the page that offers a merge, if the address is in another profile.
+    func updateProfile(afterMarking form: FormValues, on caseID: CaseID) async throws -> String? {
+        var request = ChangeCustomerRequest.with { $0.customer = "\(caseID)" }
+        switch SenderKind(label: form["as"]) {
+        case .customer where form.given("to-profile") != nil:
+            request.addIdentities = [form["address"]]
+        case .other where form.given("in-profile") != nil:
+            request.removeIdentities = [form["address"]]
+        default: return nil
+        }
+        do throws(CaseClientError) {
+            let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
+            try await client.customers.change(request, options: options)
+        } catch {
+            if error.kind == .otherCustomer {
+                return ProfileMergePage.path(request.customer, taken: form["address"])
+            }
+            // Before cluster version 5 there are no profiles, and the case alone knows the address.
+            guard error.kind == .version else { throw error }
+        }
+        return nil
     }
 }
 

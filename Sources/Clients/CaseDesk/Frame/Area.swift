@@ -5,6 +5,7 @@ import WebPages
 struct Area: Sendable {
     /// A new area is a folder and a line here.
     static let all: [Area] = [
+        .completion,
         .composer,
         .conversation,
         .customer,
@@ -13,6 +14,7 @@ struct Area: Sendable {
         .inbox,
         .live,
         .navigation,
+        .profiles,
         .settings,
         .setup,
         .signIn,

@@ -82,6 +82,8 @@ extension Language {
         case "until", "park.until": self("Choose a date and time in the future.")
         case "to", "forward.to", "copy_to", "bcc", "requester.address":
             self("Enter a valid email address that is not one of your support addresses.")
+        case "add_identities":
+            self("Enter the customer's email address, or a phone number with its country code.")
         case "sure": self("Tick the box to confirm.")
         default: nil
         }

@@ -150,11 +150,10 @@ extension Case {
 }
 
 extension Language {
-    /// The customer's name, falling back to address, phone number or principal. A visitor's
-    /// principal is a long hash, whose end is enough to tell chats apart.
+    /// The customer's name, falling back to address, phone number or principal.
     func customer(of record: Case) -> String {
         let (requester, id) = (record.requester, record.requester.principal.rawValue)
-        let unnamed = id.hasPrefix("visitor:") ? self("Visitor \(id.suffix(4).uppercased())") : id
+        let unnamed = id.hasPrefix("visitor:") ? words(forIdentity: id).text : id
         return [requester.name, requester.address, requester.phone, unnamed]
             .first { !$0.isEmpty } ?? self("Customer")
     }

@@ -22,8 +22,12 @@ struct Desk: Sendable {
         var entries: [CaseEntry]
         /// The customer's other cases, active ones first.
         var others: [Case]
-        /// True if the customer has more cases than `others` holds.
-        var hasMoreOthers: Bool
+        /// The customer with their profile. Nil for an AI agent.
+        var customer: Customer?
+        /// The number of the customer's cases, with this one.
+        var customersCaseCount: UInt64 = 0
+        /// The known customer whose address or number the case's visitor has typed.
+        var suggestedCustomer: Customer?
         /// The colleagues who are also viewing the case.
         var readers: [String]
         var replies: [SavedReply]
@@ -139,8 +143,9 @@ struct Desk: Sendable {
             record: record,
             entries: page.history.entries,
             others: Array(others.prefix(Int(Self.othersShown))),
-            hasMoreOthers: others.count > Self.othersShown
-                || !page.customersCases.nextPageToken.isEmpty,
+            customer: page.customer,
+            customersCaseCount: page.customersCaseCount,
+            suggestedCustomer: page.suggestedCustomer,
             readers: page.viewers,
             replies: page.replies.replies,
             fields: page.fields.byPosition

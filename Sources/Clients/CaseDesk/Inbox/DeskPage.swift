@@ -39,7 +39,9 @@ struct DeskPage {
                     reply: reply
                 ).html
             } ?? empty
-        let result = StepResult(t: t, content: content, client: client, done: done)
+        let result =
+            profileResult?.html
+            ?? StepResult(t: t, content: content, client: client, done: done).html
         let desk: HTML =
             #"<div class="desk">\#(result)\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
         var withSidebar = session
@@ -54,6 +56,18 @@ struct DeskPage {
                 : Navigation(session: withSidebar, destination: .view(content.view))
                     .body(list.title, desk, isReading: content.opened != nil)
         )
+    }
+
+    /// The strip after a step on the profile of the open case's customer.
+    private var profileResult: Strip? {
+        guard let opened = content.opened, let customer = opened.customer else { return nil }
+        return ProfileForms(
+            session: session,
+            customer: customer,
+            client: client,
+            rejection: nil,
+            beside: (opened.record.id, content.view)
+        ).result(of: done)
     }
 
     private var empty: HTML {

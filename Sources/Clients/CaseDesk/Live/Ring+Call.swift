@@ -4,16 +4,18 @@ import Translations
 
 extension Ring {
     /// Returns the strip of an incoming phone call. It has no tone, because the phone rings.
-    /// `openCases` counts the caller's other cases that are not resolved.
-    static func call(_ record: Case, _ session: Session, openCases count: Int) -> Ring? {
+    static func call(_ record: Case, _ session: Session, from caller: CallerCases.Caller) -> Ring? {
         guard let call = record.call, !call.isOutbound else { return nil }
         let (t, me) = (session.t, session.me)
-        let name = t.customer(of: record)
-        let number = record.requester.phone == name ? "" : record.requester.phone
+        let (name, count) = (caller.name ?? t.customer(of: record), caller.openCases)
+        let number = [record.requester.phone, caller.company].filter { !$0.isEmpty && $0 != name }
+            .joined(separator: " · ")
         let isOwn = record.owner == me.name
         // Supervisors see every team's cases, but only their own teams' phones concern them.
         let isTeams = me.teams.contains(record.team) || me.role == .supervisor && me.teams.isEmpty
         let open = Button(label: t("Open", context: "verb"), effect: .open)
+        let profile =
+            caller.id.map { [Button(label: t("Customer profile"), effect: .profile($0))] } ?? []
         switch call.state {
         case .ringing where isOwn || isTeams:
             let title =
@@ -24,10 +26,10 @@ extension Ring {
                     "\(name) is calling, \(count) open cases",
                     count: count
                 )
-            return Ring(record: record, title: title, detail: number, buttons: [open])
+            return Ring(record: record, title: title, detail: number, buttons: [open] + profile)
         case .answered where isOwn:
             var ring = Ring(record: record, title: t("On a call with \(name)"), detail: number)
-            ring.buttons = [open]
+            ring.buttons = [open] + profile
             ring.opensOnce = call.agent == me.name ? call.id : nil
             return ring
         case .answered where isTeams && record.owner.isEmpty:
@@ -43,43 +45,65 @@ extension Ring {
     }
 }
 
-/// Counts a caller's open cases once for all the desks on which the call rings.
+/// Looks a caller up once for all the desks on which the call rings.
 ///
-/// The count is the same for everybody who sees the call: the list of a customer's cases has
+/// The result is the same for everybody who sees the call: the list of a customer's cases has
 /// outlines of those in other teams.
 final class CallerCases: Sendable {
+    struct Caller: Sendable {
+        /// The customer's ID. Nil unless they have a profile or other cases.
+        var id: String?
+        /// The name in their profile.
+        var name: String?
+        var company = ""
+        /// The number of their other cases that are not resolved, over all channels.
+        var openCases = 0
+    }
+
     /// The most calls that are remembered. The cache is cleared when it would exceed this.
     private static let callsMax = 256
     /// Open cases come first in the list, so only a count above this is too low.
     private static let casesMax: UInt32 = 50
-    /// The strip must appear while the phone rings, so it goes without a count that takes longer.
+    /// The strip must appear while the phone rings, so it goes without a lookup that takes longer.
     private static let timeout = Duration.seconds(2)
 
     private let client: CaseClient
-    private let counts = Mutex<[String: Task<Int, Never>]>([:])
+    private let callers = Mutex<[String: Task<Caller, Never>]>([:])
 
     init(_ client: CaseClient) { self.client = client }
 
-    /// Returns the number of the caller's other open cases, or 0 unless the phone rings.
-    func count(beside record: Case, _ session: Session) async -> Int {
-        guard let call = record.call, call.state == .ringing, !call.isOutbound else { return 0 }
-        let key = "\(record.id) \(call.id)"
-        let counting = counts.withLock { counts in
-            if let known = counts[key] { return known }
-            if counts.count >= Self.callsMax { counts.removeAll() }
-            let task = Task { await read(beside: record, session) }
-            counts[key] = task
+    /// Returns an empty value unless the case has an incoming call that rings or is answered.
+    func caller(of record: Case, _ session: Session) async -> Caller {
+        guard let call = record.call, call.state == .ringing || call.state == .answered,
+            !call.isOutbound
+        else { return Caller() }
+        // Staff may correct the customer during the call.
+        let key = "\(record.id) \(call.id) \(record.requester.principal) \(record.requester.name)"
+        let reading = callers.withLock { callers in
+            if let known = callers[key] { return known }
+            if callers.count >= Self.callsMax { callers.removeAll() }
+            let task = Task { await read(record, session) }
+            callers[key] = task
             return task
         }
-        return await counting.value
+        return await reading.value
     }
 
-    private func read(beside record: Case, _ session: Session) async -> Int {
-        let list = ListRequest.with {
-            ($0.requester, $0.pageSize) = (record.requester.principal.rawValue, Self.casesMax)
-        }
+    private func read(_ record: Case, _ session: Session) async -> Caller {
         let options = CaseCallOptions(deadline: Self.timeout, token: session.token)
-        let page = try? await client.cases.desk(.with { $0.lists = [list] }, options: options)
-        return page?.lists.flatMap(\.cases).count { $0.id != record.id && $0.status.isLive } ?? 0
+        let found = try? await client.customers.get(
+            "\(record.id)",
+            pageSize: Self.casesMax,
+            options: options
+        )
+        guard let found else { return Caller() }
+        let (customer, others) = (found.customer, found.cases.filter { $0.id != record.id })
+        let hasProfile = customer.version > 0
+        return Caller(
+            id: customer.mayHaveProfile && (hasProfile || !others.isEmpty) ? customer.id : nil,
+            name: hasProfile && !customer.name.isEmpty ? customer.name : nil,
+            company: customer.company,
+            openCases: others.count { $0.status.isLive }
+        )
     }
 }

@@ -16,6 +16,8 @@ struct Ring: Equatable, Sendable {
             case take(String)
             /// Performs the action of this name, and leaves the page as it is.
             case dismiss(String)
+            /// Opens the page of the customer with this ID.
+            case profile(String)
         }
 
         let label: String
@@ -39,7 +41,7 @@ struct Ring: Equatable, Sendable {
     /// Returns the ring that a case has for the user, if any.
     static func of(_ record: Case, _ session: Session, _ callers: CallerCases) async -> Ring? {
         if let ring = chat(record, session) { return ring }
-        return call(record, session, openCases: await callers.count(beside: record, session))
+        return call(record, session, from: await callers.caller(of: record, session))
     }
 
     /// The lists that hold the cases which ring when a user's stream begins.
@@ -105,6 +107,8 @@ struct Ring: Equatable, Sendable {
         return switch button.effect {
         case .open:
             #"<a class="button" href="/desk/mine/\#(record.id)" aria-label="\#(button.label): \#(title)"\#(key)>\#(button.label)</a>"#
+        case .profile(let customer):
+            #"<a class="button icon" href="\#(ProfilePage.path(customer))" aria-label="\#(button.label)" title="\#(button.label)">\#(Icon.person.html())</a>"#
         case .take(let action): form(action, nil)
         case .dismiss(let action): form(action, " data-stays")
         }

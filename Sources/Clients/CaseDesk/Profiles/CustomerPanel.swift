@@ -1,0 +1,152 @@
+import CaseClient
+import CaseLabels
+import Translations
+import WebPages
+
+/// The customer's parts of the column beside a conversation: their profile and their other cases.
+struct CustomerPanel {
+    /// The number of notes in the column. The customer's page has all.
+    private static let notesShown = 3
+
+    let session: Session
+    let opened: Desk.Opened
+    let view: DeskView
+    /// Nil for an AI agent, which reads no profiles.
+    let profile: ProfileForms?
+
+    init(session: Session, opened: Desk.Opened, forms: ActionForms) {
+        (self.session, self.opened, view) = (session, opened, forms.content.view)
+        profile = opened.customer.map {
+            ProfileForms(
+                session: session,
+                customer: $0,
+                client: forms.client,
+                rejection: forms.rejection,
+                beside: (opened.record.id, forms.content.view)
+            )
+        }
+    }
+
+    private var t: Language { session.t }
+    private var record: Case { opened.record }
+    private var customer: Customer { opened.customer ?? Customer() }
+    private var hasPage: Bool { opened.customer?.mayHaveProfile == true }
+
+    private var name: String {
+        customer.version == 0 || customer.name.isEmpty ? t.customer(of: record) : customer.name
+    }
+
+    var html: HTML {
+        let command = t("Open the customer's profile")
+        let title: HTML =
+            hasPage
+            ? #"<a href="\#(ProfilePage.path(customer.id))" data-command="\#(command)" title="\#(command)"><b>\#(name)</b></a>"#
+            : "<b>\(name)</b>"
+        let given = record.requester.name
+        let remarks = [
+            customer.company,
+            customer.language.isEmpty ? "" : t.name(ofLanguage: customer.language),
+            given.isEmpty || given == name ? "" : t("On this case: \(given)"),
+        ].filter { !$0.isEmpty }
+        let below: HTML? =
+            remarks.isEmpty ? nil : "<small>\(remarks.joined(separator: " · "))</small>"
+        return """
+            <div class="who">\(Frame.face(name, isOurs: false, isLarge: true))<div>\(title)\(below)</div></div>
+            <ul class="ways">\(addresses)\(phones)</ul>\(trust)\(profile?.suggestion(opened.suggestedCustomer))\(notes)
+            """
+    }
+
+    /// The forms that change the profile.
+    var forms: HTML {
+        "\(profile?.addNote)\(profile?.addIdentity)\(profile?.details("\(t("Edit profile"))"))"
+    }
+
+    /// The case's own address or number comes first, because replies go there.
+    private func ways(_ own: String, _ known: [String]) -> [String] {
+        (own.isEmpty ? [] : [own]) + known.filter { $0.lowercased() != own.lowercased() }
+    }
+
+    private var addresses: [HTML] {
+        ways(record.requester.address, customer.addresses).filter { $0 != name }.map {
+            #"<li>\#(Icon.mail.html())<span class="cut" title="\#($0)">\#($0)</span></li>"#
+        }
+    }
+
+    /// The customer's numbers, as links that a softphone dials. A SIP name is only shown.
+    private var phones: [HTML] {
+        ways(record.requester.phone, customer.phones).enumerated().map { index, number in
+            let isNumber = number.utf8.allSatisfy { "+0123456789".utf8.contains($0) }
+            let call = t("Call the customer")
+            let command: HTML? = index == 0 ? #" data-command="\#(call)""# : nil
+            let shown: HTML =
+                isNumber
+                ? #"<a class="link cut" href="tel:\#(number)"\#(command) title="\#(call)">\#(number)</a>"#
+                : #"<span class="cut" title="\#(number)">\#(number)</span>"#
+            return "<li>\(Icon.call.html())\(shown)</li>"
+        }
+    }
+
+    /// Says how far a visitor's name and address can be trusted.
+    private var trust: HTML? {
+        guard let visitor = record.visitor else { return nil }
+        guard visitor.signedAs.isEmpty else {
+            return
+                #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(visitor.signedAs)"))</small>"#
+        }
+        let requester = record.requester
+        guard requester.principal.rawValue.hasPrefix("visitor:"),
+            !requester.name.isEmpty || !requester.address.isEmpty
+        else { return nil }
+        return
+            #"<small class="soon">\#(Icon.warning.html()) \#(t("Unverified: the visitor typed these details."))</small>"#
+    }
+
+    private var notes: HTML {
+        let shown = customer.notes.suffix(Self.notesShown).reversed().compactMap {
+            profile?.note($0)
+        }
+        let count = customer.notes.count - shown.count
+        let more: HTML? =
+            count == 0
+            ? nil
+            : #"<a class="link soft" href="\#(ProfilePage.path(customer.id))">\#(t("\(count) earlier note", "\(count) earlier notes", count: count))</a>"#
+        return "\(shown)\(more)"
+    }
+
+    /// The customer's other cases, over all their identities.
+    var others: HTML? {
+        guard !opened.others.isEmpty else { return nil }
+        let rows = opened.others.map { other -> HTML in
+            let state: HTML =
+                other.isOutline || other.closedAtMs > 0
+                ? Frame.time(other.shownAt, .short) : "<small>\(t.word(for: other.status))</small>"
+            return """
+                <li><a\(other.link(in: view, t))>\(other.channelIcon(t))<b class="cut">\(other.title)</b>\(state)</a></li>
+                """
+        }
+        let all =
+            hasPage
+            ? ProfilePage.path(customer.id)
+            : DeskView.customer(record.requester.principal.rawValue).path
+        let command = t("All cases of this customer")
+        let count = opened.customersCaseCount
+        return """
+            <section class="others"><header class="row"><h2>\(t("Other cases"))</h2><a class="link push" href="\(all)" \
+            data-command="\(command)" title="\(command)">\(count == 0 ? t("Show all") : t("Show all \(count)"))</a></header><ul>\(rows)</ul></section>
+            """
+    }
+}
+
+extension Case {
+    /// The attributes of a link to the case. The user can't open an outline.
+    func link(in view: DeskView, _ t: Language) -> HTML {
+        isOutline
+            ? #" title="\#(t("Another team has this case"))""# : #" href="\#(view.path)/\#(id)""#
+    }
+
+    func channelIcon(_ t: Language) -> HTML {
+        isOutline
+            ? Icon.people.html(t("Another team has this case"))
+            : Icon.of(channel).html(t.word(for: channel))
+    }
+}
