@@ -253,12 +253,12 @@ package struct Restorer: Sendable {
         try run(ShardMachine(store: ShardStore(at: location, shard: shard)) { _ in })
     }
 
-    /// Returns the sorted IDs of the cases that were erased after `time`. To allow for clock
-    /// differences, it includes cases erased shortly before `time`.
-    package func laterErasures() throws -> [CaseID] {
+    /// Returns the sorted IDs of the cases and profiles that were erased after `time`. To allow for
+    /// clock differences, it includes those erased shortly before `time`.
+    package func laterErasures() throws -> ErasedCases {
         let lists: [ErasedCases] = try repository.erasures().filter {
             $0.time + BackupLimits.clockSlack >= time
         }.map(threads: BackupLimits.fetchesMax) { try repository.get($0.path) }
-        return Set(lists.flatMap(\.ids)).sorted()
+        return ErasedCases(ids: Set(lists.flatMap(\.ids)).sorted(), profiles: Set(lists.flatMap(\.profiles)).sorted())
     }
 }

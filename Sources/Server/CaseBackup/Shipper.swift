@@ -187,12 +187,15 @@ package final class Shipper: Sendable {
                 erased.ids += try machine.read { reader throws(StoreError) in
                     try reader.erasedCases(in: start...(start + window))
                 }
+                erased.profiles += try machine.read { reader throws(StoreError) in
+                    try reader.erasedProfiles(in: start...(start + window))
+                }
             }
             // A shard's time is zero until it applies its first command. Use the backup's start
             // time in that case.
             next[leader.group].erasuresBefore = end == .zero ? plan.begunAt : end
         }
-        if !erased.ids.isEmpty {
+        if erased != ErasedCases() {
             try repository.put(erased, as: "erased/\(nextName().rawValue)-\(node)")
         }
         progress.withLock { $0.merge(next) }

@@ -46,7 +46,8 @@ extension ShardCommand {
         case .raiseVersion(let version): version
         // Nodes propose these commands only after the cluster has reached `versionNeeded`.
         // Receiving one therefore proves that the cluster has that version.
-        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail, .markSeen:
+        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail, .markSeen,
+            .onProfile, .eraseProfile:
             versionNeeded
         default: nil
         }

@@ -25,6 +25,15 @@ extension ShardRequest<CaseReceipt> {
     }
 }
 
+extension ShardRequest<ProfileReceipt> {
+    /// Runs a command on a profile, once for each idempotency key.
+    package static func onProfile(_ command: ProfileCommand, _ scope: IdempotencyScope) -> Self {
+        Self(command: .onProfile(command, scope)) {
+            if case .profile(let receipt) = $0 { receipt } else { nil }
+        }
+    }
+}
+
 /// The result of creating a case together with the claim of its contact.
 package enum ClaimedCreation: Hashable, Sendable {
     case created(CaseReceipt)
@@ -159,6 +168,11 @@ extension ShardRequest<QueueOccupancy> {
 }
 
 extension ShardRequest<Void> {
+    /// Erases a profile, if it exists.
+    package static func eraseProfile(_ id: CaseID) -> Self {
+        Self(counting: .eraseProfile(id)) { _ in }
+    }
+
     /// Switches the shard to a newer cluster version.
     package static func raiseVersion(_ version: ClusterVersion) -> Self {
         Self(counting: .raiseVersion(version)) { _ in }

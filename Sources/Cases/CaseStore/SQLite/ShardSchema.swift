@@ -120,6 +120,19 @@ enum ShardSchema {
         ),
         // Each page of the desk asks for the calls in progress, which would scan all timers.
         (5, "CREATE INDEX timers_of_calls ON timers (case_id) WHERE kind = 13"),
+        (
+            5,
+            """
+            CREATE TABLE profiles (id INTEGER PRIMARY KEY, erased_at INTEGER, record BLOB);
+            CREATE INDEX profiles_erased ON profiles (erased_at) WHERE erased_at IS NOT NULL;
+            CREATE TABLE profile_identities (
+                identity TEXT NOT NULL, profile INTEGER NOT NULL, PRIMARY KEY (identity, profile)
+            ) WITHOUT ROWID;
+            CREATE TABLE profile_words (
+                word BLOB NOT NULL, profile INTEGER NOT NULL, PRIMARY KEY (word, profile)
+            ) WITHOUT ROWID
+            """
+        ),
     ]
 
     /// The tables of the first version.
@@ -280,5 +293,7 @@ enum ShardSchema {
         ("cases_tags", "tag, status, id DESC"), ("archived_tags", "tag, status, id DESC"),
         ("chunks", "file, number"), ("file_uses", "case_id, file"),
         ("uploads", "case_id, holder, file"),
+        ("profiles", "id"), ("profile_identities", "identity, profile"),
+        ("profile_words", "word, profile"),
     ]
 }

@@ -83,7 +83,9 @@ extension ShardWriter {
             return try answer(count: try markSeen(id, through: number) ? 1 : 0, more: false)
         case .raiseVersion:
             return try answer(count: 0, more: false)
-        case .onCase, .claim, .recordClaim:
+        case .eraseProfile(let id):
+            return try answer(count: try eraseProfile(id) ? 1 : 0, more: false)
+        case .onCase, .claim, .recordClaim, .onProfile:
             assertionFailure("a client's command")
             return .refused(.notFound)
         }

@@ -156,6 +156,8 @@ final class ShardWriter {
             } else {
                 result.outcome = try once(command, scope, entry.index, &result.changes)
             }
+        case .onProfile(let command, let scope):
+            result.outcome = try once(command, scope, entry.index)
         case .claim(let key, let channel, let contentHash):
             let answer = try claim(key, channel, contentHash, entry.index)
             result.outcome = .answered(answer, remembered: false)

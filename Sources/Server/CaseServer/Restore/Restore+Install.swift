@@ -24,7 +24,7 @@ extension Restore {
         var cut: Timestamp?
         /// The members of the new cluster. If empty, this node is the only member.
         var members: [InitialMember] = []
-        var erasures: [CaseID] = []
+        var erasures = ErasedCases()
         var isReadOnly = false
         var keepsTokens = false
         var acceptsMissingShards = false
@@ -185,8 +185,8 @@ extension Restore {
         max(former.clusterVersion, SystemState.restoreVersion)
     }
 
-    /// Sets a restored shard's new voters. Cases that were erased after the restore point are
-    /// erased again.
+    /// Sets a restored shard's new voters. Cases and profiles that were erased after the restore
+    /// point are erased again.
     private func prepare(
         _ target: ShardTarget,
         _ outcome: Outcome,
@@ -197,12 +197,18 @@ extension Restore {
             shard: target.shard
         )
         let before = store.state
-        let erased = try outcome.erasures.filter { id in
+        let erased = try outcome.erasures.ids.filter { id in
             try id.shard == target.shard
                 && store.read { reader throws(StoreError) in try reader.record(id) }?.isErased
                     == false
         }
-        let commands = [.raiseVersion(Self.version(system))] + erased.map(Self.erasure)
+        let profiles = try outcome.erasures.profiles.filter { id in
+            try id.shard == target.shard
+                && store.read { reader throws(StoreError) in try reader.profile(id) } != nil
+        }
+        let commands: [ShardCommand] =
+            [.raiseVersion(Self.version(system))] + erased.map(Self.erasure)
+            + profiles.map { .eraseProfile($0) }
         let entries = Self.entries(
             commands.map { StampedShardCommand(at: before.shardTime, command: $0).encodedBytes },
             after: SnapshotID(index: before.appliedIndex, term: before.appliedTerm),

@@ -356,7 +356,8 @@ extension ShardCommand {
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail, .markSeen:
+            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail, .markSeen, .onProfile,
+            .eraseProfile:
             nil
         }
     }

@@ -127,7 +127,7 @@ final class CaseBook {
                 owner: receipt.owner
             )
         case .refused(let refusal): return .refused(refusal)
-        case .claimed, .swept:
+        case .claimed, .swept, .profile:
             world.fail("a case command is answered with \(result)")
             return .seen(nil)
         }

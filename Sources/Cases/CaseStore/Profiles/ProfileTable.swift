@@ -1,0 +1,54 @@
+import CaseModel
+import Primitives
+import ReplicaStore
+
+/// Stores customer profiles, with one row for each of their identities and words.
+///
+/// An erased profile keeps a row with its ID and the time. The ID is therefore never used again,
+/// and a backup can list the erasure.
+struct ProfileTable {
+    let sql: SQLConnection
+
+    func load(_ id: CaseID) throws(StoreError) -> ProfileRecord? {
+        try sql.first("SELECT record FROM profiles WHERE id = ? AND erased_at IS NULL", id) {
+            try $0.value(0, as: ProfileRecord.self)
+        }
+    }
+
+    /// Returns the IDs of the profiles that have the identity, oldest first.
+    func holders(of identity: PrincipalID) throws(StoreError) -> [CaseID] {
+        let select = "SELECT profile FROM profile_identities WHERE identity = ? ORDER BY profile"
+        return try sql.all(select, identity.rawValue) { try $0.caseID(0) }
+    }
+
+    func lastID() throws(StoreError) -> CaseID? {
+        try sql.first("SELECT id FROM profiles ORDER BY id DESC LIMIT 1") { try $0.caseID(0) }
+    }
+
+    func save(_ profile: ProfileRecord, over old: ProfileRecord?) throws(StoreError) {
+        if let old { try removeKeys(of: old) }
+        let id = profile.id
+        try sql.run("INSERT OR REPLACE INTO profiles VALUES (?, NULL, ?)", id, profile.encodedBytes)
+        for identity in profile.identities {
+            try sql.run("INSERT OR IGNORE INTO profile_identities VALUES (?, ?)", identity.rawValue, id)
+        }
+        for word in ProfileWords.words(of: profile) {
+            try sql.run("INSERT INTO profile_words VALUES (?, ?)", word, id)
+        }
+    }
+
+    func erase(_ profile: ProfileRecord, at time: Timestamp) throws(StoreError) {
+        try removeKeys(of: profile)
+        try sql.run("UPDATE profiles SET erased_at = ?, record = NULL WHERE id = ?", time, profile.id)
+    }
+
+    private func removeKeys(of profile: ProfileRecord) throws(StoreError) {
+        for identity in profile.identities {
+            let delete = "DELETE FROM profile_identities WHERE identity = ? AND profile = ?"
+            try sql.run(delete, identity.rawValue, profile.id)
+        }
+        for word in ProfileWords.words(of: profile) {
+            try sql.run("DELETE FROM profile_words WHERE word = ? AND profile = ?", word, profile.id)
+        }
+    }
+}

@@ -1,0 +1,61 @@
+import CaseModel
+import Primitives
+import ReplicaStore
+
+/// Applies the commands on customer profiles. They add nothing to the feed.
+extension ShardWriter {
+    private var profiles: ProfileTable { ProfileTable(sql: sql) }
+
+    /// Executes a command, or returns the stored result if its idempotency key is known.
+    func once(
+        _ command: ProfileCommand,
+        _ scope: IdempotencyScope,
+        _ index: LogIndex
+    ) throws(StoreError) -> AppliedResult.Outcome {
+        let (digest, hash, time) = (scope.digest, scope.requestHash, memory.state.shardTime)
+        switch try keys.lookUp(digest, requestHash: hash) {
+        case .remembered(let result): return .answered(result, remembered: true)
+        case .otherContent: return .answered(.refused(.keyReused), remembered: false)
+        case .unknown: break
+        }
+        let result = try execute(command, at: time)
+        try keys.remember(result, digest: digest, requestHash: hash, at: time, index: index)
+        if memory.oldestKey == nil { memory.oldestKey = time }
+        return .answered(result, remembered: false)
+    }
+
+    private func execute(
+        _ command: ProfileCommand,
+        at time: Timestamp
+    ) throws(StoreError) -> ShardResult {
+        // Two first changes of one customer meet in this shard, and must write one profile.
+        var id = command.id
+        if id == nil { id = try profiles.holders(of: command.identity).first }
+        let old = try id.flatMap { id throws(StoreError) in try profiles.load(id) }
+        guard id == nil || old != nil else { return .refused(.notFound) }
+        let newID = CaseID.next(after: try profiles.lastID(), at: time, in: shard)
+        let before = old ?? ProfileRecord(newID, for: command)
+        switch Result(catching: { () throws(CaseRefusal) in try before.applying(command, at: time) }) {
+        case .failure(let refusal): return .refused(refusal)
+        case .success(let profile):
+            try profiles.save(profile, over: old)
+            // Erasing that person later will not come to this shard, so its log forgets them now.
+            if !before.identities.allSatisfy(profile.identities.contains) { noteErasure() }
+            return .profile(ProfileReceipt(id: profile.id, version: profile.version))
+        }
+    }
+
+    /// Erases a profile. Returns false if there is none.
+    func eraseProfile(_ id: CaseID) throws(StoreError) -> Bool {
+        guard let profile = try profiles.load(id) else { return false }
+        try profiles.erase(profile, at: memory.state.shardTime)
+        noteErasure()
+        return true
+    }
+
+    /// Has the file rewritten and the log compacted, as after the erasure of a case.
+    private func noteErasure() {
+        memory.hasErased = true
+        memory.state.erasedIndex = memory.state.appliedIndex
+    }
+}

@@ -1,0 +1,197 @@
+import CaseAPI
+import CaseModel
+import CaseStore
+import Primitives
+
+/// Changes profiles. Each call is one command in one shard.
+extension CustomerService {
+    /// The number of a customer's cases that each shard returns to name a new profile.
+    private static let namingCasesMax = 5
+
+    func change(_ request: ChangeCustomerRequest, by actor: Actor) async throws -> CustomerReceipt {
+        var change = ProfileChange(
+            name: request.name,
+            company: request.company,
+            language: request.language,
+            addNote: request.addNote,
+            removeNote: request.removeNote
+        )
+        try Result { () throws(CaseRefusal) in try change.check() }.refusalAsError.get()
+        return try await once(request, CustomersMethods.change.path, by: actor) {
+            let known = try await customer(request.customer, "customer", by: actor)
+            change.addIdentities = try identities(request.addIdentities, "add_identities", of: known)
+            change.removeIdentities = try identities(request.removeIdentities, "remove_identities", of: known)
+            for identity in change.addIdentities where !known.identities.contains(identity) {
+                try await requireFree(identity, for: known)
+            }
+            var command = command(.change(change), on: known, by: actor)
+            command.expectedVersion = request.expectedVersion
+            return command
+        }
+    }
+
+    func merge(_ request: MergeCustomersRequest, by actor: Actor) async throws -> CustomerReceipt {
+        try await once(request, CustomersMethods.merge.path, by: actor) {
+            var kept = try await customer(request.customer, "customer", by: actor)
+            var other = try await customer(request.other, "other", by: actor)
+            guard !other.requesters.contains(where: kept.requesters.contains) else {
+                throw WireError(CaseRefusal.sameCustomer)
+            }
+            if let id = other.profile?.id, kept.profile.map({ id < $0.id }) ?? true {
+                swap(&kept, &other)
+            }
+            let action = ProfileAction.merge(
+                other.profile?.details ?? ProfileDetails(name: other.latestName),
+                identities: other.identities,
+                notes: other.profile?.notes ?? []
+            )
+            return command(action, on: kept, by: actor)
+        }
+    }
+
+    func undoMerge(_ request: UndoCustomerMergeRequest, by actor: Actor) async throws -> CustomerReceipt {
+        try await once(request, CustomersMethods.undoMerge.path, by: actor) {
+            let known = try await customer(request.customer, "customer", by: actor)
+            return command(.undoMerge(request.number), on: known, by: actor)
+        }
+    }
+
+    /// True if creating this case also writes its customer's profile.
+    func writesProfile(_ requester: Requester, by actor: Actor) -> Bool {
+        actor.role.isPerson && context.clusterVersion >= 5 && !requester.name.isEmpty
+            && !requester.address.isEmpty && !requester.phone.isEmpty
+            && !requester.principal.isUnverified
+    }
+
+    /// Adds a new case's name, address and number to its customer's profile. It replaces nothing,
+    /// and leaves out an identity that another profile has: nothing is merged automatically.
+    /// - Parameters:
+    ///   - requester: the new case's customer.
+    ///   - scope: the idempotency scope of the case's creation.
+    ///   - actor: the case's creator.
+    /// - Throws: if a shard can't be reached. Repeating the creation then finishes the work.
+    func writeProfile(of requester: Requester, _ scope: IdempotencyScope, by actor: Actor) async throws {
+        var scope = scope
+        scope.method += "/Profile"
+        guard try await earlierResult(scope) == nil else { return }
+        let known = try await context.customer(of: requester.principal)
+        var change = ProfileChange()
+        if known.profile?.details.name.isEmpty ?? true { change.name = requester.name }
+        for identity in [requester.address, requester.phone].compactMap(context.identity(typed:))
+        where !known.requesters.contains(identity) {
+            if try await context.profiles(of: [identity]).isEmpty { change.addIdentities.append(identity) }
+        }
+        guard change != ProfileChange() else { return }
+        // A refusal, as by a full profile, is no error: the case has the three values anyway.
+        _ = try await propose(command(.change(change), on: known, by: actor), scope)
+    }
+
+    // MARK: Steps
+
+    private func customer(_ text: String, _ field: String, by actor: Actor) async throws -> KnownCustomer {
+        var cases = CaseQuery(scope: actor)
+        (cases.sort, cases.limit) = (.liveFirst, Self.namingCasesMax)
+        let identity = try await context.identity(named: text, field, by: actor)
+        let known = try await context.customer(of: identity, cases: cases)
+        try known.requirePerson(field)
+        return known
+    }
+
+    private func identities(
+        _ texts: [String],
+        _ field: String,
+        of known: KnownCustomer
+    ) throws(WireError) -> [PrincipalID] {
+        guard texts.count <= ProfileLimits.identitiesMax else {
+            throw WireError(.tooLong(field: field, limit: UInt32(ProfileLimits.identitiesMax)))
+        }
+        return try texts.map { text throws(WireError) in
+            // A requester who has left the directory can still be removed.
+            if known.identities.contains(PrincipalID(text)) { return PrincipalID(text) }
+            guard let identity = context.identity(typed: text) else {
+                throw .invalid(field, "is no email address or phone number")
+            }
+            return identity
+        }
+    }
+
+    /// Throws if the identity is the help desk's own, or another profile's.
+    private func requireFree(_ identity: PrincipalID, for known: KnownCustomer) async throws {
+        if let address = ContactURI.address(in: identity.rawValue),
+            context.system.machine.state.isOwn(address: address)
+        {
+            throw WireError.invalid("add_identities", "is an address of the centre")
+        }
+        guard let holder = try await context.profiles(of: [identity]).first,
+            holder.id != known.profile?.id
+        else { return }
+        throw WireError(
+            code: WireError.Code.alreadyExists,
+            kind: .otherCustomer,
+            field: "add_identities",
+            message: "belongs to the customer \(KnownCustomer.id(of: holder.id)): merge the two instead"
+        )
+    }
+
+    private func command(_ action: ProfileAction, on known: KnownCustomer, by actor: Actor) -> ProfileCommand {
+        ProfileCommand(
+            id: known.profile?.id,
+            identity: known.identities[0],
+            name: known.profile == nil ? known.latestName : "",
+            by: actor.id,
+            action: action
+        )
+    }
+
+    /// Runs the command that `decide` returns, unless the request was answered before.
+    private func once(
+        _ request: some KeyedRequest,
+        _ method: String,
+        by actor: Actor,
+        _ decide: () async throws -> ProfileCommand
+    ) async throws -> CustomerReceipt {
+        try requirePerson(actor)
+        let scope = try context.scope(actor, method, request)
+        let result =
+            if let earlier = try await earlierResult(scope) { earlier } else {
+                try await propose(try await decide(), scope)
+            }
+        switch result {
+        case .success(let receipt):
+            return .with { ($0.id, $0.version) = (KnownCustomer.id(of: receipt.id), receipt.version) }
+        case .failure(.notFound): throw WireError.noCustomer()
+        case .failure(.staleVersion(let current)):
+            let error = WireError(.staleVersion(current: current))
+            let message = "the profile is at version \(current) by now: read it and decide again"
+            throw WireError(code: error.code, message: message, detail: error.detail)
+        case .failure(let refusal): throw WireError(refusal)
+        }
+    }
+
+    /// Looks for a stored result in all shards. The first attempt may have changed which profile,
+    /// and so which shard, the request's identity leads to.
+    private func earlierResult(_ scope: IdempotencyScope) async throws -> Result<ProfileReceipt, CaseRefusal>? {
+        for stored in try await context.queryAll(ReadProfileKey(scope)) {
+            switch stored {
+            case .remembered(.profile(let receipt)): return .success(receipt)
+            case .remembered(.refused(let refusal)): return .failure(refusal)
+            case .remembered, .otherContent: return .failure(.keyReused)
+            case .unknown: continue
+            }
+        }
+        return nil
+    }
+
+    private func propose(
+        _ command: ProfileCommand,
+        _ scope: IdempotencyScope
+    ) async throws -> Result<ProfileReceipt, CaseRefusal> {
+        let home = IdempotencyScope(principal: command.identity, method: "profile", key: "", requestHash: .zero)
+        let shard = command.id.flatMap { context.shard(of: $0) } ?? context.shard(of: home)
+        return try await context.propose(.onProfile(command, scope), to: shard)
+    }
+}
+
+extension KnownCustomer {
+    fileprivate var latestName: String { pages.flatMap(\.records).latestName }
+}

@@ -1,0 +1,124 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Primitives
+
+/// Erases a person: each case of their identities, then the profile.
+///
+/// The profile goes last, because it alone connects the identities. An interrupted erasure
+/// therefore finds the rest when it is repeated.
+extension CustomerService {
+    /// The number of cases that one call erases, which takes about a second.
+    private static let batchCasesMax = 50
+    private static let otherCasesMax = 100
+
+    func erase(_ request: EraseCustomerRequest, by actor: Actor) async throws -> CustomerErasure {
+        guard actor.role == .supervisor else {
+            throw WireError.forbidden(actor.role, needs: "a supervisor")
+        }
+        guard request.reason.utf8.count <= CaseLimits.titleBytesMax else {
+            throw WireError.invalid("reason", "has more than \(CaseLimits.titleBytesMax) bytes")
+        }
+        var report = CustomerErasure()
+        if try await isErased(request.customer) {
+            (report.customer, report.done) = (request.customer, true)
+            return report
+        }
+        var query = CaseQuery(scope: actor)
+        (query.statuses, query.sort, query.limit) = (CaseStatus.allCases, .liveFirst, Self.batchCasesMax)
+        let identity = try await context.identity(named: request.customer, "customer", by: actor)
+        let known = try await context.customer(of: identity, cases: query)
+        try known.requirePerson("customer")
+        query.requesters = known.requesters
+        report.customer = identity.rawValue
+        for record in ListService.merge(known.pages, query.sort, limit: query.limit).records {
+            if try await erase(record, request.reason, by: actor) { report.erased += 1 }
+        }
+        report.remaining = try await count(query)
+        guard report.remaining == 0 else { return report }
+        // The report needs the identities, which a repeated call no longer has without the profile.
+        try await addUnreached(of: known, to: &report, by: actor)
+        for profile in known.hidden { try await forget(known, in: profile, by: actor) }
+        if let profile = known.profile { try await eraseProfile(profile.id) }
+        report.done = true
+        return report
+    }
+
+    /// True if the text is the ID of a profile that exists no more.
+    private func isErased(_ text: String) async throws -> Bool {
+        guard let id = KnownCustomer.profileID(in: text), let shard = context.shard(of: id) else {
+            return false
+        }
+        return try await context.query(ReadProfile(id: id), of: shard) == nil
+    }
+
+    /// Erases a case unless it has changed since it was read, because it may have another customer
+    /// by now. The next call reads it again.
+    private func erase(_ record: CaseRecord, _ reason: String, by actor: Actor) async throws -> Bool {
+        guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
+        let command = context.command(
+            actor,
+            target: record.id,
+            action: .erase(reason: reason),
+            expectedVersion: record.version
+        )
+        switch try await context.propose(.onCase(command, Self.newScope(actor)), to: shard) {
+        case .success: return true
+        case .failure(.staleVersion): return false
+        case .failure(let refusal): throw WireError(refusal)
+        }
+    }
+
+    /// Takes the customer out of a profile that theirs hides. It goes whole, unless it has an
+    /// identity that staff have since said is somebody else's.
+    private func forget(_ known: KnownCustomer, in profile: ProfileRecord, by actor: Actor) async throws {
+        let shared = profile.identities.filter(known.requesters.contains)
+        guard shared != profile.identities else { return try await eraseProfile(profile.id) }
+        guard let shard = context.shard(of: profile.id) else { throw WireError.noCustomer() }
+        let command = ProfileCommand(
+            id: profile.id,
+            identity: profile.identities[0],
+            by: actor.id,
+            action: .change(ProfileChange(removeIdentities: shared))
+        )
+        _ = try await context.propose(.onProfile(command, Self.newScope(actor)), to: shard)
+            .refusalAsError.get()
+    }
+
+    private func eraseProfile(_ id: CaseID) async throws {
+        guard let shard = context.shard(of: id) else { throw WireError.noCustomer() }
+        try await context.propose(.eraseProfile(id), to: shard).refusalAsError.get()
+    }
+
+    /// Returns a scope that no other command has. A repeated erasure reads what is left instead of
+    /// repeating commands.
+    private static func newScope(_ actor: Actor) -> IdempotencyScope {
+        IdempotencyScope(
+            principal: actor.id,
+            method: CustomersMethods.erase.path,
+            key: Hex.encode(ServiceContext.randomBytes(16)),
+            requestHash: .zero
+        )
+    }
+
+    /// Lists the places that may still hold the customer's data.
+    private func addUnreached(
+        of known: KnownCustomer,
+        to report: inout CustomerErasure,
+        by actor: Actor
+    ) async throws {
+        let state = context.system.machine.state
+        report.hasBackup = state.backup != nil
+        report.mailboxes = state.mailboxes.map(\.address)
+        report.requesters = known.requesters.filter { state.principal($0) != nil }.map(\.rawValue)
+        let customer = Customer(known, latestName: "", state)
+        var found: Set<CaseID> = []
+        for text in customer.addresses + customer.phones {
+            var query = CaseQuery(scope: actor)
+            (query.words, query.sort, query.limit) = (CaseWords(text), .liveFirst, Self.otherCasesMax)
+            found.formUnion(try await context.queryAll(ListCases(query)).flatMap(\.records).map(\.id))
+        }
+        report.otherCases = found.sorted(by: >).prefix(Self.otherCasesMax).map(\.description)
+    }
+}

@@ -1,0 +1,138 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.Customers`. This file has the read of one customer.
+///
+/// Agents and supervisors read and change every profile. A profile widens no access to cases: each
+/// case is checked by `CaseMachine.maySee`, and an `Actor` never gets a profile's identities.
+struct CustomerService: Sendable {
+    static let name = "casecluster.v1.Customers"
+
+    let context: ServiceContext
+
+    func register(in router: inout RPCRouter) {
+        context.serve(&router, CustomersMethods.get) { try await get($0, by: $1) }
+        context.serve(&router, CustomersMethods.find) { try await find($0, by: $1) }
+        context.serve(&router, CustomersMethods.change) { try await change($0, by: $1) }
+        context.serve(&router, CustomersMethods.merge) { try await merge($0, by: $1) }
+        context.serve(&router, CustomersMethods.undoMerge) { try await undoMerge($0, by: $1) }
+        context.serve(&router, CustomersMethods.erase) { try await erase($0, by: $1) }
+    }
+
+    func requirePerson(_ actor: Actor) throws(WireError) {
+        guard actor.role.isPerson else {
+            throw .forbidden(actor.role, needs: "an agent or a supervisor")
+        }
+    }
+
+    private func get(_ request: GetCustomerRequest, by actor: Actor) async throws -> CustomerResponse {
+        if actor.role != .reviewer { try requirePerson(actor) }
+        guard !request.withDeleted || actor.role == .supervisor else {
+            throw WireError.forbidden(actor.role, needs: "a supervisor")
+        }
+        let identity = try await context.identity(named: request.customer, "customer", by: actor)
+        let response = try await page(of: identity, request, by: actor)
+        guard actor.role.isPerson || response.caseCount > 0 else { throw WireError.noCustomer() }
+        return response
+    }
+
+    /// Reads a customer and one page of their cases. The request's `customer` is not read.
+    func page(
+        of identity: PrincipalID,
+        _ request: GetCustomerRequest,
+        by actor: Actor
+    ) async throws -> CustomerResponse {
+        var query = try context.query(
+            ListRequest.with {
+                $0.statuses = CaseStatus.allCases.filter { $0 != .deleted || request.withDeleted }
+                ($0.order, $0.pageSize, $0.pageToken) = (.liveFirst, request.pageSize, request.pageToken)
+            },
+            actor
+        )
+        query.includesOthers = actor.role == .agent && !identity.isUnverified
+        let known = try await context.customer(of: identity, cases: query)
+        query.requesters = known.requesters
+        var page = ListService.merge(known.pages, query.sort, limit: query.limit)
+        let isWhole = page.next == nil && query.after == nil
+        // An agent gets outlines only of a customer whom they serve.
+        if query.includesOthers, !page.records.contains(where: { CaseMachine.maySee(actor, $0) }) {
+            let served = ReadServed(caller: actor, customers: known.requesters)
+            if isWhole { page = CasePage() } else if try await context.queryAll(served).joined().isEmpty {
+                (page, query.includesOthers) = (CasePage(), false)
+            }
+        }
+        var response = CustomerResponse()
+        let state = context.system.machine.version.state
+        response.customer = Customer(known, latestName: page.records.latestName, state)
+        response.cases = page.records.map { Case(row: $0, for: actor, state) }
+        response.nextPageToken = page.next.map { ListService.token($0, query.sort) } ?? ""
+        response.caseCount = isWhole ? UInt64(page.records.count) : try await count(query)
+        return response
+    }
+
+    /// Counts the cases that `query` lists on all its pages.
+    func count(_ query: CaseQuery) async throws -> UInt64 {
+        var query = query
+        if query.includesOthers { (query.scope, query.includesOthers) = (nil, false) }
+        return try await context.queryAll(CountCases([query])).joined().reduce(0, +)
+    }
+
+    /// Returns another known customer who has the address or number that a visitor typed.
+    func suggestion(for record: Case, of customer: Customer, by actor: Actor) async throws -> Customer? {
+        guard actor.role.isPerson, context.clusterVersion >= 5,
+            record.requester.principal.isVisitor
+        else { return nil }
+        for text in [record.requester.address, record.requester.phone] {
+            guard let identity = context.identity(typed: text),
+                !customer.identities.contains(identity.rawValue)
+            else { continue }
+            let other = try await page(of: identity, .with { $0.pageSize = 1 }, by: actor)
+            if other.customer.id != customer.id, other.customer.version > 0 || other.caseCount > 0 {
+                return other.customer
+            }
+        }
+        return nil
+    }
+}
+
+extension [CaseRecord] {
+    /// The customer's name on the latest case that has one, or an empty string. A number or an
+    /// address that stands in for a name does not count.
+    var latestName: String {
+        let named = filter {
+            $0.requester.name.contains(where: \.isLetter) && $0.requester.name != $0.requester.address
+        }
+        return named.max { $0.id < $1.id }?.requester.name ?? ""
+    }
+}
+
+extension Customer {
+    init(_ known: KnownCustomer, latestName: String, _ state: SystemState) {
+        self.init()
+        (id, name, identities) = (known.id, latestName, known.identities.map(\.rawValue))
+        let contacts = known.requesters.map(\.rawValue)
+        addresses = contacts.compactMap { ContactURI.address(in: $0) }
+        phones = contacts.filter { $0.hasPrefix("tel:") }.map { String($0.dropFirst(4)) }
+        guard let profile = known.profile else { return }
+        if !profile.details.name.isEmpty { name = profile.details.name }
+        (version, company, language) = (profile.version, profile.details.company, profile.details.language)
+        func title(_ id: PrincipalID) -> String { state.principal(id)?.title ?? id.rawValue }
+        notes = profile.notes.map { note in
+            .with {
+                ($0.number, $0.text, $0.atMs) = (note.number, note.text, note.at.rawValue)
+                ($0.by, $0.byName) = (note.by.rawValue, title(note.by))
+            }
+        }
+        merges = profile.merges.map { merge in
+            .with {
+                ($0.number, $0.name, $0.atMs) = (merge.number, merge.name, merge.at.rawValue)
+                ($0.by, $0.byName) = (merge.by.rawValue, title(merge.by))
+                $0.identities = merge.identities.map(\.rawValue)
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+import CaseModel
+import CaseStore
+
+extension ReadCustomer: ShardQuery {
+    func read(_ shard: ShardReader) throws -> Answer {
+        var profiles = try shard.profiles(of: identities)
+        for index in profiles.indices.dropFirst() { profiles[index].notes = [] }
+        let page = try cases.map { try ListCases($0).read(shard) }
+        return Answer(profiles: profiles, cases: page ?? CasePage())
+    }
+}
+
+extension ReadProfile: ShardQuery {
+    func read(_ shard: ShardReader) throws -> ProfileRecord? { try shard.profile(id) }
+}
+
+extension FindProfiles: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [ProfileRecord] {
+        try shard.profiles(matching: words, limit: limit).map(\.withoutNotes)
+    }
+}
+
+extension ReadProfileKey: ShardQuery {
+    func read(_ shard: ShardReader) throws -> KeyLookup { try shard.keyResult(scope) }
+}
+
+extension ProfileRecord {
+    /// The profile as a list of search results needs it.
+    var withoutNotes: ProfileRecord { ProfileRecord(id: id, version: version, details: details, identities: identities) }
+}
