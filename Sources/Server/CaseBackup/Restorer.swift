@@ -259,6 +259,9 @@ package struct Restorer: Sendable {
         let lists: [ErasedCases] = try repository.erasures().filter {
             $0.time + BackupLimits.clockSlack >= time
         }.map(threads: BackupLimits.fetchesMax) { try repository.get($0.path) }
-        return ErasedCases(ids: Set(lists.flatMap(\.ids)).sorted(), profiles: Set(lists.flatMap(\.profiles)).sorted())
+        return ErasedCases(
+            ids: Set(lists.flatMap(\.ids)).sorted(),
+            profiles: Set(lists.flatMap(\.profiles)).sorted()
+        )
     }
 }

@@ -18,6 +18,7 @@ package final class Features: Sendable {
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
         MailboxService.name, BackupService.name, AccessService.name, VisitorService.name,
+        CustomerService.name,
     ]
 
     package let backup: BackupJobs
@@ -58,6 +59,8 @@ package final class Features: Sendable {
         cases.register(in: &router)
         ListService(cases: cases).register(in: &router)
         StatisticsService(context: context).register(in: &router)
+
+        CustomerService(context: context).register(in: &router)
 
         let chats = ChatHints(context: context)
         chats.register(in: &router, cases)

@@ -71,7 +71,8 @@ struct NaiveShard {
         expire()
         version = max(version, command.clusterVersion ?? .first)
         switch command {
-        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail, .onProfile,
+        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail,
+            .onProfile,
             .eraseProfile:
             preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)

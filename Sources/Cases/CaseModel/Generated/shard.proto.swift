@@ -133,6 +133,10 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Records that a chat's visitor has seen the entries up to `through`. This is no change of the
     /// case: it gets no new version and no history entry. Returns 1 if a reply is newly seen.
     case markSeen(CaseID, through: UInt64)
+    /// A command on a customer's profile. Its result is stored under its idempotency key.
+    indirect case onProfile(ProfileCommand, IdempotencyScope)
+    /// Erases the profile with this ID. Returns 1 if it existed.
+    case eraseProfile(CaseID)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -161,6 +165,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .sweepAfterRestore: 22
         case .sweepReadMail: 23
         case .markSeen: 24
+        case .onProfile: 130
+        case .eraseProfile: 131
         }
     }
 
@@ -302,6 +308,13 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(24, since: end)
+        case .onProfile(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(130, since: end)
+        case .eraseProfile(let value131):
+            writer.put(131, value131)
         }
     }
 
@@ -421,6 +434,13 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .markSeen(try reader.plain(1), through: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 130:
+            let outer = try reader.enter()
+            self = .onProfile(try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 131:
+            self = .eraseProfile(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -452,6 +472,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.sweepAfterRestore(let left1, let left2, let left3, let left4), .sweepAfterRestore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.sweepReadMail(let left1, let left2, let left3, let left4, let left5), .sweepReadMail(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
         case (.markSeen(let left1, let left2), .markSeen(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.onProfile(let left1, let left2), .onProfile(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.eraseProfile(let left131), .eraseProfile(let right131)): return left131 == right131
         default: return true
         }
     }
@@ -507,6 +529,10 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .sweepReadMail(_, _, _, _, _):
             needed = 5
         case .markSeen(_, _):
+            needed = 5
+        case .onProfile(_, _):
+            needed = 5
+        case .eraseProfile(_):
             needed = 5
         }
         return needed
@@ -785,6 +811,8 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
     /// A batch was processed. Holds the number of items, whether more are already due, and the next
     /// due time.
     case swept(count: UInt32, more: Bool, nextDueAt: Timestamp?)
+    /// A profile was written.
+    case profile(ProfileReceipt)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -793,6 +821,7 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
         case .refused: 2
         case .claimed: 3
         case .swept: 4
+        case .profile: 130
         }
     }
 
@@ -812,6 +841,8 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(4, since: end)
+        case .profile(let value130):
+            writer.put(130, value130)
         }
     }
 
@@ -831,6 +862,8 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
             self = .swept(count: try reader.plain(1), more: try reader.plain(2), nextDueAt: try reader.optional(3))
             try reader.leave(outer)
             try reader.advance()
+        case 130:
+            self = .profile(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -846,6 +879,8 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
             break
         case .swept(_, _, _):
             break
+        case .profile(_):
+            needed = 5
         }
         return needed
     }

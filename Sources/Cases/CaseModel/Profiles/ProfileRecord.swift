@@ -168,7 +168,9 @@ extension ProfileChange {
         )
         let isCode = parts.allSatisfy { part in
             !part.isEmpty
-                && part.allSatisfy { (0x61...0x7A).contains($0 | 0x20) || (0x30...0x39).contains($0) }
+                && part.allSatisfy {
+                    (0x61...0x7A).contains($0 | 0x20) || (0x30...0x39).contains($0)
+                }
         }
         guard isCode, (2...3).contains(parts[0].count) else {
             throw .invalid(field: "language", reason: "is no code such as sv or pt-BR")

@@ -30,7 +30,11 @@ struct ProfileTable {
         let id = profile.id
         try sql.run("INSERT OR REPLACE INTO profiles VALUES (?, NULL, ?)", id, profile.encodedBytes)
         for identity in profile.identities {
-            try sql.run("INSERT OR IGNORE INTO profile_identities VALUES (?, ?)", identity.rawValue, id)
+            try sql.run(
+                "INSERT OR IGNORE INTO profile_identities VALUES (?, ?)",
+                identity.rawValue,
+                id
+            )
         }
         for word in ProfileWords.words(of: profile) {
             try sql.run("INSERT INTO profile_words VALUES (?, ?)", word, id)
@@ -39,7 +43,11 @@ struct ProfileTable {
 
     func erase(_ profile: ProfileRecord, at time: Timestamp) throws(StoreError) {
         try removeKeys(of: profile)
-        try sql.run("UPDATE profiles SET erased_at = ?, record = NULL WHERE id = ?", time, profile.id)
+        try sql.run(
+            "UPDATE profiles SET erased_at = ?, record = NULL WHERE id = ?",
+            time,
+            profile.id
+        )
     }
 
     private func removeKeys(of profile: ProfileRecord) throws(StoreError) {
@@ -48,7 +56,11 @@ struct ProfileTable {
             try sql.run(delete, identity.rawValue, profile.id)
         }
         for word in ProfileWords.words(of: profile) {
-            try sql.run("DELETE FROM profile_words WHERE word = ? AND profile = ?", word, profile.id)
+            try sql.run(
+                "DELETE FROM profile_words WHERE word = ? AND profile = ?",
+                word,
+                profile.id
+            )
         }
     }
 }

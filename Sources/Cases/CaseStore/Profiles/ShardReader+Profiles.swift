@@ -37,7 +37,8 @@ extension ShardReader {
         for term in terms.prefix(Self.countedWordsMax) {
             let select = "SELECT profile FROM profile_words WHERE word >= ? AND word < ? LIMIT ?"
             // No UTF-8 text has the byte 0xFF.
-            let ids = try sql.all(select, term, term + [0xFF], rarest?.count ?? Self.candidatesMax) {
+            let ids = try sql.all(select, term, term + [0xFF], rarest?.count ?? Self.candidatesMax)
+            {
                 try $0.caseID(0)
             }
             if ids.count < rarest?.count ?? .max { rarest = ids }

@@ -35,7 +35,8 @@ extension ShardWriter {
         guard id == nil || old != nil else { return .refused(.notFound) }
         let newID = CaseID.next(after: try profiles.lastID(), at: time, in: shard)
         let before = old ?? ProfileRecord(newID, for: command)
-        switch Result(catching: { () throws(CaseRefusal) in try before.applying(command, at: time) }) {
+        switch Result(catching: { () throws(CaseRefusal) in try before.applying(command, at: time) }
+        ) {
         case .failure(let refusal): return .refused(refusal)
         case .success(let profile):
             try profiles.save(profile, over: old)

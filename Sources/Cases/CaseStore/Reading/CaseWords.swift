@@ -41,6 +41,13 @@ package struct CaseWords: Hashable, Sendable {
 
     func fit(_ record: CaseRecord) -> Bool { fit(record.id, Array(Self.text(of: record).utf8)) }
 
+    /// Returns whether the case's customer matches the search terms, regardless of its title.
+    package func fitCustomer(of record: CaseRecord) -> Bool {
+        var record = record
+        record.title = ""
+        return fit(record)
+    }
+
     /// Returns whether a case matches the search terms. `text` is the case's searchable text, from
     /// `text(of:)`.
     func fit(_ id: CaseID, _ text: [UInt8]) -> Bool {

@@ -293,18 +293,30 @@ package struct BackupCopy: Hashable, Sendable, ProtoMessage {
 /// their erasure.
 package struct ErasedCases: Hashable, Sendable, ProtoMessage {
     package var ids: [CaseID]
+    /// The erased customer profiles.
+    package var profiles: [CaseID]
 
     package init(
-        ids: [CaseID] = []
+        ids: [CaseID] = [],
+        profiles: [CaseID] = []
     ) {
         self.ids = ids
+        self.profiles = profiles
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(130, self.profiles)
         writer.repeated(1, self.ids)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.ids = try reader.repeated(1)
+        self.profiles = try reader.repeated(130)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.profiles.isEmpty { needed = max(needed, 5) }
+        return needed
     }
 }

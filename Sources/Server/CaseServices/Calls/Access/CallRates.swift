@@ -17,7 +17,8 @@ extension ServiceContext {
     private static let visitorsOfNetwork: Int64 = 10
     private static let dearMethods: Set<String> = [
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
-        CasesMethods.desk.path, DirectoryMethods.signIn.path,
+        CasesMethods.desk.path, DirectoryMethods.signIn.path, CustomersMethods.get.path,
+        CustomersMethods.find.path,
     ]
 
     /// Admission control for all client calls. Authenticates the caller and checks the rate limit

@@ -46,7 +46,24 @@ struct CasesService: Sendable {
             let shard = context.shard(of: scope)
             try context.follow(shard, reply.context)
             command.files = try context.files(request.files, of: actor, in: shard)
-            finish(command, scope, shard, reply)
+            let customers = CustomerService(context: context)
+            guard customers.writesProfile(new.requester, by: actor) else {
+                return finish(command, scope, shard, reply)
+            }
+            assignments.propose(command, scope: scope, to: shard) { result in
+                Task {
+                    var result = result
+                    do {
+                        if case .success = result {
+                            try await customers.writeProfile(of: new.requester, scope, by: actor)
+                        }
+                    } catch {
+                        // The case exists. The client's retry gets its receipt, and ends the work.
+                        result = .failure(WireError(ReplicaFailure.outcomeUnknown))
+                    }
+                    reply.answer(result) { Receipt($0, key: scope.key) }
+                }
+            }
         }
     }
 

@@ -124,16 +124,33 @@ struct DeskService: Sendable {
             $0.afterNumber = record.entryCount - min(record.entryCount, request.entries)
             $0.pageSize = UInt32(CasesService.pageMax)
         }
-        let others = ListRequest.with {
-            $0.requester = record.requester.principal.rawValue
-            $0.order = .liveFirst
-            $0.pageSize = request.customersCases
-        }
         async let history = reply.part(cases.handler(GetHistory.self), entries)
         async let viewers = viewers(of: cases.locate(record.idText).0, besides: actor)
-        page.customersCases = try await reply.part(lists.list, others)
+        try await addCustomer(of: record, cases: request.customersCases, to: &page, by: actor)
         (page.opened, page.history, page.viewers) = try await (record, history, viewers)
         return page
+    }
+
+    private func addCustomer(
+        of record: Case,
+        cases count: UInt32,
+        to page: inout DeskResponse,
+        by actor: Actor
+    ) async throws {
+        // An erased case has no customer.
+        let identity = record.requester.principal
+        guard !identity.rawValue.isEmpty else { return }
+        let customers = CustomerService(context: context)
+        let found = try await customers.page(of: identity, .with { $0.pageSize = count }, by: actor)
+        (page.customersCases.cases, page.customersCaseCount) = (found.cases, found.caseCount)
+        page.customersCases.nextPageToken = found.nextPageToken
+        guard actor.role != .aiAgent else { return }
+        page.customer = found.customer
+        page.suggestedCustomer = try await customers.suggestion(
+            for: record,
+            of: found.customer,
+            by: actor
+        )
     }
 
     /// Returns the other staff who are viewing the case. Returns an empty list if the coordinator

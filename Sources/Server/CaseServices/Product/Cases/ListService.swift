@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseDirectory
 import CaseModel
 import CaseStore
 import NIOCore
@@ -74,12 +75,7 @@ struct ListService: Sendable {
                 let state = cases.context.system.machine.version.state
                 reply.complete(
                     ListResponse.with {
-                        $0.cases = page.records.map {
-                            guard CaseMachine.maySee(actor, $0) else { return Case(outline: $0) }
-                            var row = Case($0, forStaff: actor.role != .requester)
-                            row.nameStaff(state)
-                            return row
-                        }
+                        $0.cases = page.records.map { Case(row: $0, for: actor, state) }
                         guard let next = page.next else { return }
                         $0.nextPageToken = Self.token(next, query.sort)
                         if query.sort == .liveFirst { $0.reach = ListReach(next) }
@@ -137,7 +133,7 @@ struct ListService: Sendable {
         for record in records where !CaseMachine.maySee(caller, record) {
             let principal = record.requester.principal
             // Skip unverified requesters, because a name alone does not identify a customer.
-            guard names[principal] == nil, !principal.rawValue.hasPrefix("unverified:") else {
+            guard names[principal] == nil, !principal.isUnverified else {
                 continue
             }
             names[principal] = state.requesters(named: principal.rawValue) + [principal]
@@ -255,6 +251,18 @@ extension ListRequest {
         (rest.words, rest.requester, rest.pageToken) = ("", "", "")
         (rest.pageSize, rest.order) = (0, nil)
         return rest == ListRequest() && (!requester.isEmpty || CaseWords(words).isName)
+    }
+}
+
+extension Case {
+    /// Creates a row of a list, which is an outline if the caller may not see the case.
+    init(row record: CaseRecord, for actor: Actor, _ state: SystemState) {
+        guard CaseMachine.maySee(actor, record) else {
+            self.init(outline: record)
+            return
+        }
+        self.init(record, forStaff: actor.role != .requester)
+        nameStaff(state)
     }
 }
 

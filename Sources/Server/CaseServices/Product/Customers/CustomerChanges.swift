@@ -19,8 +19,16 @@ extension CustomerService {
         try Result { () throws(CaseRefusal) in try change.check() }.refusalAsError.get()
         return try await once(request, CustomersMethods.change.path, by: actor) {
             let known = try await customer(request.customer, "customer", by: actor)
-            change.addIdentities = try identities(request.addIdentities, "add_identities", of: known)
-            change.removeIdentities = try identities(request.removeIdentities, "remove_identities", of: known)
+            change.addIdentities = try identities(
+                request.addIdentities,
+                "add_identities",
+                of: known
+            )
+            change.removeIdentities = try identities(
+                request.removeIdentities,
+                "remove_identities",
+                of: known
+            )
             for identity in change.addIdentities where !known.identities.contains(identity) {
                 try await requireFree(identity, for: known)
             }
@@ -49,7 +57,10 @@ extension CustomerService {
         }
     }
 
-    func undoMerge(_ request: UndoCustomerMergeRequest, by actor: Actor) async throws -> CustomerReceipt {
+    func undoMerge(
+        _ request: UndoCustomerMergeRequest,
+        by actor: Actor
+    ) async throws -> CustomerReceipt {
         try await once(request, CustomersMethods.undoMerge.path, by: actor) {
             let known = try await customer(request.customer, "customer", by: actor)
             return command(.undoMerge(request.number), on: known, by: actor)
@@ -70,7 +81,11 @@ extension CustomerService {
     ///   - scope: the idempotency scope of the case's creation.
     ///   - actor: the case's creator.
     /// - Throws: if a shard can't be reached. Repeating the creation then finishes the work.
-    func writeProfile(of requester: Requester, _ scope: IdempotencyScope, by actor: Actor) async throws {
+    func writeProfile(
+        of requester: Requester,
+        _ scope: IdempotencyScope,
+        by actor: Actor
+    ) async throws {
         var scope = scope
         scope.method += "/Profile"
         guard try await earlierResult(scope) == nil else { return }
@@ -79,7 +94,9 @@ extension CustomerService {
         if known.profile?.details.name.isEmpty ?? true { change.name = requester.name }
         for identity in [requester.address, requester.phone].compactMap(context.identity(typed:))
         where !known.requesters.contains(identity) {
-            if try await context.profiles(of: [identity]).isEmpty { change.addIdentities.append(identity) }
+            if try await context.profiles(of: [identity]).isEmpty {
+                change.addIdentities.append(identity)
+            }
         }
         guard change != ProfileChange() else { return }
         // A refusal, as by a full profile, is no error: the case has the three values anyway.
@@ -88,7 +105,11 @@ extension CustomerService {
 
     // MARK: Steps
 
-    private func customer(_ text: String, _ field: String, by actor: Actor) async throws -> KnownCustomer {
+    private func customer(
+        _ text: String,
+        _ field: String,
+        by actor: Actor
+    ) async throws -> KnownCustomer {
         var cases = CaseQuery(scope: actor)
         (cases.sort, cases.limit) = (.liveFirst, Self.namingCasesMax)
         let identity = try await context.identity(named: text, field, by: actor)
@@ -103,7 +124,9 @@ extension CustomerService {
         of known: KnownCustomer
     ) throws(WireError) -> [PrincipalID] {
         guard texts.count <= ProfileLimits.identitiesMax else {
-            throw WireError(.tooLong(field: field, limit: UInt32(ProfileLimits.identitiesMax)))
+            throw WireError(
+                CaseRefusal.tooLong(field: field, limit: UInt32(ProfileLimits.identitiesMax))
+            )
         }
         return try texts.map { text throws(WireError) in
             // A requester who has left the directory can still be removed.
@@ -129,11 +152,16 @@ extension CustomerService {
             code: WireError.Code.alreadyExists,
             kind: .otherCustomer,
             field: "add_identities",
-            message: "belongs to the customer \(KnownCustomer.id(of: holder.id)): merge the two instead"
+            message:
+                "belongs to the customer \(KnownCustomer.id(of: holder.id)): merge the two instead"
         )
     }
 
-    private func command(_ action: ProfileAction, on known: KnownCustomer, by actor: Actor) -> ProfileCommand {
+    private func command(
+        _ action: ProfileAction,
+        on known: KnownCustomer,
+        by actor: Actor
+    ) -> ProfileCommand {
         ProfileCommand(
             id: known.profile?.id,
             identity: known.identities[0],
@@ -158,7 +186,9 @@ extension CustomerService {
             }
         switch result {
         case .success(let receipt):
-            return .with { ($0.id, $0.version) = (KnownCustomer.id(of: receipt.id), receipt.version) }
+            return .with {
+                ($0.id, $0.version) = (KnownCustomer.id(of: receipt.id), receipt.version)
+            }
         case .failure(.notFound): throw WireError.noCustomer()
         case .failure(.staleVersion(let current)):
             let error = WireError(.staleVersion(current: current))
@@ -170,8 +200,10 @@ extension CustomerService {
 
     /// Looks for a stored result in all shards. The first attempt may have changed which profile,
     /// and so which shard, the request's identity leads to.
-    private func earlierResult(_ scope: IdempotencyScope) async throws -> Result<ProfileReceipt, CaseRefusal>? {
-        for stored in try await context.queryAll(ReadProfileKey(scope)) {
+    private func earlierResult(
+        _ scope: IdempotencyScope
+    ) async throws -> Result<ProfileReceipt, CaseRefusal>? {
+        for stored in try await context.queryAll(ReadKey(scope, isClients: true)) {
             switch stored {
             case .remembered(.profile(let receipt)): return .success(receipt)
             case .remembered(.refused(let refusal)): return .failure(refusal)
@@ -186,7 +218,12 @@ extension CustomerService {
         _ command: ProfileCommand,
         _ scope: IdempotencyScope
     ) async throws -> Result<ProfileReceipt, CaseRefusal> {
-        let home = IdempotencyScope(principal: command.identity, method: "profile", key: "", requestHash: .zero)
+        let home = IdempotencyScope(
+            principal: command.identity,
+            method: "profile",
+            key: "",
+            requestHash: .zero
+        )
         let shard = command.id.flatMap { context.shard(of: $0) } ?? context.shard(of: home)
         return try await context.propose(.onProfile(command, scope), to: shard)
     }

@@ -26,7 +26,9 @@ extension CustomerService {
             return report
         }
         var query = CaseQuery(scope: actor)
-        (query.statuses, query.sort, query.limit) = (CaseStatus.allCases, .liveFirst, Self.batchCasesMax)
+        (query.statuses, query.sort, query.limit) = (
+            CaseStatus.allCases, .liveFirst, Self.batchCasesMax
+        )
         let identity = try await context.identity(named: request.customer, "customer", by: actor)
         let known = try await context.customer(of: identity, cases: query)
         try known.requirePerson("customer")
@@ -55,7 +57,8 @@ extension CustomerService {
 
     /// Erases a case unless it has changed since it was read, because it may have another customer
     /// by now. The next call reads it again.
-    private func erase(_ record: CaseRecord, _ reason: String, by actor: Actor) async throws -> Bool {
+    private func erase(_ record: CaseRecord, _ reason: String, by actor: Actor) async throws -> Bool
+    {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
         let command = context.command(
             actor,
@@ -72,7 +75,11 @@ extension CustomerService {
 
     /// Takes the customer out of a profile that theirs hides. It goes whole, unless it has an
     /// identity that staff have since said is somebody else's.
-    private func forget(_ known: KnownCustomer, in profile: ProfileRecord, by actor: Actor) async throws {
+    private func forget(
+        _ known: KnownCustomer,
+        in profile: ProfileRecord,
+        by actor: Actor
+    ) async throws {
         let shared = profile.identities.filter(known.requesters.contains)
         guard shared != profile.identities else { return try await eraseProfile(profile.id) }
         guard let shard = context.shard(of: profile.id) else { throw WireError.noCustomer() }
@@ -86,7 +93,8 @@ extension CustomerService {
             .refusalAsError.get()
     }
 
-    private func eraseProfile(_ id: CaseID) async throws {
+    /// Erases one profile, and no case.
+    func eraseProfile(_ id: CaseID) async throws {
         guard let shard = context.shard(of: id) else { throw WireError.noCustomer() }
         try await context.propose(.eraseProfile(id), to: shard).refusalAsError.get()
     }
@@ -116,8 +124,12 @@ extension CustomerService {
         var found: Set<CaseID> = []
         for text in customer.addresses + customer.phones {
             var query = CaseQuery(scope: actor)
-            (query.words, query.sort, query.limit) = (CaseWords(text), .liveFirst, Self.otherCasesMax)
-            found.formUnion(try await context.queryAll(ListCases(query)).flatMap(\.records).map(\.id))
+            (query.words, query.sort, query.limit) = (
+                CaseWords(text), .liveFirst, Self.otherCasesMax
+            )
+            found.formUnion(
+                try await context.queryAll(ListCases(query)).flatMap(\.records).map(\.id)
+            )
         }
         report.otherCases = found.sorted(by: >).prefix(Self.otherCasesMax).map(\.description)
     }

@@ -9,7 +9,10 @@ extension CustomerService {
     private static let foundDefault = 10
     private static let foundMax = 50
 
-    func find(_ request: FindCustomersRequest, by actor: Actor) async throws -> FindCustomersResponse {
+    func find(
+        _ request: FindCustomersRequest,
+        by actor: Actor
+    ) async throws -> FindCustomersResponse {
         try requirePerson(actor)
         guard request.words.utf8.count <= ListService.wordsBytesMax else {
             throw WireError.invalid("words", "has more than \(ListService.wordsBytesMax) bytes")
@@ -39,7 +42,9 @@ extension CustomerService {
             .filter { !$0.requester.principal.isUnverified && !$0.requester.principal.isVisitor }
         var seen: Set<PrincipalID> = []
         let identities = Array(
-            records.map(\.requester.principal).filter { seen.insert($0).inserted }.prefix(Self.foundMax)
+            records.map(\.requester.principal).filter { seen.insert($0).inserted }.prefix(
+                Self.foundMax
+            )
         )
         let profiles = try await context.profiles(of: identities)
         return identities.map { identity in

@@ -29,7 +29,10 @@ struct CustomerService: Sendable {
         }
     }
 
-    private func get(_ request: GetCustomerRequest, by actor: Actor) async throws -> CustomerResponse {
+    private func get(
+        _ request: GetCustomerRequest,
+        by actor: Actor
+    ) async throws -> CustomerResponse {
         if actor.role != .reviewer { try requirePerson(actor) }
         guard !request.withDeleted || actor.role == .supervisor else {
             throw WireError.forbidden(actor.role, needs: "a supervisor")
@@ -49,7 +52,9 @@ struct CustomerService: Sendable {
         var query = try context.query(
             ListRequest.with {
                 $0.statuses = CaseStatus.allCases.filter { $0 != .deleted || request.withDeleted }
-                ($0.order, $0.pageSize, $0.pageToken) = (.liveFirst, request.pageSize, request.pageToken)
+                ($0.order, $0.pageSize, $0.pageToken) = (
+                    .liveFirst, request.pageSize, request.pageToken
+                )
             },
             actor
         )
@@ -61,7 +66,9 @@ struct CustomerService: Sendable {
         // An agent gets outlines only of a customer whom they serve.
         if query.includesOthers, !page.records.contains(where: { CaseMachine.maySee(actor, $0) }) {
             let served = ReadServed(caller: actor, customers: known.requesters)
-            if isWhole { page = CasePage() } else if try await context.queryAll(served).joined().isEmpty {
+            if isWhole {
+                page = CasePage()
+            } else if try await context.queryAll(served).joined().isEmpty {
                 (page, query.includesOthers) = (CasePage(), false)
             }
         }
@@ -82,7 +89,11 @@ struct CustomerService: Sendable {
     }
 
     /// Returns another known customer who has the address or number that a visitor typed.
-    func suggestion(for record: Case, of customer: Customer, by actor: Actor) async throws -> Customer? {
+    func suggestion(
+        for record: Case,
+        of customer: Customer,
+        by actor: Actor
+    ) async throws -> Customer? {
         guard actor.role.isPerson, context.clusterVersion >= 5,
             record.requester.principal.isVisitor
         else { return nil }
@@ -104,7 +115,8 @@ extension [CaseRecord] {
     /// address that stands in for a name does not count.
     var latestName: String {
         let named = filter {
-            $0.requester.name.contains(where: \.isLetter) && $0.requester.name != $0.requester.address
+            $0.requester.name.contains(where: \.isLetter)
+                && $0.requester.name != $0.requester.address
         }
         return named.max { $0.id < $1.id }?.requester.name ?? ""
     }
@@ -119,7 +131,9 @@ extension Customer {
         phones = contacts.filter { $0.hasPrefix("tel:") }.map { String($0.dropFirst(4)) }
         guard let profile = known.profile else { return }
         if !profile.details.name.isEmpty { name = profile.details.name }
-        (version, company, language) = (profile.version, profile.details.company, profile.details.language)
+        (version, company, language) = (
+            profile.version, profile.details.company, profile.details.language
+        )
         func title(_ id: PrincipalID) -> String { state.principal(id)?.title ?? id.rawValue }
         notes = profile.notes.map { note in
             .with {

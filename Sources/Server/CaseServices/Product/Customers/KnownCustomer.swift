@@ -129,7 +129,8 @@ extension ServiceContext {
 
     /// Returns an identity of the customer whom a request's field names, in any of the forms that
     /// `customers.proto` lists.
-    func identity(named text: String, _ field: String, by actor: Actor) async throws -> PrincipalID {
+    func identity(named text: String, _ field: String, by actor: Actor) async throws -> PrincipalID
+    {
         _ = try Result { () throws(RequestError) in
             try Check.name(text, field, bytesMax: CaseLimits.nameBytesMax)
         }.mapError { WireError($0) }.get()
@@ -145,13 +146,17 @@ extension ServiceContext {
         if given.isUnverified || system.machine.state.hasKnown(given) { return given }
         // Thirteen digits are a phone number, even if they pass for a case's ID.
         if text.contains(where: \.isLetter), let id = CaseID(text) {
-            guard let shard = shard(of: id), let record = try await query(ReadRecord(id), of: shard),
+            guard let shard = shard(of: id),
+                let record = try await query(ReadRecord(id), of: shard),
                 CaseMachine.maySee(actor, record), !record.isErased
             else { throw WireError.noCustomer(field) }
             return record.requester.principal
         }
         guard let identity = identity(typed: text) else {
-            throw WireError.invalid(field, "is no email address, phone number, customer ID or case ID")
+            throw WireError.invalid(
+                field,
+                "is no email address, phone number, customer ID or case ID"
+            )
         }
         return identity
     }

@@ -11,7 +11,7 @@ extension ReadCustomer: ShardQuery {
 }
 
 extension ReadProfile: ShardQuery {
-    func read(_ shard: ShardReader) throws -> ProfileRecord? { try shard.profile(id) }
+    func read(_ shard: ShardReader) throws -> ProfileRecord? { try id.flatMap(shard.profile) }
 }
 
 extension FindProfiles: ShardQuery {
@@ -20,11 +20,9 @@ extension FindProfiles: ShardQuery {
     }
 }
 
-extension ReadProfileKey: ShardQuery {
-    func read(_ shard: ShardReader) throws -> KeyLookup { try shard.keyResult(scope) }
-}
-
 extension ProfileRecord {
     /// The profile as a list of search results needs it.
-    var withoutNotes: ProfileRecord { ProfileRecord(id: id, version: version, details: details, identities: identities) }
+    var withoutNotes: ProfileRecord {
+        ProfileRecord(id: id, version: version, details: details, identities: identities)
+    }
 }

@@ -131,6 +131,7 @@ struct CallJob: Sendable {
         let address = job.contact.sender.address
         let known = context.directory.details(of: principal)
         let names = [
+            await job.profileName(),
             known.name.isEmpty ? try await name(among: cases) : known.name, call.callerName,
             call.caller.text,
         ]

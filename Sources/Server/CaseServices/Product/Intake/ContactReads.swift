@@ -11,7 +11,7 @@ extension ReadRecord: ShardQuery {
 
 extension ReadKey: ShardQuery {
     func read(_ shard: ShardReader) throws -> KeyLookup {
-        try shard.keyResult(scope, byIntake: true)
+        try shard.keyResult(scope, byIntake: !isClients)
     }
 }
 

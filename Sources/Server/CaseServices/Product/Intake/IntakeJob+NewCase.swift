@@ -22,7 +22,8 @@ extension IntakeJob {
         // If the directory knows a caller's phone number, it supplies their name and mail address.
         let known = context.directory.details(of: sender)
         let isNamed = contact.sender.displayName != address.value || known.name.isEmpty
-        let name = isNamed ? contact.sender.displayName : known.name
+        var name = await profileName()
+        if name.isEmpty { name = isNamed ? contact.sender.displayName : known.name }
         let title = isFollowUp ? contact.topic : contact.title
         let customer = isFollowUp && senderRole == .otherAddress ? ended?.requester : nil
         var interaction = contact.interaction(raw: raw, beside: text)

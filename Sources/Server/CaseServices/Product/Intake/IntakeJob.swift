@@ -31,6 +31,9 @@ struct IntakeJob: Sendable {
     /// A call or chat can arrive in several parts with the same ID. For a later part, this is the
     /// case that received the earlier part.
     private var begun: CaseID?
+    /// The identities in the sender's profile, if the email joins another identity's case. They
+    /// decide the sender's role, and must never reach an `Actor`.
+    private var profileIdentities: [PrincipalID] = []
 
     init(
         context: ServiceContext,
@@ -91,6 +94,11 @@ struct IntakeJob: Sendable {
         guard let target = try await target() else {
             guard contact.report == nil else { return try await refuseReport() }
             return try await create()
+        }
+        if contact.channel == .email, contact.isOwnWord,
+            !senderNames.contains(target.requester.principal)
+        {
+            profileIdentities = try await context.customer(of: senderActor.id).requesters
         }
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
@@ -489,6 +497,7 @@ struct IntakeJob: Sendable {
             saying: text,
             on: record,
             names: senderNames,
+            sharesProfile: profileIdentities.contains(record.requester.principal),
             answersOurs: !answered(on: record.id).isEmpty,
             isOurs: context.system.machine.state.isOwn(address: contact.writtenFrom),
             isContinued: continues && begun != nil
@@ -554,6 +563,16 @@ struct IntakeJob: Sendable {
         if actor.role != .requester { actor = Actor(id: id, role: .requester) }
         actor.origin = origin
         return actor
+    }
+
+    /// Returns the name in a caller's profile. Empty if there is none, or the contact is no call.
+    func profileName() async -> String {
+        guard contact.channel == .call, contact.sender.address.kind == .phone else { return "" }
+        do {
+            return try await context.profiles(of: [senderActor.id]).first?.details.name ?? ""
+        } catch {
+            return ""  // A shard can't be read. A missing name must not hold up the call.
+        }
     }
 
     private func senderPrincipal(_ state: SystemState) -> PrincipalID {

@@ -1,0 +1,382 @@
+// Written by Protocol/generate from casecluster/node/profile.proto. Do not edit.
+
+import Primitives
+
+/// The details that staff have written about one customer.
+package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
+    /// Made as a case's ID is, so it tells the shard, and which of two profiles is older.
+    package var id: CaseID
+    package var version: UInt64
+    package var details: ProfileDetails
+    /// Never empty. An identity that an older profile has too belongs to that one.
+    package var identities: [PrincipalID]
+    package var notes: [ProfileNote]
+    package var merges: [ProfileMerge]
+    /// The last number that a note or a merge was given.
+    package var lastNumber: UInt64
+
+    package init(
+        id: CaseID,
+        version: UInt64 = 0,
+        details: ProfileDetails,
+        identities: [PrincipalID] = [],
+        notes: [ProfileNote] = [],
+        merges: [ProfileMerge] = [],
+        lastNumber: UInt64 = 0
+    ) {
+        self.id = id
+        self.version = version
+        self.details = details
+        self.identities = identities
+        self.notes = notes
+        self.merges = merges
+        self.lastNumber = lastNumber
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.lastNumber)
+        writer.repeated(6, self.merges)
+        writer.repeated(5, self.notes)
+        writer.repeated(4, self.identities)
+        writer.plain(3, self.details)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.details = try reader.plain(3)
+        self.identities = try reader.repeated(4)
+        self.notes = try reader.repeated(5)
+        self.merges = try reader.repeated(6)
+        self.lastNumber = try reader.plain(7)
+    }
+}
+
+/// A profile's single values. Each may be empty.
+package struct ProfileDetails: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var company: String
+    package var language: String
+
+    package init(
+        name: String = "",
+        company: String = "",
+        language: String = ""
+    ) {
+        self.name = name
+        self.company = company
+        self.language = language
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.language)
+        writer.plain(2, self.company)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.company = try reader.plain(2)
+        self.language = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.company.hasSameBytes(as: right.company) else { return false }
+        guard left.language.hasSameBytes(as: right.language) else { return false }
+        return true
+    }
+}
+
+package struct ProfileNote: Hashable, Sendable, ProtoMessage {
+    package var number: UInt64
+    package var text: String
+    package var by: PrincipalID
+    package var at: Timestamp
+    /// The number of the merge that brought the note, or 0.
+    package var merge: UInt64
+
+    package init(
+        number: UInt64 = 0,
+        text: String = "",
+        by: PrincipalID,
+        at: Timestamp,
+        merge: UInt64 = 0
+    ) {
+        self.number = number
+        self.text = text
+        self.by = by
+        self.at = at
+        self.merge = merge
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.merge)
+        writer.plain(4, self.at)
+        writer.plain(3, self.by)
+        writer.plain(2, self.text)
+        writer.plain(1, self.number)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.by = try reader.plain(3)
+        self.at = try reader.plain(4)
+        self.merge = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.number == right.number else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.by == right.by else { return false }
+        guard left.at == right.at else { return false }
+        guard left.merge == right.merge else { return false }
+        return true
+    }
+}
+
+/// The additions that a merge made to a profile, kept to undo it.
+package struct ProfileMerge: Hashable, Sendable, ProtoMessage {
+    package var number: UInt64
+    /// The other customer's name.
+    package var name: String
+    package var identities: [PrincipalID]
+    /// The values that the profile lacked and took from the other customer.
+    package var filled: ProfileDetails
+    package var by: PrincipalID
+    package var at: Timestamp
+
+    package init(
+        number: UInt64 = 0,
+        name: String = "",
+        identities: [PrincipalID] = [],
+        filled: ProfileDetails,
+        by: PrincipalID,
+        at: Timestamp
+    ) {
+        self.number = number
+        self.name = name
+        self.identities = identities
+        self.filled = filled
+        self.by = by
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.at)
+        writer.plain(5, self.by)
+        writer.plain(4, self.filled)
+        writer.repeated(3, self.identities)
+        writer.plain(2, self.name)
+        writer.plain(1, self.number)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.identities = try reader.repeated(3)
+        self.filled = try reader.plain(4)
+        self.by = try reader.plain(5)
+        self.at = try reader.plain(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.number == right.number else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.identities == right.identities else { return false }
+        guard left.filled == right.filled else { return false }
+        guard left.by == right.by else { return false }
+        guard left.at == right.at else { return false }
+        return true
+    }
+}
+
+/// A command on one profile.
+package struct ProfileCommand: Hashable, Sendable, ProtoMessage {
+    /// Nil if the node found no profile. The shard then creates one, unless it has one with `identity`.
+    package var id: CaseID?
+    /// The first identity of a new profile. It has chosen the shard.
+    package var identity: PrincipalID
+    /// The name with which a new profile begins.
+    package var name: String
+    package var by: PrincipalID
+    package var expectedVersion: UInt64?
+    package var action: ProfileAction
+
+    package init(
+        id: CaseID? = nil,
+        identity: PrincipalID,
+        name: String = "",
+        by: PrincipalID,
+        expectedVersion: UInt64? = nil,
+        action: ProfileAction
+    ) {
+        self.id = id
+        self.identity = identity
+        self.name = name
+        self.by = by
+        self.expectedVersion = expectedVersion
+        self.action = action
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.action)
+        writer.optional(5, self.expectedVersion)
+        writer.plain(4, self.by)
+        writer.plain(3, self.name)
+        writer.plain(2, self.identity)
+        writer.optional(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.optional(1)
+        self.identity = try reader.plain(2)
+        self.name = try reader.plain(3)
+        self.by = try reader.plain(4)
+        self.expectedVersion = try reader.optional(5)
+        self.action = try reader.plain(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.identity == right.identity else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.by == right.by else { return false }
+        guard left.expectedVersion == right.expectedVersion else { return false }
+        guard left.action == right.action else { return false }
+        return true
+    }
+}
+
+package enum ProfileAction: Hashable, Sendable, ProtoMessage {
+    case change(ProfileChange)
+    /// Adds another customer's data. Their own profile, if any, stays as it is, hidden by this one.
+    case merge(ProfileDetails, identities: [PrincipalID], notes: [ProfileNote])
+    /// Holds the merge's number, or 0 for the latest.
+    case undoMerge(UInt64)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .change: 1
+        case .merge: 2
+        case .undoMerge: 3
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .change(let value1):
+            writer.put(1, value1)
+        case .merge(let value1, let value2, let value3):
+            let end = writer.count
+            writer.repeated(3, value3)
+            writer.repeated(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .undoMerge(let value3):
+            writer.put(3, value3)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            self = .change(try reader.take())
+        case 2:
+            let outer = try reader.enter()
+            self = .merge(try reader.plain(1), identities: try reader.repeated(2), notes: try reader.repeated(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            self = .undoMerge(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// See `v1.ChangeCustomerRequest`.
+package struct ProfileChange: Hashable, Sendable, ProtoMessage {
+    package var name: String?
+    package var company: String?
+    package var language: String?
+    package var addIdentities: [PrincipalID]
+    package var removeIdentities: [PrincipalID]
+    package var addNote: String
+    package var removeNote: UInt64
+
+    package init(
+        name: String? = nil,
+        company: String? = nil,
+        language: String? = nil,
+        addIdentities: [PrincipalID] = [],
+        removeIdentities: [PrincipalID] = [],
+        addNote: String = "",
+        removeNote: UInt64 = 0
+    ) {
+        self.name = name
+        self.company = company
+        self.language = language
+        self.addIdentities = addIdentities
+        self.removeIdentities = removeIdentities
+        self.addNote = addNote
+        self.removeNote = removeNote
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.removeNote)
+        writer.plain(6, self.addNote)
+        writer.repeated(5, self.removeIdentities)
+        writer.repeated(4, self.addIdentities)
+        writer.optional(3, self.language)
+        writer.optional(2, self.company)
+        writer.optional(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.optional(1)
+        self.company = try reader.optional(2)
+        self.language = try reader.optional(3)
+        self.addIdentities = try reader.repeated(4)
+        self.removeIdentities = try reader.repeated(5)
+        self.addNote = try reader.plain(6)
+        self.removeNote = try reader.plain(7)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.company.hasSameBytes(as: right.company) else { return false }
+        guard left.language.hasSameBytes(as: right.language) else { return false }
+        guard left.addIdentities == right.addIdentities else { return false }
+        guard left.removeIdentities == right.removeIdentities else { return false }
+        guard left.addNote.hasSameBytes(as: right.addNote) else { return false }
+        guard left.removeNote == right.removeNote else { return false }
+        return true
+    }
+}
+
+package struct ProfileReceipt: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    package var version: UInt64
+
+    package init(
+        id: CaseID,
+        version: UInt64 = 0
+    ) {
+        self.id = id
+        self.version = version
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+    }
+}
