@@ -44,6 +44,12 @@ KEYS = {
     "BoardAgent": "name presence in_hand maximum",
     "BoardLine": "queue team? count=waiting oldest_at obstacle=@obstacleText?",
 
+    "Customer": "id version name? company? language? identities addresses phones notes merges",
+    "CustomerNote": "number text by at",
+    "CustomerMerge": "number name? identities by at",
+    "CustomerReceipt": "id version",
+    "CustomerErasure": "erased other_cases mailboxes has_backup requesters",
+
     "SubmitResponse": "id=case_id outcome duplicate key=external_key status",
     "VisitorReceipt": "id=case_id version token?",
     "Visitor": "widget signed_as?",

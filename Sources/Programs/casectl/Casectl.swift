@@ -43,7 +43,8 @@ struct Casectl: AsyncParsableCommand {
             CommandGroup(
                 name: "Case",
                 subcommands: [
-                    CaseCommand.self, WatchCommand.self, DashboardCommand.self, StatsCommand.self,
+                    CaseCommand.self, CustomerCommand.self, WatchCommand.self,
+                    DashboardCommand.self, StatsCommand.self,
                     ExportCommand.self, IntakeCommand.self, EmailCommand.self, MailboxCommand.self,
                     ChatCommand.self, SamplesCommand.self,
                 ]

@@ -315,6 +315,67 @@ extension BoardLine: JSONConvertible {
     }
 }
 
+extension Customer: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": id,
+            "version": version,
+            "name": JSONValue.optional(name),
+            "company": JSONValue.optional(company),
+            "language": JSONValue.optional(language),
+            "identities": identities,
+            "addresses": addresses,
+            "phones": phones,
+            "notes": notes,
+            "merges": merges
+        ]
+    }
+}
+
+extension CustomerNote: JSONConvertible {
+    var json: JSONValue {
+        [
+            "number": number,
+            "text": text,
+            "by": by,
+            "at": Times.json(atMs)
+        ]
+    }
+}
+
+extension CustomerMerge: JSONConvertible {
+    var json: JSONValue {
+        [
+            "number": number,
+            "name": JSONValue.optional(name),
+            "identities": identities,
+            "by": by,
+            "at": Times.json(atMs)
+        ]
+    }
+}
+
+extension CustomerReceipt: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": id,
+            "version": version
+        ]
+    }
+}
+
+extension CustomerErasure: JSONConvertible {
+    var json: JSONValue {
+        [
+            "erased": erased,
+            "other_cases": otherCases,
+            "mailboxes": mailboxes,
+            "has_backup": hasBackup,
+            "requesters": requesters
+        ]
+    }
+}
+
 extension SubmitResponse: JSONConvertible {
     var json: JSONValue {
         [

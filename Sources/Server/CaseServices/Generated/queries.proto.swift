@@ -33,7 +33,10 @@ enum ShardQuestion {
         21: ReadSecretKeys.self,
         22: CountHeld.self,
         95: PassHint.self,
-        140: ReadChunk.self
+        140: ReadChunk.self,
+        130: ReadCustomer.self,
+        131: ReadProfile.self,
+        132: FindProfiles.self
     ]
 }
 
@@ -61,6 +64,9 @@ extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
 extension PassHint { static let fieldNumber: UInt64 = 95 }
 extension ReadChunk { static let fieldNumber: UInt64 = 140 }
+extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
+extension ReadProfile { static let fieldNumber: UInt64 = 131 }
+extension FindProfiles { static let fieldNumber: UInt64 = 132 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -260,6 +266,129 @@ package struct ListCases: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// Reads a shard's profiles that have one of the identities, and its part of their cases. One query
+/// does both, so that opening a case costs no extra round when its customer has no profile.
+package struct ReadCustomer: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        /// Oldest first. Only the first has its notes, because no other can be the one that counts.
+        package var profiles: [ProfileRecord]
+        package var cases: CasePage
+
+        package init(
+            profiles: [ProfileRecord] = [],
+            cases: CasePage
+        ) {
+            self.profiles = profiles
+            self.cases = cases
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.cases)
+            writer.repeated(1, self.profiles)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.profiles = try reader.repeated(1)
+            self.cases = try reader.plain(2)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.cases.versionNeeded)
+            return needed
+        }
+    }
+
+    package var identities: [PrincipalID]
+    package var cases: CaseQuery?
+
+    package init(
+        identities: [PrincipalID] = [],
+        cases: CaseQuery? = nil
+    ) {
+        self.identities = identities
+        self.cases = cases
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(2, self.cases)
+        writer.repeated(1, self.identities)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.identities = try reader.repeated(1)
+        self.cases = try reader.optional(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.identities.isEmpty { needed = max(needed, 5) }
+        if let item = self.cases { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+}
+
+package struct ReadProfile: Hashable, Sendable, ProtoMessage {
+    /// Always set.
+    package var id: CaseID?
+
+    package init(
+        id: CaseID? = nil
+    ) {
+        self.id = id
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.optional(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if self.id != nil { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Finds a shard's profiles by the beginnings of their words. The results have no notes.
+package struct FindProfiles: Hashable, Sendable, ProtoMessage {
+    package var words: String
+    package var limit: Int
+
+    package init(
+        words: String = "",
+        limit: Int
+    ) {
+        self.words = words
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.limit)
+        writer.plain(1, self.words)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.words = try reader.plain(1)
+        self.limit = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.words.hasSameBytes(as: right.words) else { return false }
+        guard left.limit == right.limit else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.limit.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
 /// Counts the cases in one shard that match each query.
 package struct CountCases: Hashable, Sendable, ProtoMessage {
     package var queries: [CaseQuery]
@@ -379,19 +508,31 @@ package struct StoredChunk: Hashable, Sendable, ProtoMessage {
 /// Reads the result stored under the idempotency key of an incoming mail, chat or call.
 package struct ReadKey: Hashable, Sendable, ProtoMessage {
     package var scope: IdempotencyScope
+    /// If true, reads the key of a client's command instead.
+    package var isClients: Bool
 
     package init(
-        _ scope: IdempotencyScope
+        _ scope: IdempotencyScope,
+        isClients: Bool = false
     ) {
         self.scope = scope
+        self.isClients = isClients
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(130, self.isClients)
         writer.plain(1, self.scope)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.scope = try reader.plain(1)
+        self.isClients = try reader.plain(130)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.isClients.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 

@@ -64,10 +64,8 @@ extension WireError {
 /// Finds the customer behind an identity. A profile can be in any shard, so all are asked.
 extension ServiceContext {
     /// Reads the customer who has the identity. Takes one round of queries, and a second one if a
-    /// profile adds identities.
-    /// - Parameters:
-    ///   - identity: a case's requester, or an identity in that spelling.
-    ///   - cases: selects cases to read in the same rounds. Its requesters are replaced.
+    /// profile adds identities. `cases` selects cases to read in the same rounds; its requesters
+    /// are replaced.
     func customer(of identity: PrincipalID, cases: CaseQuery? = nil) async throws -> KnownCustomer {
         let asked = requesters(of: [identity])
         var (profiles, pages) = try await read(asked, cases)

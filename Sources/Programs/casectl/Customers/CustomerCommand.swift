@@ -1,0 +1,175 @@
+import ArgumentParser
+import CaseClient
+
+/// Commands on customers and their profiles.
+struct CustomerCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "customer",
+        abstract: "Customers over all channels: profiles, merging, export and erasure.",
+        discussion: """
+            A profile groups a customer's addresses and numbers for agents and supervisors. It \
+            gives the customer no access to any case. The first change creates it.
+
+            EXAMPLES
+              casectl customer set ann@example.com --name "Ann Berg" --add +46701740612
+              casectl customer show +46701740612
+              casectl customer find berg
+              casectl customer merge ann@example.com --with bakery@example.com
+              casectl customer export ann@example.com > ann.json
+              casectl customer erase ann@example.com
+            """,
+        subcommands: [
+            Show.self, Find.self, Change.self, Merge.self, UndoMerge.self, Export.self, Erase.self,
+        ]
+    )
+
+    struct Target: ParsableArguments {
+        @Argument(
+            help:
+                "An email address, a phone number, a customer's id, or the id of one of their cases."
+        )
+        var customer: String
+    }
+
+    struct Show: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Show a customer, and their cases over all channels.",
+            discussion: "JSON: one object, with the cases under \"cases\"."
+        )
+
+        @OptionGroup var target: Target
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            var page = try await session.client.customers.get(target.customer)
+            var cases = page.cases
+            while !page.nextPageToken.isEmpty {
+                page = try await session.client.customers.get(
+                    target.customer,
+                    pageToken: page.nextPageToken
+                )
+                cases += page.cases
+            }
+            var table = Table("ID", "STATUS", "CHANNEL", "CREATED", "TITLE")
+            for record in cases {
+                let state =
+                    record.isOutline
+                    ? ["", ""]
+                    : [session.label(record.statusIfKnown), session.label(record.channel)]
+                table.add([record.idText] + state + [Times.text(record.createdAtMs), record.title])
+            }
+            try session.show(
+                page.customer.json + ["cases": cases],
+                page.customer.text + "\n" + table.text
+            )
+        }
+    }
+
+    struct Find: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Find customers by name, company, address or number."
+        )
+
+        @Argument(help: "Words, or their beginnings.") var words: [String]
+        @Option(help: "The maximum number of customers, up to 50.") var limit: UInt32 = 10
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let found = try await session.client.customers.find(
+                words.joined(separator: " "),
+                limit: limit
+            )
+            try session.show(found, columns: ["id", "name", "company", "addresses", "phones"])
+        }
+    }
+
+    struct Export: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "As a supervisor, write all of a customer's data to standard output.",
+            discussion: """
+                Writes one JSON document, regardless of --output: the profile, and each case with \
+                its history and attachments. It includes internal notes, marked staff_only. Read it \
+                before you pass it on.
+                """
+        )
+
+        @OptionGroup var target: Target
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            var meter = ProgressMeter(isShown: Terminal.isWatched)
+            try await session.client.customers.export(
+                target.customer,
+                progress: { meter.show("\($0) of \($1) cases") },
+                write: { try Terminal.write($0) }
+            )
+            meter.end("exported")
+        }
+    }
+
+    struct Erase: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "As a supervisor, permanently erase a customer's cases and profile.",
+            discussion: "Lists what it can't reach. If it is interrupted, run it again."
+        )
+
+        @OptionGroup var target: Target
+        @Option(help: "The reason, which each erased case keeps: leave names out.") var reason = ""
+        @Flag(help: "Do not ask for confirmation.") var yes = false
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let customers = session.client.customers
+            if !yes {
+                let found = try await customers.get(target.customer, pageSize: 1, withDeleted: true)
+                let who = found.customer.identities.joined(separator: ", ")
+                try Terminal.confirm("Erase \(who) and their cases (\(found.caseCount)), for good?")
+            }
+            var meter = ProgressMeter(isShown: Terminal.isWatched)
+            let report = try await customers.erase(target.customer, reason: reason) {
+                meter.show("\($0) of \($1) cases")
+            }
+            meter.end("done")
+            try session.show(report.json, report.text)
+        }
+    }
+}
+
+extension Customer {
+    fileprivate var text: String {
+        var lines = FieldLines()
+        lines.add("id", id)
+        lines.add("version", version == 0 ? "no profile yet" : "\(version)")
+        lines.add("name", name)
+        lines.add("company", company)
+        lines.add("language", language)
+        for identity in identities { lines.add("identity", identity) }
+        for note in notes {
+            lines.add("note \(note.number)", "\(note.text) (\(note.by), \(Times.text(note.atMs)))")
+        }
+        for merge in merges {
+            let who = ([merge.name] + merge.identities).filter { !$0.isEmpty }.joined(
+                separator: ", "
+            )
+            lines.add("merge \(merge.number)", "\(who) (\(merge.by), \(Times.text(merge.atMs)))")
+        }
+        return lines.text
+    }
+}
+
+extension CustomerErasure {
+    fileprivate var text: String {
+        var lines = FieldLines()
+        lines.add(
+            "mailboxes",
+            mailboxes.isEmpty
+                ? "any that their emails came through" : mailboxes.joined(separator: ", ")
+        )
+        lines.add("backups", hasBackup ? "until their copies expire" : "any that you have made")
+        lines.add("other cases", "whatever they wrote in other customers' cases")
+        for id in otherCases { lines.add("  check", id) }
+        for name in requesters { lines.add("directory", "casectl requester remove \(name)") }
+        let cases = erased == 1 ? "1 case" : "\(erased) cases"
+        return "Erased \(cases). No profile is left. Out of reach:\n" + lines.text
+    }
+}
