@@ -27,12 +27,13 @@ struct Casebench: AsyncParsableCommand {
               casebench desk --cases 300000 --in-flight 4
               casebench browsers --browsers 2000 --in-flight 20 --duration 30s
               casebench chat --chats 200 --idle 1000 --duration 60s
+              casebench search --cases 1000000 --data-dir casenode-data
               casebench read --server n1:7400,n2:7400,n3:7400 --ca tls/ca.pem
             """,
         version: "casebench \(ProgramVersion.text)",
         subcommands: [
             CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
-            ChatLoad.self,
+            ChatLoad.self, SearchLoad.self,
         ]
     )
 }
@@ -242,7 +243,7 @@ extension BenchOptions {
         requesters: Int,
         _ make: (Stage) async throws -> Load
     ) async throws {
-        let clients = try clients()
+        let clients = try target.clients()
         do {
             let status = try await clients[0].cluster.status()
             let started = Date()
@@ -268,7 +269,7 @@ extension BenchOptions {
             let report = Report(
                 workload: Load.name,
                 startedAt: started.formatted(.iso8601),
-                servers: server,
+                servers: target.server,
                 serverVersion: status.version,
                 nodes: status.nodes.count,
                 shards: Int(status.shardCount),
@@ -290,9 +291,14 @@ extension BenchOptions {
             for client in clients { await client.shutdown() }
             guard verification.passed else { throw ExitCode(1) }
         } catch let error as CaseClientError {
-            Self.say("casebench: \(error)")
-            throw ExitCode(error.outcomeUnknown || error.code == .unavailable ? 69 : 1)
+            throw Self.exit(after: error)
         }
+    }
+
+    /// Prints the error, and returns its exit code.
+    static func exit(after error: CaseClientError) -> ExitCode {
+        say("casebench: \(error)")
+        return ExitCode(error.outcomeUnknown || error.code == .unavailable ? 69 : 1)
     }
 
     static func say(_ line: String) {

@@ -65,11 +65,13 @@ struct Report: Codable, Sendable {
         return sorted[(sorted.count - 1) / 2]
     }
 
-    func encoded() throws -> Data {
+    func encoded() throws -> Data { try Self.encode(self) }
+
+    static func encode(_ report: some Encodable) throws -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         encoder.keyEncodingStrategy = .convertToSnakeCase
-        return try encoder.encode(self) + Data("\n".utf8)
+        return try encoder.encode(report) + Data("\n".utf8)
     }
 }
 

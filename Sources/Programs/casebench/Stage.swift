@@ -74,7 +74,7 @@ struct Stage: Sendable {
     /// Returns the client that a worker uses.
     func client(_ worker: Int) -> CaseClient { clients[worker % clients.count] }
 
-    private static func enter(_ principal: Principal, _ client: CaseClient) async throws -> Actor {
+    static func enter(_ principal: Principal, _ client: CaseClient) async throws -> Actor {
         try await client.directory.put(principal)
         let token = try await client.directory.issueToken(for: principal.name, lifetime: "1d")
         return Actor(name: principal.name, token: token.secret)
