@@ -54,6 +54,8 @@ def answer_a_sample(mia, pictures):
     mia.see("FIBRE light", seconds=30)
     expect(mia.page.locator("#cases li[id]")).to_have_count(6)
     mia.see("First response by", "#moves .soon")
+    mia.see("Berg Translations", "#customer")
+    expect(mia.page.locator("#customer .others li")).to_have_count(2)
     expect(mia.page.locator("#log img")).not_to_have_js_property("naturalWidth", 0)
     mia.page.locator("#composer textarea").click()
     mia.page.keyboard.insert_text(ANSWER)

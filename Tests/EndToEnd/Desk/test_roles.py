@@ -57,8 +57,9 @@ def test_marking_a_sender_decides_what_their_next_email_does(office, pictures):
         return case
 
     home, ben, shop = "Ann at home <ann@home.example>", "Ben <ben@kund.example>", "Shop <robot@shop.example>"
-    case = press(home, "Treat as Ann")
+    case = press(home, "Add ann@home.example to the profile of Ann")
     eva.see("Undo")
+    eva.see("ann@home.example", "#customer .ways")
     assert office.case("show", office.mail(home, case))["status"] == "open"
     office.case("close", case, "--notes", "done")
     follow_up = office.case("show", office.mail(f"{home}\nCc: eve@evil.example", case))
@@ -66,7 +67,7 @@ def test_marking_a_sender_decides_what_their_next_email_does(office, pictures):
     assert follow_up["id"] != case and follow_up["requester"]["address"] == "ann@kund.example"
     assert office.mail(home, case) == follow_up["id"]
 
-    case = press("Cia <cia@kund.example>", "Treat as Ann")
+    case = press("Cia <cia@kund.example>", "Add cia@kund.example to the profile of Ann")
     eva.see("belongs to another customer", "#notice")
     pictures(eva, "sender-refused")
     assert office.case("show", case)["senders"] == [], "the address is another customer's"

@@ -25,9 +25,11 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
 
     real = mia("intake", "email", "-", text=FORGED)[0]["id"]
     cluster.refuses("supervisor", "eva", "samples", "add")
-    ann, kofi, elin, *others = added = ids("samples", "add")
-    assert len(added) == 6 and real not in added and ids("samples", "add") == added
-    assert sorted(ids("case", "list", "--owner", "me")) == sorted(added)
+    ann, kofi, elin, _, _, tom, call, chat = added = ids("samples", "add")
+    assert len(added) == 8 and real not in added and ids("samples", "add") == added
+    assert sorted(ids("case", "list", "--owner", "me")) == sorted(added[:6])
+    assert [mia("case", "show", case)[0]["status"] for case in (call, chat)] == ["closed", "closed"]
+    assert mia("customer", "show", call)[0]["company"] == mia("customer", "show", chat)[0]["company"] == "Berg Translations"
     cluster.refuses("sample", "mia", "case", "update", ann, "--requester-address", "kim@kund.example")
 
     # Ann's SLA is near its end, so a sweep visits her case at once, and must keep the samples' own target.
@@ -40,7 +42,6 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     until("Ann replies", lambda: "back online" in said(ann)[-1])
     assert mia("case", "show", ann)[0]["status"] == "open" and mia("case", "show", kofi)[0]["status"] == "resolved"
     until("the copy counts as delivered", lambda: not mia("case", "show", ann)[0]["deliveries"])
-    tom = others[-1]
     mia("case", "comment", tom, "Sorry! When are you at home?")
     until("Tom answers in the chat", lambda: "Thursday" in said(tom)[-1])
     assert mia("case", "show", tom)[0]["channel"] == "chat"
@@ -54,5 +55,6 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     mia("samples", "remove")
     assert ids("case", "list") == [real] and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
     assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(1, 0, 1)]
+    assert mia("customer", "show", real)[0]["company"] == "", "the profile goes with the samples"
     again = ids("samples", "add")
-    assert len(again) == 6 and not set(again) & set(added)
+    assert len(again) == 8 and not set(again) & set(added)

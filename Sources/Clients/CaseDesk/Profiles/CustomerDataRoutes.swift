@@ -19,6 +19,9 @@ extension DeskRoutes {
             form.reject("sure", session.t("Tick the box to confirm."))
             return html(try await eraseQuestion(session, customer, form), status: .badRequest)
         }
+        form(router, "customers/:customer/export") { session, _, context, _ in
+            try await export(context.customer(), session)
+        }
     }
 
     /// Reads the customer with the trash. The cluster refuses that to all but supervisors.
@@ -28,6 +31,29 @@ extension DeskRoutes {
             pageSize: 1,
             withDeleted: true,
             options: CaseCallOptions(token: session.token)
+        )
+    }
+
+    /// Streams the file. A failure on the way breaks the download off, so that no partial file
+    /// looks whole.
+    private func export(_ name: String, _ session: Session) async throws -> Response {
+        // A refusal must come before the response begins, so that it can be a page.
+        let customer = try await whole(name, session).customer
+        let file = DeskView.encoded("\(session.t.name(of: customer)).json")
+        return Response(
+            status: .ok,
+            headers: [
+                .contentType: "application/json",
+                .contentDisposition: "attachment; filename*=UTF-8''\(file)",
+            ],
+            body: ResponseBody { [client] writer in
+                try await client.customers.export(
+                    customer.id,
+                    options: CaseCallOptions(token: session.token),
+                    write: { try await writer.write(ByteBuffer(bytes: $0)) }
+                )
+                try await writer.finish(nil)
+            }
         )
     }
 

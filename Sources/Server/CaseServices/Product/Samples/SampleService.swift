@@ -8,12 +8,19 @@ import RPC
 /// Implements `AddSamples`, `ListSamples` and `RemoveSamples` of `casecluster.v1.Intake`.
 ///
 /// Samples are ordinary cases of the default queue, marked by `CaseRecord.isSample`. They add
-/// nothing to the directory, so erasing the cases removes everything.
+/// nothing to the directory, so erasing the cases and their profiles removes everything.
 struct SampleService: Sendable {
     let intake: IntakeService
     let chat: SampleChat
 
     private var context: ServiceContext { intake.context }
+    private var history: SampleHistory { SampleHistory(intake: intake) }
+
+    /// The identities of all sample customers.
+    private var identities: [PrincipalID] {
+        Sample.all.flatMap { context.system.machine.state.requesters(named: $0.address) }
+            + SampleHistory.identities
+    }
 
     func register(in router: inout RPCRouter) {
         context.serve(&router, IntakeMethods.addSamples, add)
@@ -25,11 +32,11 @@ struct SampleService: Sendable {
 
     @Sendable
     private func add(_ request: SamplesRequest, _ actor: Actor) async throws -> SamplesResponse {
-        let known = try await samples(for: actor).map(\.requester.address)
+        let known = try await samples(for: actor).map(\.requester)
         guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
         let scope = try context.scope(actor, IntakeMethods.addSamples.path, request)
         let batch = Hex.encode(scope.digest.bytes.prefix(12))
-        for sample in Sample.all where !known.contains(sample.address) {
+        for sample in Sample.all where !known.map(\.address).contains(sample.address) {
             let id =
                 try await sample.age == nil
                 ? chat.begin(batch: batch)
@@ -40,6 +47,10 @@ struct SampleService: Sendable {
             _ = try await run(.reassign(owner, reason: ""), on: id, by: actor)
             if sample.name == Sample.all[0].name { _ = try await run(.accept, on: id, by: actor) }
         }
+        for id in try await history.write(batch: batch, besides: known.map(\.principal)) {
+            _ = try await run(.close(notes: "Answered at once."), on: id, by: actor)
+        }
+        try await history.writeProfile(batch: batch, by: actor)
         return SamplesResponse(try await samples(for: actor))
     }
 
@@ -54,6 +65,7 @@ struct SampleService: Sendable {
                 throw WireError(refusal)
             }
         }
+        try await history.eraseProfiles(of: identities)
         return SamplesResponse()
     }
 
@@ -82,9 +94,7 @@ struct SampleService: Sendable {
         }
         var query = CaseQuery(scope: actor)
         query.statuses = CaseStatus.allCases
-        query.requesters = Sample.all.flatMap {
-            context.system.machine.state.requesters(named: $0.address)
-        }
+        query.requesters = identities
         var found: [CaseRecord] = []
         for shard in context.shards {
             query.after = nil
