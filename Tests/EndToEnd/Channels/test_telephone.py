@@ -86,6 +86,7 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     page, rings = eva.page, eva.page.locator("#rings")
     report(line.url, "newCall", "c1")
     eva.see("Ann Lind is calling, 2 open cases", "#rings")
+    expect(rings.get_by_role("link", name="Customer profile")).to_have_attribute("href", re.compile("^/customers/"))
     pictures(eva, "call-rings")
     report(line.url, "answer", "c1", answeringNumber="401")
     first = line.case("c1", "answered")["id"]

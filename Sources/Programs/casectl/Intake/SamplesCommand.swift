@@ -8,8 +8,8 @@ struct SamplesCommand: AsyncParsableCommand {
         abstract: "Add or remove sample cases, to try the desk with.",
         discussion: """
             Samples are five emails and a chat from made-up customers, who reply after the first \
-            response. One also has a profile, with a closed call and chat. No email of a sample leaves the cluster, and no statistics count it. Needs a \
-            supervisor's token.
+            response. One also has a profile, with a closed call and chat. No email of a sample \
+            leaves the cluster, and no statistics count it. Needs a supervisor's token.
 
             EXAMPLES
               casectl samples add

@@ -46,7 +46,7 @@ struct SampleHistory: Sendable {
     /// Writes the profile, unless one of its identities has one already.
     func writeProfile(batch: String, by actor: Actor) async throws {
         let address = Sample.all[0].address
-        let all = Self.identities + context.directory.requesters(named: address)
+        let all = Self.identities + context.system.machine.state.requesters(named: address)
         guard try await context.profiles(of: all).isEmpty else { return }
         let request = ChangeCustomerRequest.with {
             ($0.idempotencyKey, $0.customer) = (batch, address)
