@@ -1,5 +1,6 @@
 """The call webhook, and calls at the desk."""
 import json
+import re
 import signal
 import xml.etree.ElementTree
 

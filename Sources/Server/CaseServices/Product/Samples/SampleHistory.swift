@@ -33,7 +33,10 @@ struct SampleHistory: Sendable {
               {"at": "\(at)", "from": "agent", "name": "Erik", "text": "Of course. It is changed from the next one."}]}
             """
         var written: [CaseID] = []
-        for (identity, (text, way)) in zip(Self.identities, [(call, IncomingContact.Way.call), (chat, .chat)])
+        for (identity, (text, way)) in zip(
+            Self.identities,
+            [(call, IncomingContact.Way.call), (chat, .chat)]
+        )
         where !known.contains(identity) {
             var (contact, kept) = try await intake.parse(Array(text.utf8), as: way)
             (contact.isSample, contact.sentAt) = (true, nil)
