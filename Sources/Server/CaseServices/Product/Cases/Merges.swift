@@ -57,44 +57,25 @@ extension ServiceContext {
     /// - Returns: the target's receipt if the caller may see the target, and otherwise one that tells
     ///   only of their own case. Nil if the case is not merged, or its target has ended.
     func passOn(_ command: CaseCommand, _ scope: IdempotencyScope) async throws -> CaseReceipt? {
-        guard command.action.name == .comment, let id = command.target, let home = shard(of: id),
-            let source = try await caseRecord(id), CaseMachine.maySee(command.actor, source)
-        else { return nil }
-        var (last, isMerged) = (source, true)
-        for _ in 0..<CaseLimits.mergeChainMax {
-            guard let merge = last.merge, let shard = shard(of: merge.target),
-                let target = try await caseRecord(merge.target)
-            else { return nil }
-            // An undone merge takes no comment, but may have taken the first attempt at this one.
-            (last, isMerged) = (target, isMerged && !merge.isUndone)
-            let key = scope.passedOn(to: target.id)
-            var result: Result<CaseReceipt, CaseRefusal>?
-            switch try await query(ReadKey(key), of: shard) {
-            case .remembered(.accepted(let receipt)): result = .success(receipt)
-            case .remembered(.refused(let refusal)): result = .failure(refusal)
-            case .remembered, .otherContent, .unknown:
-                guard isMerged, target.status.isLive || target.status == .resolved,
-                    let passed = command.passedOn(from: source, to: target)
-                else { continue }
-                try await copy(command.files, from: home, to: shard)
-                result = try await propose(.onCase(passed, key), to: shard)
-            }
-            switch result {
-            case .success(let receipt):
-                if CaseMachine.maySee(command.actor, target) { return receipt }
-                return CaseReceipt(
-                    id: id,
-                    version: source.version,
-                    status: source.status,
-                    at: receipt.at
-                )
-            case .failure(.wrongStatus), .failure(.notFound), nil:
-                // The target has ended since it was read, perhaps by a merge of its own.
-                last = try await caseRecord(target.id) ?? target
-            case .failure(let refusal): throw WireError(refusal)
+        guard let home = command.target.flatMap({ shard(of: $0) }) else { return nil }
+        var comment = MergedComment(command, scope)
+        while true {
+            switch comment.next {
+            case .read(let id): comment.read(try await caseRecord(id))
+            case .recall(let key, let id):
+                guard let shard = shard(of: id) else { return nil }
+                switch try await query(ReadKey(key), of: shard) {
+                case .remembered(.accepted(let receipt)): comment.recalled(.success(receipt))
+                case .remembered(.refused(let refusal)): comment.recalled(.failure(refusal))
+                case .remembered, .otherContent, .unknown: comment.recalled(nil)
+                }
+            case .propose(let passed, let key):
+                guard let shard = passed.target.flatMap({ shard(of: $0) }) else { return nil }
+                try await copy(passed.files, from: home, to: shard)
+                comment.applied(try await propose(.onCase(passed, key), to: shard))
+            case .done(let outcome): return try outcome?.refusalAsError.get()
             }
         }
-        return nil
     }
 
     private func copy(
