@@ -1,3 +1,5 @@
+import Primitives
+
 // Texts and conclusions that casectl and the desk both show.
 
 extension LinkKind? {
@@ -11,6 +13,14 @@ extension LinkKind? {
         default: "see also"
         }
     }
+}
+
+extension Case {
+    /// The case that this one is merged into, if any. Staff only.
+    public var mergedInto: CaseID? { links.first { $0.kind == .mergedInto }?.caseID }
+
+    /// The cases that were merged into this one, if their own `mergedInto` confirms it. Staff only.
+    public var mergedFrom: [CaseID] { links.filter { $0.kind == .mergedFrom }.map(\.caseID) }
 }
 
 extension BackupStatus {

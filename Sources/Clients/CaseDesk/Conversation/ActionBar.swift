@@ -34,10 +34,21 @@ struct ActionBar: Component {
             icon: .more,
             key: ".",
             isOpen: rest.contains(where: forms.isRefused) || forms.isNoteRefused,
-            items: forms.resolveWithNote + rest.map { forms.html($0) }
+            items: forms.resolveWithNote + mergeLink + rest.map { forms.html($0) }
         )
         return
             #"<div class="moves">\#(next.map { forms.html($0, isNext: true) })\#(fixed)\#(more)</div>"#
+    }
+
+    private var mergeLink: [HTML] {
+        guard record.actions.contains("merge") else { return [] }
+        let title = t("Merge with another case")
+        return [
+            """
+            <a class="button" href="\(MergePage.path(record.id, forms.content.view))" data-command="\(title)">\
+            \(Icon.merge.html())<span>\(title)</span></a>
+            """
+        ]
     }
 
     /// Says why a button is unavailable.

@@ -26,7 +26,7 @@ struct CallEntry {
         let author = call.isOutbound ? agent ?? t("Call record") : log.customer
         let files = events.map { MessageBody(t: t, caseID: log.record.id, entry: $0).files }
         return """
-            <li class="entry call"\(mark)>\(Frame.face(author, isOurs: call.isOutbound))<header><b>\(author)</b>\(Frame.time(call.startedAtMs))</header>
+            <li class="entry call"\(mark)>\(Frame.face(author, isOurs: call.isOutbound))<header><b>\(author)</b>\(Frame.time(call.startedAtMs))\(log.origin)</header>
             <p class="outcome-of-call" data-state="\(call.state.label)">\(Icon.call.html())<b>\(title)</b>\
             <span>\(details.joined(separator: " · "))</span></p>\(files)</li>
             """

@@ -12,6 +12,7 @@ struct CaseHeader: Component {
     let title: HTML
     /// The colleagues who are also viewing the case.
     let readers: [String]
+    let hint: OtherCaseHint
 
     private var t: Language { session.t }
     private var record: Case { forms.record }
@@ -35,7 +36,7 @@ struct CaseHeader: Component {
             <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(Frame.status(record.status, t)) \(owner)</div>
             <div class="deadline">\(deadline)</div>\(bar)</div>\(viewers)
             <a class="button icon bare about-case" href="#about" aria-label="\(details)" title="\(details)">\
-            \(Icon.person.html())</a></header>
+            \(Icon.person.html())</a>\(hint)</header>
             """
     }
 

@@ -31,8 +31,7 @@ struct CasePane {
                 view: content.view,
                 client: client
             ),
-            customerChangedAt: opened.entries.last { $0.kind == .field && $0.field == "requester" }?
-                .number ?? 0
+            customerChangedAt: opened.entries.customerChangedAt
         )
         let forms = ActionForms(
             t: t,
@@ -46,7 +45,8 @@ struct CasePane {
             session: session,
             forms: forms,
             title: facts.title,
-            readers: opened.readers
+            readers: opened.readers,
+            hint: OtherCaseHint(t: t, opened: opened, view: content.view)
         )
         let notice = RefusalNotice(
             session: session,
@@ -63,14 +63,22 @@ struct CasePane {
             refused: reply
         )
         let cut: HTML? =
-            opened.entries.first?.number ?? 1 > 1
+            opened.entries.first?.number ?? 1 > 1 || opened.merged.isCut
             ? #"<li class="entry event"><a class="link" href="?all=1">\#(t("Show earlier messages"))</a></li>"#
             : nil
+        let conversation = MergedConversation(
+            log: log,
+            entries: opened.entries,
+            merged: opened.merged,
+            reader: session.me.name,
+            view: content.view,
+            client: client
+        )
         let announces: HTML? = record.chat == nil ? nil : #" aria-live="polite""#
         return """
             <main class="talk">\(header)
             <div class="log" tabindex="0" role="region" aria-label="\(t("Conversation"))">
-            <ol class="entries" id="log"\(announces)>\(cut)\(log.entries(opened.entries, for: session.me.name))\
+            <ol class="entries" id="log"\(announces)>\(cut)\(conversation)\
             \(SampleNotice(session: session, record: record))</ol></div>\(VisitorStatus(t: t, record: record))\(notice)\(composer)</main>
             <aside class="about" id="about" aria-label="\(t("Customer and case details"))"><a class="button icon bare close" href="#"
             aria-label="\(t("Hide the details"))">\(Icon.close.html())</a>\(facts)</aside>

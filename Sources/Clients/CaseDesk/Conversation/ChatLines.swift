@@ -41,7 +41,7 @@ struct ChatLines {
         let header: HTML =
             continues == true
             ? .nothing
-            : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)</header>"
+            : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)\(log.origin)</header>"
         let body = MessageBody(t: t, caseID: log.record.id, entry: entry)
         let line: HTML = """
             <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.actor : "")">\

@@ -20,6 +20,8 @@ struct ConversationLog {
     var senders: SenderButtons?
     /// The number of the entry that last changed the customer, or 0.
     var customerChangedAt: UInt64 = 0
+    /// True if the case is shown within the one that it is merged into.
+    var isOfMergedCase = false
 
     /// The sides of a conversation. Each has its own background.
     private enum Side {
@@ -47,6 +49,12 @@ struct ConversationLog {
 
     /// Renders the list items. The first message that `reader` has not read gets `data-unread`.
     func entries(_ entries: [CaseEntry], for reader: String? = nil) -> [HTML] {
+        linksBefore + self.entries(entries, in: entries.indices, for: reader) + linksAfter
+    }
+
+    /// Renders the entries in `range`. The others tell of their deliveries and calls.
+    func entries(_ entries: [CaseEntry], in range: Range<Int>, for reader: String? = nil) -> [HTML]
+    {
         let reports = Dictionary(grouping: entries.filter { $0.kind == .delivery }, by: \.from)
         // The cluster does not record reading. A message counts as read if the reader has written
         // since, or a colleague has answered it.
@@ -55,6 +63,11 @@ struct ConversationLog {
                 $0.kind == .comment && $0.isByStaff || $0.kind == .note && $0.actor == reader
             }?.number ?? 0
         }
+        if let read = readUpTo,
+            entries[..<range.lowerBound].contains(where: { $0.number > read && $0.isMessage })
+        {
+            readUpTo = nil
+        }
         let transitions = Dictionary(
             entries.filter { $0.kind == .status && $0.field == "status" }.map { ($0.version, $0) }
         ) { first, _ in first }
@@ -62,7 +75,7 @@ struct ConversationLog {
         var lines: [HTML] = []
         var steps: [Step] = []
         var chat = ChatLines(self)
-        for entry in entries {
+        for entry in entries[range] {
             let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
             let mark: HTML? = isFirstUnread ? " data-unread" : nil
             if entry.isOfCall {
@@ -93,11 +106,21 @@ struct ConversationLog {
             }
         }
         lines += chat.end()
-        return links { $0 != .followedUpBy } + lines + folded(steps) + links { $0 == .followedUpBy }
+        return lines + folded(steps)
     }
 
-    /// Renders links to related cases. Follow-up cases appear after the conversation, all others
-    /// before it.
+    var linksBefore: [HTML] { links { ![.followedUpBy, .mergedInto, .mergedFrom].contains($0) } }
+
+    /// The links to the cases that continue this one.
+    var linksAfter: [HTML] { links { $0 == .followedUpBy || $0 == .mergedInto } }
+
+    /// Names the case beside a message of a merged case.
+    var origin: HTML? {
+        isOfMergedCase
+            ? #"<span class="tag"><span class="cut">\#(t("From “\(record.title)”"))</span></span>"#
+            : nil
+    }
+
     private func links(_ isThere: (LinkKind?) -> Bool) -> [HTML] {
         record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
             let other: HTML = #"<a class="link" href="\#(link.caseID)">\#(link.caseID)</a>"#
@@ -105,6 +128,7 @@ struct ConversationLog {
                 switch link.kind {
                 case .followUpOf: t.markup("Follow-up to case \(other)")
                 case .followedUpBy: t.markup("Continued in case \(other)")
+                case .mergedInto: t.markup("Merged into case \(other)")
                 default: t.markup("Related to case \(other)")
                 }
             return #"<li class="entry event"><span>\#(words)</span></li>"#
@@ -126,7 +150,7 @@ struct ConversationLog {
         case .delivery where !entry.text.isEmpty:
             return """
                 <li class="entry event late"\(mark)>\(Icon.warning.html())<div>\(t("Not delivered to \(entry.to)")) · \(Frame.time(entry.atMs))\
-                \(Frame.technicalDetails(entry.text, t, id: "failure-\(entry.number)"))</div></li>
+                \(Frame.technicalDetails(entry.text, t, id: "failure-\(record.id)-\(entry.number)"))</div></li>
                 """
         default: return nil
         }
@@ -140,7 +164,7 @@ struct ConversationLog {
         let body = MessageBody(t: t, caseID: record.id, entry: entry)
         return """
             <li class="entry\(side.cssClass)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
-            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, reports))</header>
+            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(origin)\(warning(entry))\(delivery(of: entry, reports))</header>
             \(Addressees(entry).markup(t))\(body.html)\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
@@ -152,7 +176,7 @@ struct ConversationLog {
         let author = isOurs || isFormer ? line.name : customer
         return """
             <li class="entry\(isOurs ? " us" : "")"\(mark)>\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.atMs))
-            \(Icon.chat.html(t("Chat")))\(role)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
+            \(Icon.chat.html(t("Chat")))\(role)\(origin)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
             """
     }
 
@@ -255,7 +279,7 @@ struct ConversationLog {
     /// The reason why an entry's email has not left yet.
     private func delay(of entry: CaseEntry) -> HTML? {
         let problem = record.deliveries.first { $0.number == entry.number }?.problem
-        return Frame.technicalDetails(problem ?? "", t, id: "delay-\(entry.number)")
+        return Frame.technicalDetails(problem ?? "", t, id: "delay-\(record.id)-\(entry.number)")
     }
 
     // MARK: Steps
@@ -271,7 +295,7 @@ struct ConversationLog {
         let lines = steps.map { "<li>\($0.text) · \(Frame.time($0.entry.atMs))</li>" as HTML }
         return [
             """
-            <li class="entry event"><details id="steps-\(steps[0].entry.number)"><summary class="row">\(Icon.down.html())<span class="cut">\(all)</span>
+            <li class="entry event"><details id="steps-\(record.id)-\(steps[0].entry.number)"><summary class="row">\(Icon.down.html())<span class="cut">\(all)</span>
             · \(time)</summary><ul>\(lines)</ul></details></li>
             """
         ]

@@ -95,6 +95,7 @@ struct EventLine {
         case .closeByTimer: t.markup("Closed automatically")
         case .archive: t.markup("Archived automatically")
         case .withdraw: t.markup("Withdrawn by \(actor)")
+        case .merge: t.markup("Merged by \(actor)")
         case .delete: t.markup("Moved to Trash by \(actor)")
         case .restore: t.markup("Restored by \(actor)")
         default: nil
@@ -130,6 +131,10 @@ struct EventLine {
             case .machine: t.markup("\(old) marked as an automated sender by \(actor)")
             default: t.markup("\(old) unmarked by \(actor)")
             }
+        case LinkKind.mergedInto.label where new.isEmpty:
+            return t.markup("Merge undone by \(actor)")
+        case LinkKind.mergedFrom.label where new.isEmpty:
+            return t.markup("Case \(old) is no longer merged into this one")
         // Links stand before and after the conversation.
         case let field where LinkKind(label: field) != nil: return nil
         default:

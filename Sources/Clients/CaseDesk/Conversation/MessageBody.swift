@@ -57,7 +57,7 @@ struct MessageBody {
 
     /// Renders a collapsed section that loads the mail's full plain text when it is expanded.
     private func fold(_ title: String) -> HTML {
-        #"<details class="quoted" id="text-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
+        #"<details class="quoted" id="text-\#(caseID)-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
     }
 
     /// Returns the mail's HTML for display. The string replacements below match only real tags,
@@ -69,7 +69,7 @@ struct MessageBody {
         )
         text = text.replacingOccurrences(
             of: "<details>",
-            with: "<details class=\"quoted\" id=\"quote-\(entry.number)\">"
+            with: "<details class=\"quoted\" id=\"quote-\(caseID)-\(entry.number)\">"
         )
         if loadsPictures {
             text = text.replacingOccurrences(of: "<img data-src=", with: "<img src=")

@@ -24,11 +24,12 @@ struct StepResult: Component {
 
     var html: HTML {
         guard let (text, opposite) = outcome else { return .nothing }
+        if done == "merge" { return Strip(text: "\(text)", button: undoOfMerge).html }
         var words: HTML = "\(text)"
         if done == "park", let end = record?.dueAtMs, end > 0 {
             words = t.markup("Parked until \(Frame.time(end))")
         }
-        return Strip(text: words, button: opposite.flatMap(button)).html
+        return Strip(text: words, button: opposite.flatMap { button($0, on: record) }).html
     }
 
     private var outcome: (text: String, opposite: String?)? {
@@ -54,6 +55,8 @@ struct StepResult: Component {
         case .reopen: (t("Case reopened"), nil)
         case .restore: (t("Case restored"), nil)
         case .close: (t("Case closed"), nil)
+        case .merge: (t("Cases merged"), nil)
+        case .undoMerge: (t("Merge undone"), nil)
         case .erase: (t("Case erased"), nil)
         case .helped: (t("Alert dismissed"), nil)
         case .markRead: (t("Marked as read"), nil)
@@ -63,7 +66,15 @@ struct StepResult: Component {
         }
     }
 
-    private func button(_ action: String) -> Strip.Button? {
+    /// The page shows the case that goes on, and the undo is an action on the one merged last.
+    private var undoOfMerge: Strip.Button? {
+        let latest = content.opened?.merged.shown.map(\.record).max {
+            $0.closedAtMs < $1.closedAtMs
+        }
+        return button("undo-merge", on: latest)
+    }
+
+    private func button(_ action: String, on record: Case?) -> Strip.Button? {
         guard let record, record.actions.contains(action), let button = ActionButton.named(action)
         else { return nil }
         // The form has no version, because it stays on screen while other cases open.

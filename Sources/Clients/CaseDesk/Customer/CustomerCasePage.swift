@@ -11,6 +11,10 @@ struct CustomerCasePage: Component {
     let makeKey: () -> String
     /// A form that was refused, and the action that it asked for.
     var refused: (action: String, form: Form)?
+    /// True if the customer's message has just gone to the case that this one is merged into.
+    var hasPassedOn = false
+    /// True if the case that this one is merged into has refused a message because it has ended.
+    var hasTargetEnded = false
 
     private var t: Language { session.t }
 
@@ -98,7 +102,9 @@ struct CustomerCasePage: Component {
     /// The reply form, with the question above it if there is a solution; or why there is none.
     private var nextStep: HTML {
         let typed = values(of: "comment", "accept-solution", "reject-solution")
-        guard record.actions.contains("comment") else { return closed(unsent: typed["text"]) }
+        guard record.actions.contains("comment") || record.isMerged && !hasTargetEnded else {
+            return closed(unsent: typed["text"])
+        }
         var field = typed.field(
             "text",
             t("Write to us"),
@@ -111,10 +117,19 @@ struct CustomerCasePage: Component {
             "comment",
             #"class="composer write" data-live data-case="\#(record.id)""#,
             """
-            \(question)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
+            \(question)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
             <footer><button class="primary">\(t("Send"))</button></footer>\(MessageBody.filePicker(t, takesPhotos: true))
             """
         )
+    }
+
+    private var mergeNotice: HTML? {
+        guard record.isMerged else { return nil }
+        let words =
+            hasPassedOn
+            ? t("We have received your message. It is not shown on this page.")
+            : t("We handle this together with another case. You can still write to us here.")
+        return #"<p class="ask-you" role="status">\#(words)</p>"#
     }
 
     private var question: HTML? {

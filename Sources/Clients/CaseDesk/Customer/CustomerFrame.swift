@@ -62,6 +62,7 @@ extension Case {
         case .new, .escalated, .assigned: t("Received", context: "a case, to its customer")
         case .pending where awaitsCustomer: t("Waiting for your reply")
         case .resolved: t("Resolved", context: "a case, to its customer")
+        case _ where isMerged: t("Merged", context: "a case, to its customer")
         case .closed, .archived: t("Closed", context: "a case, to its customer")
         default: t("In progress", context: "a case, to its customer")
         }

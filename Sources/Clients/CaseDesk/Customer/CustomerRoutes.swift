@@ -24,9 +24,11 @@ extension DeskRoutes {
             return html(CustomerListPage(session: session, list: list).html)
         }
         customerPage(router, "my/new") { session, _, _ in newCasePage(session, Form(session.t)) }
-        customerPage(router, "my/:case") { session, _, context in
+        customerPage(router, "my/:case") { session, request, context in
             let caseID = try CaseID(checking: context.parameters.require("case"))
-            return html(try await casePage(session, caseID).html)
+            var page = try await casePage(session, caseID)
+            page.hasPassedOn = request.uri.queryParameters["sent"] != nil
+            return html(page.html)
         }
         form(router, "my") { session, _, _, values in try await create(session, values) }
         addCaseLinks(to: router)
@@ -105,9 +107,14 @@ extension DeskRoutes {
         if form.isValid {
             do {
                 let options = CaseCallOptions(idempotencyKey: values["key"], token: session.token)
-                try await client.cases.execute(action, on: caseID, options: options)
+                let receipt = try await client.cases.execute(action, on: caseID, options: options)
+                // Only a merged case takes a comment and stays closed. The receipt names the case
+                // that goes on if the customer may read it.
+                if name == "comment", receipt.status == .closed || receipt.status == .archived {
+                    return .redirect(to: "/my/\(caseID)?sent")
+                }
                 // The customer can no longer see a withdrawn case, so return to their list.
-                return .redirect(to: name == "withdraw" ? "/my" : "/my/\(caseID)")
+                return .redirect(to: name == "withdraw" ? "/my" : "/my/\(receipt.caseID)")
             } catch {
                 guard Self.isForms(error), !["close", "withdraw"].contains(name) else {
                     throw error
@@ -118,6 +125,7 @@ extension DeskRoutes {
         }
         var page = try await casePage(session, caseID)
         page.refused = (name, form)
+        page.hasTargetEnded = name == "comment" && status == .conflict
         return html(page.html, status: status)
     }
 

@@ -13,6 +13,7 @@ struct Area: Sendable {
         .emailPreview,
         .inbox,
         .live,
+        .merge,
         .navigation,
         .profiles,
         .settings,

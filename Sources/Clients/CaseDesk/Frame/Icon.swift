@@ -7,7 +7,7 @@ enum Icon: String, CaseIterable {
     // Case states, each with a distinct shape
     case new, escalated, open, waiting, parked, solved, bin
     // Actions
-    case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts
+    case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts, merge
     // Writing
     case bold, list, link
     // Navigation
@@ -73,6 +73,7 @@ enum Icon: String, CaseIterable {
         case .move: line("M3 8h9M8.5 4.5 12 8l-3.5 3.5")
         case .up: line("M8 13V3.5M4 7.5l4-4 4 4")
         case .undo: line("M5.5 3 2.5 6l3 3M2.5 6H10a3.5 3.5 0 0 1 0 7H6")
+        case .merge: line("M4 2.5V6c0 2 4 2 4 5v2.5M12 2.5V6c0 2-4 2-4 5")
         case .out: line("M9 3H3.5v10H9M6.5 8h7.5M11 5l3 3-3 3")
         case .texts: line("M3 4h10M3 8h10M3 12h6")
         case .bold: line("M5 3h3.5a2.5 2.5 0 0 1 0 5H5zM5 8h4.2a2.5 2.5 0 0 1 0 5H5z")

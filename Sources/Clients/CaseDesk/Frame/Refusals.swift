@@ -84,6 +84,8 @@ extension Language {
             self("Enter a valid email address that is not one of your support addresses.")
         case "add_identities":
             self("Enter the customer's email address, or a phone number with its country code.")
+        case "into": self("The other case can't take this one. It may have been closed or merged.")
+        case "call": self("The phone still rings. Merge when the call is answered or over.")
         case "sure": self("Tick the box to confirm.")
         default: nil
         }

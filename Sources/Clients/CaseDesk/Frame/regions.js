@@ -8,7 +8,7 @@ import { writeTimes } from "./times.js";
 
 const regions = [
   "views", "moves", "title", "log", "customer", "answer", "ways", "me", "board", "readers", "suggestion", "unreached",
-  "people", "ending", "visitor",
+  "people", "ending", "visitor", "twin",
 ];
 
 export const parse = text => new DOMParser().parseFromString(text, "text/html");

@@ -33,6 +33,7 @@ struct Desk: Sendable {
         var replies: [SavedReply]
         /// The definitions of custom fields, by position.
         var fields: [CustomField]
+        var merged = MergedCases()
     }
 
     struct Content: Sendable {
@@ -82,9 +83,12 @@ struct Desk: Sendable {
 
     /// Returns the actions that the user may perform on a case, or nil if the user can no longer
     /// see it.
-    func actions(on caseID: CaseID) async throws -> [String]? {
+    func actions(on caseID: CaseID) async throws -> [String]? { try await visible(caseID)?.actions }
+
+    /// Reads a case. Returns nil if it does not exist, or the user may not see it.
+    func visible(_ caseID: CaseID) async throws -> Case? {
         do throws(CaseClientError) {
-            return try await client.cases.get(caseID, options: options).actions
+            return try await client.cases.get(caseID, options: options)
         } catch {
             guard error.code == .notFound || error.code == .permissionDenied else { throw error }
             return nil
@@ -114,6 +118,10 @@ struct Desk: Sendable {
         }
         let page = try await client.cases.desk(query, options: options)
         let list = page.lists.first ?? ListResponse()
+        var opened = page.opened.map { self.opened($0, in: page) }
+        if let record = page.opened {
+            opened?.merged = try await merged(into: record, whole: whole)
+        }
         return Content(
             view: view,
             isOnlyCase: onlyCase,
@@ -124,7 +132,7 @@ struct Desk: Sendable {
             cases: page.lists.flatMap(\.cases),
             nextPage: list.nextPageToken,
             reach: list.reach,
-            opened: page.opened.map { opened($0, in: page) }
+            opened: opened
         )
     }
 

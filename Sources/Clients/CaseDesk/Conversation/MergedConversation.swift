@@ -1,0 +1,202 @@
+import CaseClient
+import Translations
+import WebPages
+
+/// The cases that are merged into a case, directly or through others.
+struct MergedCases: Sendable {
+    /// The number of merged cases that a conversation shows. Each costs two calls.
+    static let shownMax = 16
+
+    var shown: [(record: Case, entries: [CaseEntry])] = []
+    /// The linked cases that the user may not read, or that exceed `shownMax`.
+    var unread: [CaseID] = []
+
+    /// True if a case has older entries than those that were read.
+    var isCut: Bool { shown.contains { $0.entries.first?.number ?? 1 > 1 } }
+}
+
+extension Desk {
+    /// Reads the cases that are merged into `target`. Makes no call if there are none.
+    func merged(into target: Case, whole: Bool) async throws -> MergedCases {
+        var found = MergedCases()
+        var links = target.mergedFrom.map { (source: $0, target: target.id) }[...]
+        var reads = 0
+        while let link = links.popFirst() {
+            reads += 1
+            guard reads <= MergedCases.shownMax, let record = try await visible(link.source) else {
+                found.unread.append(link.source)
+                continue
+            }
+            // An interrupted merge or undo leaves a link that the other case does not confirm.
+            guard record.mergedInto == link.target, record.status != .deleted else { continue }
+            found.shown.append((record, try await entries(of: record, whole: whole)))
+            links += record.mergedFrom.map { ($0, record.id) }
+        }
+        return found
+    }
+}
+
+/// A case and the cases that are merged into it, as one conversation in the order of time.
+struct MergedConversation: Component {
+    let log: ConversationLog
+    let entries: [CaseEntry]
+    let merged: MergedCases
+    /// The principal whose first unread message is marked.
+    let reader: String
+    let view: DeskView
+    let client: CaseClient
+
+    private var t: Language { log.t }
+
+    var html: HTML {
+        guard !merged.shown.isEmpty || !merged.unread.isEmpty else {
+            return "\(log.entries(entries, for: reader))"
+        }
+        let unread = merged.unread.map { id -> HTML in
+            let words = t.markup(
+                "Case \(Frame.link(to: id)) was merged into this one, and is not shown here."
+            )
+            return #"<li class="entry event"><span>\#(words)</span></li>"#
+        }
+        return "\(log.linksBefore)\(unread)\(runs.map(html))\(log.linksAfter)"
+    }
+
+    /// Consecutive entries of one case. Part 0 is the open case, and part 1 the first merged one.
+    private typealias Run = (part: Int, range: Range<Int>)
+
+    private var runs: [Run] {
+        let parts = [entries] + merged.shown.map(\.entries)
+        let order = parts.enumerated().flatMap { part, entries in
+            // Only the open case shows its events.
+            entries.indices.filter { part == 0 || entries[$0].isMessage || entries[$0].isMerge }
+                .map { (at: entries[$0].atMs, part: part, index: $0) }
+        }.sorted { $0 < $1 }
+        var runs: [Run] = []
+        for (_, part, index) in order {
+            // The messages of a merged case have gaps, where its events stand.
+            if let last = runs.last, last.part == part, last.range.upperBound == index,
+                part == 0 || !parts[part][index].isMerge
+            {
+                runs[runs.count - 1].range = last.range.lowerBound..<index + 1
+            } else {
+                runs.append((part, index..<index + 1))
+            }
+        }
+        return runs
+    }
+
+    private func html(_ run: Run) -> HTML {
+        guard run.part > 0 else { return "\(log.entries(entries, in: run.range, for: reader))" }
+        let (record, entries) = merged.shown[run.part - 1]
+        let first = entries[run.range.lowerBound]
+        var other = ConversationLog(
+            t: t,
+            record: record,
+            customer: t.customer(of: record),
+            name: log.name,
+            queues: log.queues
+        )
+        other.isOfMergedCase = true
+        other.customerChangedAt = entries.customerChangedAt
+        guard first.isMerge else { return "\(other.entries(entries, in: run.range))" }
+        // A case that was merged, undone and merged again shows only the merge that holds.
+        guard first.number == entries.last(where: \.isMerge)?.number else { return .nothing }
+        let title = Frame.link(to: record.id, record.title)
+        let words = t.markup("\(other.author(first)) merged “\(title)” into this conversation")
+        return """
+            <li class="entry event merge">\(Icon.merge.html())<div class="row sender"><span>\(words) · \(Frame.time(first.atMs))</span>\
+            \(undoButton(record))</div>\(copyButton(record))</li>
+            """
+    }
+
+    private func undoButton(_ record: Case) -> HTML? {
+        guard record.actions.contains("undo-merge") else { return nil }
+        return """
+            <form method="post" action="/cases/\(record.id)/undo-merge">\
+            \(ActionForms.frame(record, view, client, hasVersion: false))<button>\(Icon.undo.html())\(t("Undo merge"))</button></form>
+            """
+    }
+
+    /// Says that replies don't reach the merged case's customer, and offers to copy them. That is
+    /// never automatic, because a new Cc recipient gets the earlier messages.
+    private func copyButton(_ source: Case) -> HTML? {
+        let target = log.record
+        guard target.actions.contains("mark-sender"), source.isLeftOut(of: target) else {
+            return nil
+        }
+        let words = t("Your replies here don't reach \(t.customer(of: source)).")
+        let address = source.replyAddress
+        guard !address.isEmpty else { return #"<span class="soon">\#(words)</span>"# }
+        return """
+            <form class="row sender" method="post" action="/cases/\(target.id)/mark-sender?\(source.id)" data-live>\
+            \(ActionForms.frame(target, view, client, hasVersion: false))\(Frame.hidden("address", address))<span class="soon">\(words)</span>\
+            <button name="as" value="participant" title="\(t("They also get the earlier messages."))">\(t("Add \(address) as Cc"))</button></form>
+            """
+    }
+}
+
+/// The line above a conversation which says that its customer has another live case.
+struct OtherCaseHint: Component {
+    let t: Language
+    let opened: Desk.Opened
+    let view: DeskView
+
+    var html: HTML {
+        let record = opened.record
+        let live = opened.others.filter { $0.takesMerge && $0.status != .resolved }
+        guard record.actions.contains("merge"), let other = live.first else {
+            return #"<p id="twin" hidden></p>"#
+        }
+        let title: HTML = other.isOutline ? "\(other.title)" : Frame.link(to: other.id, other.title)
+        let words = t.markup("This customer has another live case: \(title)")
+        let path = MergePage.path(record.id, with: live.count == 1 ? other.id : nil, view)
+        let offer: HTML? =
+            live.allSatisfy(\.isOutline)
+            ? nil : #"<a class="link" href="\#(path)">\#(t("Compare and merge"))</a>"#
+        return
+            #"<p id="twin" class="row soft">\#(Icon.merge.html())<span class="cut">\#(words)</span>\#(offer)</p>"#
+    }
+}
+
+extension Frame {
+    /// A link from a case's page to another case in the same list.
+    static func link(to id: CaseID, _ title: String = "") -> HTML {
+        #"<a class="link" href="\#(id)">\#(title.isEmpty ? "\(id)" : title)</a>"#
+    }
+}
+
+extension Case {
+    /// True if the case has not ended, so that another one can be merged into it.
+    var takesMerge: Bool { !hasEnded && status != .deleted }
+
+    var replyAddress: String { answersTo.isEmpty ? requester.address : answersTo }
+
+    /// Whether this case's customer gets none of the replies that are written on `target`.
+    func isLeftOut(of target: Case) -> Bool {
+        guard !replyAddress.isEmpty else {
+            return requester.principal != target.requester.principal
+        }
+        return !([target.replyAddress] + target.copies).contains {
+            $0.lowercased() == replyAddress.lowercased()
+        }
+    }
+}
+
+extension CaseEntry {
+    /// True for the entries with words of their own, and for the events of phone calls.
+    var isMessage: Bool {
+        [.created, .comment, .note, .interaction, .review].contains(kind)
+            || kind == .delivery && !text.isEmpty
+    }
+
+    fileprivate var isMerge: Bool {
+        field == LinkKind.mergedInto.label && kind == .field && !to.isEmpty
+    }
+}
+
+extension [CaseEntry] {
+    /// The number of the entry that last changed the customer, or 0.
+    var customerChangedAt: UInt64 {
+        last { $0.kind == .field && $0.field == "requester" }?.number ?? 0
+    }
+}

@@ -1,0 +1,168 @@
+import CaseClient
+import CaseLabels
+import Translations
+import WebPages
+
+/// Lets staff find a second case, compare the two, and choose the one that goes on.
+struct MergePage {
+    /// The longest search, in characters. At four bytes each it fits `ListRequest.words`.
+    static let wordsMax = 64
+    /// The number of latest messages in the preview.
+    private static let previewMax = 12
+    private static let previewCharactersMax = 200
+
+    let session: Session
+    /// The case from which the user came.
+    let record: Case
+    /// The query, or the form that was refused.
+    let values: FormValues
+    let key: String
+    /// The two cases, older first. Empty until the user has chosen the second.
+    var pair: [(record: Case, entries: [CaseEntry])] = []
+    var candidates: [Case] = []
+    var refusal = ""
+
+    private var t: Language { session.t }
+    private var view: DeskView { DeskView(values["view"]) ?? .mine }
+    private var back: String { "/desk/\(view.address)/\(record.id)" }
+
+    static func path(_ id: CaseID, with other: CaseID? = nil, _ view: DeskView) -> String {
+        let list = view == .mine ? [] : ["view=\(DeskView.encoded(view.address))"]
+        let query = (other.map { ["with=\($0)"] } ?? []) + list
+        return "/merge/\(id)" + (query.isEmpty ? "" : "?" + query.joined(separator: "&"))
+    }
+
+    var html: HTML {
+        Frame.page(
+            t,
+            in: .merge,
+            title: t("Merge cases"),
+            reader: session.me,
+            body: Navigation(session: session, destination: .none).body(
+                t("Merge cases"),
+                #"<main class="page merging">\#(pair.isEmpty ? choice : comparison)</main>"#
+            )
+        )
+    }
+
+    // MARK: Choosing the second case
+
+    private var choice: HTML {
+        let rows = candidates.map { other -> HTML in
+            """
+            <li><a href="\(Self.path(record.id, with: other.id, view))">\(Icon.of(other.channel).html(t.word(for: other.channel)))\
+            <span class="cut"><b>\(other.title)</b> \(t.customer(of: other))</span>\(Frame.status(other.status, t))\(Frame.time(other.createdAtMs))</a></li>
+            """
+        }
+        let isSearch = !values["q"].isEmpty
+        let none =
+            isSearch ? t("No live case matches.") : t("This customer has no other live case.")
+        let list: HTML =
+            rows.isEmpty
+            ? #"<p class="soft">\#(none)</p>"# : #"<ul class="candidates">\#(rows)</ul>"#
+        return """
+            <header><h1>\(t("Merge “\(record.title)” with another case"))</h1></header>\(Frame.alert(refusal))
+            <form class="line" method="get" action="/merge/\(record.id)">\(Frame.hidden("view", view.address))\
+            <label>\(t("Case number, subject or customer"))<input type="search" name="q" value="\(values["q"])" maxlength="\(Self.wordsMax)"></label>\
+            <button>\(t("Find case"))</button></form>
+            <section><h2>\(isSearch ? t("Matching cases") : t("This customer's other cases"))</h2>\(list)</section>
+            <footer><a class="button" href="\(back)">\(t("Cancel"))</a></footer>
+            """
+    }
+
+    // MARK: Comparing
+
+    private var comparison: HTML {
+        let (older, newer) = (pair[0].record, pair[1].record)
+        let other = older.id == record.id ? newer : older
+        let kept = CaseID(values["keep"]) == newer.id ? newer : older
+        let mayMerge = pair.allSatisfy { $0.record.actions.contains("merge") }
+        let obstacle =
+            pair.allSatisfy(\.record.takesMerge)
+            ? t("You don't have permission to do that.") : t("A closed case can't be merged.")
+        let button: HTML? =
+            mayMerge
+            ? #"<small class="push">\#(t("You can undo this."))</small><button class="primary">\#(Icon.merge.html())\#(t("Merge cases"))</button>"#
+            : nil
+        return """
+            <header><h1>\(t("Are these the same matter?"))</h1></header>
+            <form method="post" action="/merge/\(record.id)">\(Frame.hidden("key", key))\(Frame.hidden("view", view.address))\
+            \(Frame.hidden("with", "\(other.id)"))\(Frame.alert(mayMerge ? refusal : obstacle))
+            <fieldset class="two"><legend>\(t("Choose the case that goes on. The other one is closed, and you read both as one conversation."))</legend>\
+            \(card(older, isKept: kept.id == older.id))\(card(newer, isKept: kept.id == newer.id))</fieldset>
+            <section class="box"><h2>\(t("The conversation after the merge"))</h2><ol class="preview">\(preview)</ol>\
+            \(outcome(older, from: newer))\(outcome(newer, from: older))</section>
+            <footer class="row"><a class="button" href="\(back)">\(t("Keep them separate"))</a>\(button)</footer></form>
+            """
+    }
+
+    private func card(_ record: Case, isKept: Bool) -> HTML {
+        let owner = record.owner.isEmpty ? t("Unassigned", context: "case") : record.ownerName
+        let target = SLADeadline.all(of: record).min { $0.at < $1.at }.map { target -> HTML in
+            #"<dt>\#(t("SLA"))</dt><dd class="\#(target.cssClass(at: session.now))">\#(target.text(t, at: session.now))</dd>"#
+        }
+        let tags: HTML? =
+            record.tags.isEmpty
+            ? nil
+            : "<dt>\(t("Tags"))</dt><dd>\(record.tags.map { #"<span class="tag">\#($0)</span>"# as HTML })</dd>"
+        return """
+            <div class="box side"><label><input type="radio" name="keep" value="\(record.id)" aria-describedby="title-\(record.id)"\(isKept ? " checked" : "")>\
+            <b>\(t("This one goes on"))</b><span class="tag push">\(Icon.of(record.channel).html())\(t.word(for: record.channel))</span></label>\
+            <h2 id="title-\(record.id)">\(record.title)</h2><dl><dt>\(t("Customer"))</dt><dd>\(t.customer(of: record))</dd>\
+            <dt>\(t("Status"))</dt><dd>\(Frame.status(record.status, t))</dd><dt>\(t("Created"))</dt><dd>\(Frame.time(record.createdAtMs))</dd>\
+            <dt>\(t("Assignee"))</dt><dd>\(owner)</dd>\(target)\(tags)</dl></div>
+            """
+    }
+
+    private var preview: [HTML] {
+        let messages = pair.flatMap { record, entries in
+            let log = ConversationLog(
+                t: t,
+                record: record,
+                customer: t.customer(of: record),
+                name: { $0 },
+                queues: []
+            )
+            return entries.filter { $0.isMessage && $0.kind != .delivery && !$0.text.isEmpty }
+                .filter {
+                    $0.role != .system
+                        && ($0.role != .intake || $0.kind == .created || !$0.from.isEmpty)
+                }
+                .map { (entry: $0, author: log.author($0), title: record.title) }
+        }
+        return messages.sorted { $0.entry.atMs < $1.entry.atMs }.suffix(Self.previewMax).map {
+            """
+            <li>\(Frame.time($0.entry.atMs))<span class="cut"><b>\($0.author)</b> \(String($0.entry.text.prefix(Self.previewCharactersMax)))</span>\
+            <small class="cut">\($0.title)</small></li>
+            """
+        }
+    }
+
+    /// Says who gets the replies if `target` goes on. The styles show it while that is the choice.
+    private func outcome(_ target: Case, from source: Case) -> HTML {
+        let (kept, other) = (t.customer(of: target), t.customer(of: source))
+        var warnings: [String] = []
+        if source.isLeftOut(of: target) {
+            let address = source.replyAddress.isEmpty ? other : "\(other) (\(source.replyAddress))"
+            warnings.append(
+                t(
+                    "\(address) gets none of these replies. Reply to them first, or add them as Cc afterwards."
+                )
+            )
+        }
+        if source.chat?.isLive == true { warnings.append(t("The chat with \(other) ends.")) }
+        if target.noWay { warnings.append(t.words(for: .noWay)) }
+        if source.team != target.team {
+            warnings.append(
+                t(
+                    "The cases belong to different teams. Each agent reads only the part of their own teams."
+                )
+            )
+        }
+        let address = target.replyAddress.isEmpty ? kept : "\(kept) (\(target.replyAddress))"
+        return """
+            <div class="outcome"><p>\(t("Your replies go to \(address). Messages to either case arrive in “\(target.title)”. Customers see only their own case."))</p>\
+            \(warnings.map { #"<p class="soon">\#(Icon.warning.html()) \#($0)</p>"# as HTML })</div>
+            """
+    }
+}
