@@ -58,6 +58,7 @@ final class SimulatedClient {
                 rest()
             }
         }
+        if world.options.hasMerges, world.chance(60) { return actOnMerges() }
         if ids.isEmpty || ids.count < Self.casesMax && world.chance(12) {
             return world.chance(25) ? submitMail() : create()
         }

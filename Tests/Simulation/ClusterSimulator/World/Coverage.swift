@@ -28,6 +28,7 @@ package enum Encounter: String, CaseIterable, Sendable {
     case clockJumpForward = "clock jumped forward"
     case allDown = "all nodes down at once"
     case pause = "process paused"
+    case crashDuringMerge = "crash between the steps of a merge or undo"
     // Rare code paths.
     case electionLost = "candidate without success"
     case leaderChanged = "leader changed"
@@ -60,6 +61,10 @@ package enum Encounter: String, CaseIterable, Sendable {
     case mailRefused = "answer refused by the relay"
     case chatReplySeen = "chat reply seen in time"
     case chatRepliesEmailed = "unseen chat replies emailed"
+    case merged = "case merged into another"
+    case mergeOvertaken = "merge begun again, as its case had changed"
+    case mergeUndone = "merge undone"
+    case commentPassedOn = "comment passed on from a merged case"
     case caseDeleted = "case deleted"
     case ownerLeft = "shard notified of a removed owner"
     case readServed = "linearizable read served"

@@ -125,5 +125,6 @@ extension World {
         book.check()
         mails.check()
         relay.check()
+        merges.check()
     }
 }

@@ -1,3 +1,4 @@
+import CaseModel
 import Primitives
 import RaftCore
 import ReplicaDriver
@@ -9,7 +10,7 @@ import ReplicationLog
 /// enabling everything would hide the effects of individual faults.
 package struct WorldOptions: Sendable {
     /// The seed that determines the whole simulation.
-    package let seed: UInt64
+    package internal(set) var seed: UInt64
     var nodes = 3
     var shards = 2
     var clients = 4
@@ -99,6 +100,10 @@ package struct WorldOptions: Sendable {
     /// Whether clients also chat. No world that gives cases out does, because offers of chats would
     /// take capacity that `TimerCheck` does not count.
     var hasChats = false
+    /// Whether clients also merge cases. No world that gives cases out does, for the same reason.
+    var hasMerges = false
+    /// Changes each step of a merge, given its case. Tests plant faults with it.
+    var plantedFault: (@Sendable (CaseCommand, CaseRecord) -> CaseCommand)?
     /// Whether agents are offered cases, claim some themselves, and finish them.
     var givesCasesOut = false
     /// The mean interval between membership changes or leadership transfers.
@@ -211,6 +216,8 @@ package struct WorldOptions: Sendable {
         givesCasesOut = seed % 4 == 3 || movesCoordinator
         hasChats = [6, 20, 22, 50].contains(seed % 64) && !givesCasesOut
         sendsMail = sendsMail || hasChats
+        // No regression seed is among these.
+        hasMerges = [9, 12, 16, 21, 32, 41, 42, 48].contains(seed % 64) && !givesCasesOut
     }
 
     /// Makes some seeds focus on the rarest faults, so that a one-minute run hits them all. The
@@ -260,7 +267,7 @@ package struct WorldOptions: Sendable {
     }
 
     /// Disables all faults except those set by `network` and `slowMachineFactor`.
-    private mutating func keepNothing() {
+    mutating func keepNothing() {
         (crashEvery, allDownEvery, pauseEvery, partitionEvery) = (0, 0, 0, 0)
         (stallEvery, fullEvery, failedSyncEvery, changeEvery) = (0, 0, 0, 0)
         (clockEvery, driftMax, tickFactors, flipsBit) = (0, 0, [1], false)
