@@ -26,6 +26,7 @@ extension Problem {
         case .nodeDown: t("Node \(node) is down")
         case .queueWithoutAgents:
             t("The queue \(subject) has no agents")
+        case .searchIndex: t("Node \(node) can't update its search index")
         case nil: t("There is a problem")
         }
     }

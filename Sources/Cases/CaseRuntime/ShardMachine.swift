@@ -10,6 +10,8 @@ import Synchronization
 package final class ShardMachine: StoredMachine {
     package let shard: ShardID
     package let stores: ReplaceableStore<ShardStore>
+    /// The full-text index beside the store. The simulator's replicas have none.
+    package let index: SearchIndex?
     private let listeners: Mutex<[any ShardListener]> = Mutex([])
     private let isClosed = Atomic(false)
     /// True if the open transaction has changes that must be reported to listeners on commit.
@@ -19,15 +21,18 @@ package final class ShardMachine: StoredMachine {
 
     /// - Parameters:
     ///   - store: The shard's store.
+    ///   - index: The store's search index.
     ///   - files: The file system that holds the store.
     ///   - onDamage: Called on the reader's thread if the file is unreadable or corrupt. The whole
     ///     file is then suspect and must not be used to serve requests.
     package init(
         store: ShardStore,
+        index: SearchIndex? = nil,
         files: any StoreFiles = SystemFiles(),
         onDamage: @escaping @Sendable (StoreError) -> Void
     ) {
         stores = ReplaceableStore(store)
+        self.index = index
         self.files = files
         shard = store.shard
         self.onDamage = onDamage
@@ -56,7 +61,7 @@ package final class ShardMachine: StoredMachine {
     package func read<Value>(
         _ body: (ShardReader) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
-        try onStore { store throws(StoreError) in try store.read(body) }
+        try onStore { store throws(StoreError) in try store.read(with: index, body) }
     }
 
     package func replicaChecksum() throws(StoreError) -> SHA256Digest {
@@ -128,6 +133,7 @@ package final class ShardMachine: StoredMachine {
 
     package func close() throws {
         isClosed.store(true, ordering: .releasing)
+        index?.close()
         try store.close()
     }
 }
@@ -141,6 +147,7 @@ extension ShardMachine {
 
     package func replace(_ swap: () throws -> Void) throws {
         try stores.replace(swap)
+        index?.discard()
         // Report the snapshot's earliest case timer to the coordinator. Timers are normally
         // reported when commands are applied, but installing the snapshot skipped those commands.
         let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }

@@ -182,9 +182,10 @@ package final class ShardStore: Sendable {
     /// Runs reads on one snapshot of the file. `body` must not block. An open snapshot prevents
     /// reuse of the WAL, so the read is interrupted after the configured timeout.
     package func read<Value>(
+        with index: SearchIndex? = nil,
         _ body: (ShardReader) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
-        try file.read { db throws(StoreError) in try body(ShardReader(db: db)) }
+        try file.read { db throws(StoreError) in try body(ShardReader(db: db, index: index)) }
     }
 
     /// Makes the applied entries durable in the database file, so that the replicated log can be

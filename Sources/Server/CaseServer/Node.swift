@@ -295,6 +295,7 @@ package final class Node: Service, Sendable {
                     health: operations.health,
                     certificates: parts.certificates,
                     backup: features.backup,
+                    indexer: parts.indexer,
                     connections: { [server, desk = parts.listenerLimits.desk] in
                         server.connections + desk.count
                     },

@@ -20,6 +20,8 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     case nodeDown = 6
     /// No agent or supervisor is in a queue's team. The subject is the queue's name.
     case queueWithoutAgents = 7
+    /// A node can't write a search index, so its searches are incomplete.
+    case searchIndex = 8
 
     public var label: String {
         switch self {
@@ -30,6 +32,7 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .certificate: "certificate"
         case .nodeDown: "node-down"
         case .queueWithoutAgents: "queue-without-agents"
+        case .searchIndex: "search-index"
         }
     }
 }

@@ -946,3 +946,231 @@ package enum StoredValue: Hashable, Sendable, ProtoMessage {
         }
     }
 }
+
+/// Words that must follow each other in one text of a case. Create it with `init(phrase:)` or
+/// `terms(in:)`, which fold the words.
+package struct SearchTerm: Hashable, Sendable, ProtoMessage {
+    package var words: [String]
+    /// The national digits, if the term may be a phone number. They match any spelling of it.
+    package var number: String
+    /// True if the last word may be incomplete. That applies from four letters on.
+    package var isPrefix: Bool
+
+    package init(
+        words: [String] = [],
+        number: String = "",
+        isPrefix: Bool = false
+    ) {
+        self.words = words
+        self.number = number
+        self.isPrefix = isPrefix
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.isPrefix)
+        writer.plain(2, self.number)
+        writer.repeated(1, self.words)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.words = try reader.repeated(1)
+        self.number = try reader.plain(2)
+        self.isPrefix = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.words.hasSameBytes(as: right.words) else { return false }
+        guard left.number.hasSameBytes(as: right.number) else { return false }
+        guard left.isPrefix == right.isPrefix else { return false }
+        return true
+    }
+}
+
+/// A term that must occur in the value of a custom field.
+package struct FieldTerm: Hashable, Sendable, ProtoMessage {
+    /// The field's key, compared without regard to case and accents.
+    package var key: String
+    package var value: SearchTerm
+
+    package init(
+        key: String = "",
+        value: SearchTerm
+    ) {
+        self.key = key
+        self.value = value
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.value)
+        writer.plain(1, self.key)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.key = try reader.plain(1)
+        self.value = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        guard left.value == right.value else { return false }
+        return true
+    }
+}
+
+/// A full-text search in one shard. A case must meet all conditions.
+package struct TextQuery: Hashable, Sendable, ProtoMessage {
+    /// The caller's rights and the filters of a list. Its order, cursor and limit are ignored.
+    package var filter: CaseQuery
+    /// Terms that may occur in any of the case's texts. Only the first `TextQuery.termsMax` count.
+    package var terms: [SearchTerm]
+    /// Terms that must occur in the customer's name, address or phone number.
+    package var customer: [SearchTerm]
+    package var fields: [FieldTerm]
+    /// Tags, compared without regard to case and accents.
+    package var tags: [String]
+    /// Matches only cases created at or after this time.
+    package var createdSince: Timestamp?
+    /// Matches only cases created before this time.
+    package var createdBefore: Timestamp?
+    /// The page continues with the cases whose id is lower.
+    package var below: CaseID?
+    /// The page size, clamped to 1...`StoreLimits.readPageMax`.
+    package var limit: Int
+
+    package init(
+        filter: CaseQuery,
+        terms: [SearchTerm] = [],
+        customer: [SearchTerm] = [],
+        fields: [FieldTerm] = [],
+        tags: [String] = [],
+        createdSince: Timestamp? = nil,
+        createdBefore: Timestamp? = nil,
+        below: CaseID? = nil,
+        limit: Int = 20
+    ) {
+        self.filter = filter
+        self.terms = terms
+        self.customer = customer
+        self.fields = fields
+        self.tags = tags
+        self.createdSince = createdSince
+        self.createdBefore = createdBefore
+        self.below = below
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.limit)
+        writer.optional(8, self.below)
+        writer.optional(7, self.createdBefore)
+        writer.optional(6, self.createdSince)
+        writer.repeated(5, self.tags)
+        writer.repeated(4, self.fields)
+        writer.repeated(3, self.customer)
+        writer.repeated(2, self.terms)
+        writer.plain(1, self.filter)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.filter = try reader.plain(1)
+        self.terms = try reader.repeated(2)
+        self.customer = try reader.repeated(3)
+        self.fields = try reader.repeated(4)
+        self.tags = try reader.repeated(5)
+        self.createdSince = try reader.optional(6)
+        self.createdBefore = try reader.optional(7)
+        self.below = try reader.optional(8)
+        self.limit = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.filter == right.filter else { return false }
+        guard left.terms == right.terms else { return false }
+        guard left.customer == right.customer else { return false }
+        guard left.fields == right.fields else { return false }
+        guard left.tags.hasSameBytes(as: right.tags) else { return false }
+        guard left.createdSince == right.createdSince else { return false }
+        guard left.createdBefore == right.createdBefore else { return false }
+        guard left.below == right.below else { return false }
+        guard left.limit == right.limit else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.filter.versionNeeded)
+        if !self.limit.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// One shard's page of a full-text search.
+package struct TextPage: Hashable, Sendable, ProtoMessage {
+    /// The cases, newest first, as they are now. The index may be a moment older: a case may have
+    /// lost a term, so the caller checks `ShardReader.texts(of:)` before it shows one.
+    package var records: [CaseRecord]
+    /// The next page's `below`, or nil at the end. The work for a page is limited, so even an empty
+    /// page may have a next one.
+    package var next: CaseID?
+    /// Set while the index is being rebuilt: cases created before this time may be missing.
+    package var rebuiltSince: Timestamp?
+    /// Set while the index is behind: words written at or after this time may be missing.
+    package var behindSince: Timestamp?
+
+    package init(
+        records: [CaseRecord] = [],
+        next: CaseID? = nil,
+        rebuiltSince: Timestamp? = nil,
+        behindSince: Timestamp? = nil
+    ) {
+        self.records = records
+        self.next = next
+        self.rebuiltSince = rebuiltSince
+        self.behindSince = behindSince
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.behindSince)
+        writer.optional(3, self.rebuiltSince)
+        writer.optional(2, self.next)
+        writer.repeated(1, self.records)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.records = try reader.repeated(1)
+        self.next = try reader.optional(2)
+        self.rebuiltSince = try reader.optional(3)
+        self.behindSince = try reader.optional(4)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.records { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+}
+
+/// The one field of an `AuditEntry` that the search index reads from every change.
+package struct AuditAction: Hashable, Sendable, ProtoMessage {
+    package var action: ActionName
+
+    package init(
+        action: ActionName
+    ) {
+        self.action = action
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.action)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.action = try reader.plain(7)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.action.versionNeeded)
+        return needed
+    }
+}

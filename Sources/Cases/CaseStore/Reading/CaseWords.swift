@@ -89,52 +89,6 @@ extension [UInt8] {
     }
 }
 
-/// Lowercases UTF-8 text and strips accents, because an agent who hears a name on the phone does
-/// not know its exact spelling.
-enum TextFold {
-    static func fold(_ text: [UInt8]) -> [UInt8] {
-        var folded = text
-        var isASCII = true
-        for index in folded.indices {
-            let byte = folded[index]
-            if (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) {
-                folded[index] = byte | 0x20
-            }
-            if byte >= 0x80 { isASCII = false }
-        }
-        guard !isASCII else { return folded }
-        var letters: [UInt8] = []
-        letters.reserveCapacity(folded.count)
-        for scalar in String(decoding: folded, as: UTF8.self).unicodeScalars {
-            switch scalar.value {
-            case ..<0x80: letters.append(UInt8(scalar.value))
-            case 0x300...0x36F: continue  // Skip combining accents.
-            default: letters += plain[scalar] ?? Array(scalar.properties.lowercaseMapping.utf8)
-            }
-        }
-        return letters
-    }
-
-    /// Maps accented and special letters of European languages to ASCII.
-    private static let plain: [Unicode.Scalar: [UInt8]] = {
-        let rows = [
-            "a": "àáâãäåāăąǎ", "ae": "æ", "c": "çćĉċč", "d": "ďđð", "e": "èéêëēĕėęě", "g": "ĝğġģ",
-            "h": "ĥħ", "i": "ìíîïĩīĭįıİ", "j": "ĵ", "k": "ķ", "l": "ĺļľŀł", "n": "ñńņňŋ",
-            "o": "òóôõöøōŏőơ", "oe": "œ", "r": "ŕŗř", "s": "śŝşšș", "ss": "ß", "t": "ţťŧț",
-            "th": "þ", "u": "ùúûüũūŭůűųư", "w": "ŵ", "y": "ýÿŷ", "z": "źżž",
-        ]
-        var plain: [Unicode.Scalar: [UInt8]] = [:]
-        for (letter, variants) in rows {
-            for variant in variants.unicodeScalars {
-                plain[variant] = Array(letter.utf8)
-                let large = variant.properties.uppercaseMapping.unicodeScalars
-                if large.count == 1, let large = large.first { plain[large] = Array(letter.utf8) }
-            }
-        }
-        return plain
-    }()
-}
-
 extension CaseWords: ProtoWrapper {
     package var rawValue: String { text }
     package init(rawValue: String) { self.init(rawValue) }

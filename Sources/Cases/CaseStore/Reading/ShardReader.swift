@@ -10,6 +10,8 @@ package struct ShardReader {
     let db: Database
     /// Tests lower this limit, so that short lists are read in both ways.
     var gapMax = ListPlan.gapMax
+    /// The replica's search index, if it has one.
+    var index: SearchIndex?
     var sql: SQLConnection { SQLConnection(db) }
 
     /// Returns the shard's state in this snapshot. Its applied index shows how fresh the results

@@ -36,6 +36,7 @@ enum ProblemBanner {
         case .certificate: t("An admin must renew it, or connections will fail.")
         case .nodeDown: t("You can keep working, but an admin should start it again.")
         case .queueWithoutAgents: t("Its cases wait until somebody joins its team.")
+        case .searchIndex: t("Searches may miss cases until an admin has fixed it.")
         case nil: t("Please tell an admin.")
         }
     }
@@ -48,7 +49,7 @@ enum ProblemBanner {
         case .relay: problem.subject.isEmpty ? nil : SettingsSection.mailboxes.path
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path
-        case .disk, .certificate, .nodeDown, nil: nil
+        case .disk, .certificate, .nodeDown, .searchIndex, nil: nil
         }
     }
 }

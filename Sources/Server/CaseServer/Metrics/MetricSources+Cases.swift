@@ -30,6 +30,34 @@ extension MetricSources {
         )
     }
 
+    func addSearch(to page: inout MetricPage) {
+        let indexes = indexer.indexes
+        let reaches = indexes.map { (reach: $0.index.reach, store: $0.machine.store.state) }
+        page.gauge(
+            "casecluster_search_index_bytes",
+            "Size of the node's search indexes.",
+            indexes.reduce(0) { $0 + $1.index.bytes }
+        )
+        page.gauge(
+            "casecluster_search_index_changes_waiting",
+            "Changes of cases that the node's search indexes have yet to write, beside a rebuild.",
+            reaches.reduce(0) { sum, shard in
+                let unread = Int(shard.store.feedPosition) - Int(shard.reach.followed)
+                return sum + max(0, unread) + shard.reach.waiting
+            }
+        )
+        page.gauge(
+            "casecluster_search_indexes_rebuilding",
+            "Replicas whose search index is missing or being rebuilt.",
+            reaches.count { $0.reach.rebuiltSince != nil }
+        )
+        page.gauge(
+            "casecluster_search_indexes_holding_erased",
+            "Replicas whose search index may still have erased words in its file.",
+            reaches.count { $0.reach.holdsErased }
+        )
+    }
+
     /// Adds metrics for the unsent mails and waiting cases in the shards that this node leads.
     func addBacklog(to page: inout MetricPage) async {
         // If the read fails because the disk is stalled or all readers are busy, these metrics have

@@ -19,6 +19,7 @@ struct MetricSources: Sendable {
     let health: NodeHealth
     let certificates: CertificateWatch
     let backup: BackupJobs
+    let indexer: SearchIndexer
     let connections: @Sendable () -> Int
     let watches: @Sendable () -> Int
     let dataDirectory: String
@@ -33,6 +34,7 @@ struct MetricSources: Sendable {
         addReplication(of: groups, to: &page)
         addStorage(of: groups, to: &page)
         addCases(in: groups, to: &page)
+        addSearch(to: &page)
         await addBacklog(to: &page)
         addCoordination(to: &page)
         addPeers(to: &page)

@@ -4,11 +4,12 @@ import Glibc
 import Primitives
 
 extension NodeAssembly {
-    /// The current problems of this node's disk and certificates.
+    /// The current problems of this node's disk, search indexes and certificates.
     var machineProblems: [Problem] {
         let node = directory.nodeID
         let disk = diskProblem.map { Problem(.disk, on: node, $0) }
-        return [disk].compactMap { $0 } + certificates.problems(on: node)
+        return [disk ?? indexer.problem(on: node)].compactMap { $0 }
+            + certificates.problems(on: node)
     }
 
     private var diskProblem: String? {

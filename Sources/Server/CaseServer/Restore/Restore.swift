@@ -177,6 +177,10 @@ package struct Restore: Sendable {
                 // this node.
                 try SystemFiles().remove("\(storePath)/\(name)")
             }
+            for name in try SystemFiles().names(in: storePath)
+            where name.contains(SearchIndex.nameSuffix) {
+                try SystemFiles().remove("\(storePath)/\(name)")
+            }
             return try install(
                 Outcome(keepsTokens: keepsTokens, acceptsMissingShards: acceptsMissingShards)
             )

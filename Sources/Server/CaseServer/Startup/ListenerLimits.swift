@@ -11,6 +11,8 @@ struct DescriptorShares: Equatable, Sendable {
     /// Descriptors per replica. Its store has four connections (one writer, two readers, one for
     /// checkpoints) with two files each, plus the shared-memory file.
     static let replicaMax = 9
+    /// Descriptors per search index, which has a writer and a reader.
+    static let indexMax = 5
     /// Descriptors per event loop: its selector, timer and wake-up event.
     static let loopMax = 3
     /// Descriptors reserved for log segments, peer links, outgoing mail, the web UI's RPCs,
@@ -42,7 +44,8 @@ struct DescriptorShares: Equatable, Sendable {
     ///   - loops: the number of event loops in the process.
     init(descriptors: Int, shards: Int, loops: Int) {
         let needed =
-            (shards + 1) * Self.replicaMax + loops * Self.loopMax + Self.othersMax + Self.probes
+            (shards + 1) * Self.replicaMax + shards * Self.indexMax + loops * Self.loopMax
+            + Self.othersMax + Self.probes
         let rest = descriptors - needed
         isTight = rest < 4 * Self.listenerMin
         peers = min(Self.peersMax, max(Self.listenerMin, rest / 8))

@@ -25,6 +25,7 @@ final class NodeAssembly: Sendable {
     let lanes: [SerialThread]
     let checkpointLane = SerialThread(name: "checkpoint")
     let snapshotLane = SerialThread(name: "snapshot")
+    let indexer: SearchIndexer
     let ticker: ReplicaTicker
     let phases: PhaseReport?
     let certificates: CertificateWatch
@@ -125,6 +126,7 @@ final class NodeAssembly: Sendable {
         }
         listenerLimits = ListenerLimits(shares, meters: calls)
         lanes = (0..<configuration.storeThreads).map { SerialThread(name: "store-\($0)") }
+        indexer = SearchIndexer(logger: logger)
         group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loopThreads)
         ticker = ReplicaTicker(eventLoop: group.next())
         readers = NIOThreadPool(numberOfThreads: max(2, configuration.storeThreads))
@@ -165,6 +167,7 @@ final class NodeAssembly: Sendable {
     /// log and the readers have stopped.
     func close(_ last: () throws -> Void) async {
         do {
+            indexer.stop()
             for lane in lanes { lane.close() }
             checkpointLane.close()
             snapshotLane.close()

@@ -58,7 +58,8 @@ final class ReplicaFactory: ShardFactory {
     func machine(of shard: ShardID, at location: StoreLocation) throws -> ShardMachine {
         let configuration = StoreConfiguration(versionKnown: parts.systemMachine.versionKnown)
         let store = try ShardStore(at: location, shard: shard, configuration: configuration)
-        return ShardMachine(store: store) {
+        let index = SearchIndex(beside: store) { [weak indexer = parts.indexer] in indexer?.wake() }
+        return ShardMachine(store: store, index: index) {
             [onFailure = parts.onFailure] error in
             onFailure(DamagedStore(path: location.path, error: error))
         }
@@ -82,10 +83,14 @@ final class ReplicaFactory: ShardFactory {
 
     func introduce(_ replica: ReplicaHost<ShardMachine>) {
         for listener in listeners.withLock({ $0 }) { replica.machine.listen(listener) }
+        parts.indexer.add(replica.machine)
         parts.receivers.add(replica, group: replica.group)
     }
 
-    func dismiss(_ replica: ReplicaHost<ShardMachine>) { parts.receivers.remove(replica.group) }
+    func dismiss(_ replica: ReplicaHost<ShardMachine>) {
+        parts.receivers.remove(replica.group)
+        parts.indexer.remove(replica.machine.shard)
+    }
 
     func failed(_ error: any Error) { parts.onFailure(error) }
 

@@ -8,7 +8,7 @@ import Testing
     func sharesFitTheFileDescriptorLimit(descriptors: Int, shards: Int) {
         let shares = DescriptorShares(descriptors: descriptors, shards: shards, loops: 8)
         let listeners = shares.peers + shares.calls + shares.desk + DescriptorShares.probes
-        let stores = (shards + 1) * DescriptorShares.replicaMax
+        let stores = (shards + 1) * DescriptorShares.replicaMax + shards * DescriptorShares.indexMax
         #expect(shares.isTight || listeners + stores + DescriptorShares.othersMax <= descriptors)
         #expect(min(shares.peers, shares.calls, shares.desk) >= DescriptorShares.listenerMin)
     }

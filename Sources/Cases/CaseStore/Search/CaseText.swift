@@ -1,0 +1,96 @@
+import CaseModel
+import Primitives
+import ReplicaStore
+
+/// One searchable text of a case.
+package struct CaseText: Hashable, Sendable {
+    /// The number of the history entry, or 0 for a text of the record, such as the title.
+    package var entry: UInt64
+    package var text: String
+
+    /// The maximum size of a case's searchable texts. Beyond it, the oldest messages are left out.
+    package static let bytesMax = 1_000_000
+    /// The maximum size of the history that is read for them, which includes the HTML of emails.
+    static let historyBytesMax = 16_000_000
+}
+
+extension CaseRecord {
+    /// The customer's name, address, phone number and identity.
+    var customerTexts: [String] {
+        let identity = requester.principal.rawValue
+        let bare = identity.drop { $0 != ":" }.dropFirst()
+        // A visitor's identity is a random number, and the others usually repeat a field.
+        let isNews =
+            !identity.hasPrefix("visitor:")
+            && (bare.isEmpty || bare != requester.address && bare != requester.phone)
+        let other = isNews ? (bare.isEmpty ? identity : String(bare)) : ""
+        return [requester.name, requester.address, requester.phone, other]
+    }
+
+    fileprivate var searchableTexts: [String] {
+        [title] + customerTexts + tags + fields.map(\.value) + copies
+    }
+}
+
+extension CaseEvent {
+    /// The event's message or reason first, then its addresses and the names of its attachments.
+    fileprivate var searchableTexts: [String] {
+        let texts: [String] =
+            switch self {
+            case .created(let new): [new.firstMessage.text, new.firstMessage.from]
+            case .commentAdded(let message, _): [message.text, message.from]
+            case .noteAdded(let text, _), .interactionAttached(_, let text): [text]
+            case .statusChanged(_, _, _, let reason), .parked(let reason, _): [reason]
+            case .escalated(let escalation): [escalation.reason]
+            case .surveySubmitted(let survey): [survey.text]
+            default: []
+            }
+        guard let interaction else { return texts }
+        return texts + [interaction.sentTo] + interaction.attachments.map(\.fileName)
+    }
+}
+
+extension ShardReader {
+    /// Returns the texts in which a search finds the case: those of the record, title first, then
+    /// those of the history, newest first. They include internal notes, so they are for staff only.
+    /// An erased case has none.
+    ///
+    /// - Parameter bytesMax: reading ends with the text that reaches this size, which is cut there.
+    package func texts(
+        of record: CaseRecord,
+        bytesMax: Int = CaseText.bytesMax
+    ) throws(StoreError) -> [CaseText] {
+        guard !record.isErased else { return [] }
+        var (texts, left, read): ([CaseText], Int, Int) = ([], bytesMax, 0)
+        // Each email repeats its addresses.
+        var seen: Set<String> = []
+        func add(_ found: [String], entry: UInt64) {
+            for (index, text) in found.enumerated() where !text.isEmpty && left > 0 {
+                guard seen.insert(index == 0 ? "" : text).inserted || index == 0 else { continue }
+                let fits = text.utf8.count <= left
+                let kept = fits ? text : String(decoding: text.utf8.prefix(left), as: UTF8.self)
+                texts.append(CaseText(entry: entry, text: kept))
+                left -= text.utf8.count
+            }
+        }
+        add(record.searchableTexts, entry: 0)
+        let select = try sql.statement(
+            "SELECT head, public, staff FROM changes WHERE case_id = ? ORDER BY last_entry DESC",
+            [record.id]
+        )
+        defer { select.reset() }
+        while left > 0, read < CaseText.historyBytesMax, try select.step() {
+            read += select.byteCount(0) + select.byteCount(1) + select.byteCount(2)
+            let entries = try HistoryEntry.all(
+                select.value(0),
+                CustomerNames(requester: record.requester.principal),
+                shown: select.value(1),
+                inside: select.value(2)
+            )
+            for entry in entries.reversed() {
+                add(entry.event.searchableTexts, entry: entry.number)
+            }
+        }
+        return texts
+    }
+}

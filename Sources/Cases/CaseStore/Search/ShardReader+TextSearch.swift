@@ -1,0 +1,177 @@
+import CaseModel
+import Primitives
+import ReplicaStore
+
+extension TextQuery {
+    /// The maximum number of terms of each kind.
+    package static let termsMax = 16
+
+    /// All terms that the index looks for.
+    var allTerms: [SearchTerm] {
+        [terms, customer, fields.map(\.value)].flatMap { $0.prefix(Self.termsMax) }
+    }
+
+    /// The index's rows that the dates and the cursor leave. An id tells when its case was created.
+    fileprivate func rows(in shard: ShardID, below: CaseID?) -> Range<Int64> {
+        func row(_ time: Timestamp) -> Int64 {
+            let since = max(time, CaseID.epoch).rawValue - CaseID.epoch.rawValue
+            return min(since / CaseID.tickMilliseconds, 1 << 40) << 10
+        }
+        // The cursor may be another shard's case. Within a tick, ids are ordered by shard.
+        let cursor = below.map { id in
+            id.shard == shard ? id.indexRow : Int64(id.tick + (shard < id.shard ? 1 : 0)) << 10
+        }
+        let first = createdSince.map(row) ?? 0
+        return first..<max(first, min(cursor ?? .max, createdBefore.map(row) ?? .max))
+    }
+
+    /// Checks the dates, tags, customer and fields; neither `filter` nor `terms`.
+    package func admits(_ record: CaseRecord) -> Bool {
+        func same(_ one: String, _ other: String) -> Bool {
+            TextFold.fold(Array(one.utf8)) == TextFold.fold(Array(other.utf8))
+        }
+        return rows(in: record.id.shard, below: nil).contains(record.id.indexRow)
+            && tags.allSatisfy { tag in record.tags.contains { same($0, tag) } }
+            && customer.allSatisfy { term in
+                record.customerTexts.contains { term.occurs(in: SearchWords($0)) }
+            }
+            && fields.allSatisfy { field in
+                record.fields.contains {
+                    same($0.name, field.key) && field.value.occurs(in: SearchWords($0.value))
+                }
+            }
+    }
+}
+
+/// Full-text search. The index names candidates; rights and filters come from the store.
+extension ShardReader {
+    /// A table's filter, and its statement that reads one case.
+    private typealias Lookup = (selection: CaseSelection, one: PreparedStatement)
+
+    /// The maximum number of candidates for one page (about 10 ms).
+    private static let candidatesMax = 2_048
+    /// The limits for the changes that the index has not read yet (about 3 ms).
+    private static let recentCasesMax = 32
+    private static let recentChangesMax = 256
+    private static let recentBytesMax = 2 * IndexBacklog.largeBytes
+
+    /// Returns the next page of the cases that match, newest first. Only staff find anything.
+    ///
+    /// A word is found as soon as it is committed, unless the page says that the index is behind or
+    /// its case has more than 64 kB of text.
+    /// - Throws: the store's errors. A missing or damaged index makes the page incomplete instead.
+    package func search(_ query: TextQuery) throws(StoreError) -> TextPage {
+        guard query.filter.scope.map({ $0.role != .admin && $0.role != .requester }) ?? true else {
+            return TextPage()
+        }
+        guard let index else { return TextPage(rebuiltSince: try state().shardTime) }
+        let (limit, reach) = (Self.page(query.limit), index.reach)
+        var filter = query.filter
+        (filter.sort, filter.after, filter.includesOthers) = (.createdDescending, nil, false)
+        var lookups: [Lookup] = []
+        for selection in [.archived, .all].compactMap({ CaseSelection(filter, of: $0) }) {
+            lookups.append((selection, try statement(selection.oneSQL, selection.values)))
+        }
+        let rows = query.rows(in: index.shard, below: query.below)
+        var page = try indexed(query, among: rows, lookups, index)
+        let recent = try recent(query, among: rows, lookups, after: reach.followed)
+        let known = Set(page.records.map(\.id))
+        page.records += recent.records.filter {
+            !known.contains($0.id) && $0.id >= page.next ?? .zero
+        }
+        page.records.sort { $0.id > $1.id }
+        if page.records.count > limit {
+            page.records.removeLast(page.records.count - limit)
+            page.next = page.records.last?.id
+        }
+        page.behindSince = reach.behindSince ?? recent.behindSince
+        // The file may have been lost, or lost and begun again, during this search.
+        if let since = [reach.rebuiltSince, index.reach.rebuiltSince].compactMap({ $0 }).max() {
+            page.rebuiltSince = min(since, try state().shardTime)
+        }
+        return page
+    }
+
+    private func indexed(
+        _ query: TextQuery,
+        among rows: Range<Int64>,
+        _ lookups: [Lookup],
+        _ index: SearchIndex
+    ) throws(StoreError) -> TextPage {
+        var (page, rows, examined) = (TextPage(), rows, 0)
+        let expression = try index.read { file throws(StoreError) in try file.expression(for: query)
+        }
+        guard let expression else { return page }
+        let (limit, terms) = (Self.page(query.limit), query.allTerms)
+        while true {
+            let count = min(max(2 * limit, 4 * examined), Self.candidatesMax - examined)
+            let candidates = try index.read { file throws(StoreError) in
+                try file.candidates(expression, terms, among: rows, in: index.shard, limit: count)
+            }
+            for (id, hasPhrases) in candidates ?? [] {
+                if hasPhrases, let record = try record(id, query, lookups) {
+                    page.records.append(record)
+                }
+                examined += 1
+                rows = rows.lowerBound..<id.indexRow
+                if page.records.count >= limit || examined >= Self.candidatesMax {
+                    page.next = id
+                    return page
+                }
+            }
+            guard candidates?.count == count else { return page }
+        }
+    }
+
+    /// Searches the texts of the most recently changed cases in the store itself. This lets the
+    /// index gather changes into batches, and yet a word is found at once.
+    private func recent(
+        _ query: TextQuery,
+        among rows: Range<Int64>,
+        _ lookups: [Lookup],
+        after position: UInt64
+    ) throws(StoreError) -> TextPage {
+        let select = "SELECT case_id FROM changes WHERE position > ? ORDER BY position DESC LIMIT ?"
+        let changed = try sql.all(select, position, Self.recentChangesMax) { try $0.caseID(0) }
+        var (page, seen, bytes): (TextPage, Set<CaseID>, Int) = (TextPage(), [], 0)
+        var isAll = changed.count < Self.recentChangesMax
+        for id in changed where rows.contains(id.indexRow) && seen.insert(id).inserted {
+            guard seen.count <= Self.recentCasesMax, bytes < Self.recentBytesMax else {
+                isAll = false
+                break
+            }
+            guard let record = try record(id, query, lookups) else { continue }
+            var missing = Array(query.terms.prefix(TextQuery.termsMax))
+            for text in try texts(of: record, bytesMax: IndexBacklog.largeBytes) {
+                bytes += text.text.utf8.count
+                guard !missing.isEmpty else { continue }
+                let words = SearchWords(text.text)
+                missing.removeAll { $0.occurs(in: words) }
+            }
+            if missing.isEmpty { page.records.append(record) }
+        }
+        guard !isAll else { return page }
+        page.behindSince = try sql.first("SELECT at FROM changes WHERE position = ?", position + 1)
+        {
+            $0.instant(0)
+        }
+        return page
+    }
+
+    /// Returns the case if the caller may read it and it passes the filters.
+    private func record(
+        _ id: CaseID,
+        _ query: TextQuery,
+        _ lookups: [Lookup]
+    ) throws(StoreError) -> CaseRecord? {
+        for (selection, one) in lookups {
+            defer { one.reset() }
+            one.bind(Int32(selection.values.count) + 1, id)
+            guard try one.step() else { continue }
+            let record = try one.value(0, as: CaseRecord.self)
+            return !record.isErased && selection.admits(record) && query.admits(record)
+                ? record : nil
+        }
+        return nil
+    }
+}
