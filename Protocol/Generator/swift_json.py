@@ -32,8 +32,8 @@ KEYS = {
     "Delivery": "case_id entry=number copy since tries next_at problem?",
     "PhoneCall": "id is_outbound state started_at answered_at ended_at agent? answering_number? has_voicemail",
     "Draft": "text by at",
-    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only text field? from? to? attachments interaction has_raw call",
-    "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description",
+    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only text field? from? to? attachments interaction has_raw call is_redacted",
+    "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",
     "Receipt": "id=case_id version status owner? at key=idempotency_key?",
     "WatchEvent": "token=resume_token id=case_id version at action? status? owner? actor? gone",
     "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings promised in_time waiting open pending

@@ -253,15 +253,17 @@ package struct Restorer: Sendable {
         try run(ShardMachine(store: ShardStore(at: location, shard: shard)) { _ in })
     }
 
-    /// Returns the sorted IDs of the cases and profiles that were erased after `time`. To allow for
-    /// clock differences, it includes those erased shortly before `time`.
+    /// Returns the sorted IDs of the cases and profiles that were erased after `time`, and the
+    /// redactions. To allow for clock differences, it includes those from shortly before `time`.
     package func laterErasures() throws -> ErasedCases {
         let lists: [ErasedCases] = try repository.erasures().filter {
             $0.time + BackupLimits.clockSlack >= time
         }.map(threads: BackupLimits.fetchesMax) { try repository.get($0.path) }
+        var seen: Set<PastRedaction> = []
         return ErasedCases(
             ids: Set(lists.flatMap(\.ids)).sorted(),
-            profiles: Set(lists.flatMap(\.profiles)).sorted()
+            profiles: Set(lists.flatMap(\.profiles)).sorted(),
+            redactions: lists.flatMap(\.redactions).filter { seen.insert($0).inserted }
         )
     }
 }

@@ -168,7 +168,7 @@ package final class Shipper: Sendable {
         }
     }
 
-    /// Uploads the IDs of erased cases as a separate list. Restoring to an earlier time would bring
+    /// Uploads the erased cases and redactions as a list. Restoring to an earlier time would bring
     /// these cases back, so the restore must erase them again. With the list, it need not search
     /// the later log entries for them.
     private func shipErasures(_ leaders: [any BackupSource]) throws {
@@ -190,6 +190,9 @@ package final class Shipper: Sendable {
                 erased.profiles += try machine.read { reader throws(StoreError) in
                     try reader.erasedProfiles(in: start...(start + window))
                 }
+            }
+            erased.redactions += try machine.read { reader throws(StoreError) in
+                try reader.redactions(since: known == .zero ? end : known)
             }
             // A shard's time is zero until it applies its first command. Use the backup's start
             // time in that case.

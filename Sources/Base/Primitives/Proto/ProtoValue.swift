@@ -209,7 +209,7 @@ extension String: ProtoValue {
 
     public func write(to writer: inout ProtoWriter) {
         var text = self
-        text.withUTF8 { writer.delimited($0) }
+        text.withUTF8 { writer.text($0) }
     }
 
     public init(from reader: inout ProtoReader) throws(ProtoDecodingError) {

@@ -11,6 +11,9 @@ public struct ProtoWriter: ~Copyable {
     @usableFromInline var capacity = 1_024
     /// Unused bytes at the buffer's front.
     @usableFromInline var free: Int
+    /// Overwrites each text after it is written, and returns whether it changed a byte.
+    private var rewrite: ((UnsafeMutableBufferPointer<UInt8>) -> Bool)?
+    private var hasRewritten = false
 
     /// Creates an empty writer.
     public init() {
@@ -25,6 +28,18 @@ public struct ProtoWriter: ~Copyable {
 
     /// A copy of the bytes written so far.
     public var bytes: [UInt8] { Array(UnsafeBufferPointer(start: buffer + free, count: count)) }
+
+    /// Encodes a message, and lets `rewrite` overwrite the UTF-8 of each text in it, at any depth.
+    /// - Returns: nil if `rewrite` always returned false, which says that it changed nothing.
+    package static func bytes(
+        of message: some ProtoMessage,
+        rewritingTexts rewrite: @escaping (UnsafeMutableBufferPointer<UInt8>) -> Bool
+    ) -> [UInt8]? {
+        var writer = ProtoWriter()
+        writer.rewrite = rewrite
+        message.writeFields(to: &writer)
+        return writer.hasRewritten ? writer.bytes : nil
+    }
 
     /// Writes a field even if it has its default value, as a member of a `oneof` requires.
     @inlinable public mutating func put<Value: ProtoValue>(_ number: UInt64, _ value: Value) {
@@ -83,6 +98,14 @@ public struct ProtoWriter: ~Copyable {
             claim(bytes.count).update(from: start, count: bytes.count)
         }
         varint(UInt64(bytes.count))
+    }
+
+    mutating func text(_ bytes: UnsafeBufferPointer<UInt8>) {
+        let end = count
+        delimited(bytes)
+        guard let rewrite else { return }
+        let start = buffer + capacity - end - bytes.count
+        if rewrite(.init(start: start, count: bytes.count)) { hasRewritten = true }
     }
 
     /// Reserves `length` bytes in front of the written data and returns a pointer to them.

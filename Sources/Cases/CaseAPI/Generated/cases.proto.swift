@@ -325,6 +325,11 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// minute; a node that is down does so when it returns. If a message was split off into another
         /// case, erase that case too. The reason is kept: leave names out.
         case erase(ReasonAction)
+        /// As a supervisor, permanently remove one message or attachment.
+        ///
+        /// The raw email and a title that came from the message go too, and an unsent email is not sent.
+        /// The audit trail is kept. Quotes in other messages, and a case that was split off, are not changed.
+        case redact(RedactAction)
         /// Change a case's fields; the others keep their values.
         case update(UpdateAction)
         /// Add a tag.
@@ -408,6 +413,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .delete(let value): writer.put(29, value)
             case .restore(let value): writer.put(40, value)
             case .erase(let value): writer.put(41, value)
+            case .redact(let value): writer.put(57, value)
             case .update(let value): writer.put(30, value)
             case .addTag(let value): writer.put(31, value)
             case .removeTag(let value): writer.put(32, value)
@@ -469,6 +475,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 29: self.action = .delete(try reader.take())
             case 40: self.action = .restore(try reader.take())
             case 41: self.action = .erase(try reader.take())
+            case 57: self.action = .redact(try reader.take())
             case 30: self.action = .update(try reader.take())
             case 31: self.action = .addTag(try reader.take())
             case 32: self.action = .removeTag(try reader.take())
@@ -480,7 +487,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 51: self.action = .review(try reader.take())
             default: break
             }
-            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 58, 59])
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 57, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
         }
@@ -556,7 +563,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {
@@ -574,6 +581,28 @@ public struct EmptyAction: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
     }
+}
+
+/// Identifies the message or attachment to remove.
+public struct RedactAction: Hashable, Sendable, CallMessage {
+    /// The message's number in the case's history.
+    public var entry: UInt64 = 0
+    /// The attachment's position in the message, starting at 1. 0 removes the whole message.
+    public var attachment: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.attachment)
+        writer.plain(1, self.entry)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.attachment = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "attachment"] }
 }
 
 /// Identifies a message from which to create a separate case.
@@ -1306,6 +1335,12 @@ public struct EmailPreview: Hashable, Sendable, CallMessage {
         self.attachments = try reader.repeated(8)
     }
 
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.attachments { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "from_name", 2: "from_address", 3: "to_name", 4: "to_address", 5: "subject", 6: "text", 7: "html", 8: "attachments"] }
 }
 
@@ -1695,6 +1730,12 @@ public struct HistoryResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.entries = try reader.repeated(1)
         self.more = try reader.plain(2)
+    }
+
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.entries { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entries", 2: "more"] }
@@ -2176,6 +2217,12 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             self.suggestedCustomer = try reader.optional(132)
             self.fields = try reader.repeated(150)
         }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.history.versionNeeded)
+            return needed
+        }
     }
 
     var box: Box<Fields>
@@ -2263,6 +2310,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields"] }
 }
@@ -2433,6 +2481,12 @@ public struct GetFileResponse: Hashable, Sendable, CallMessage {
         self.content = try reader.plain(2)
         self.more = try reader.plain(3)
         self.viewableType = try reader.plain(4)
+    }
+
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if let item = self.file { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file", 2: "content", 3: "more", 4: "viewable_type"] }

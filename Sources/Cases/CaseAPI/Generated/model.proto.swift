@@ -333,6 +333,9 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     case draft = 15
     /// A review. `to` holds the rating, and the text holds the remarks. Staff only.
     case review = 16
+    /// A supervisor removed the entry with the number `from`, or its attachment at the position `to`.
+    /// Staff only.
+    case redaction = 145
 
     public var label: String {
         switch self {
@@ -348,6 +351,7 @@ public enum EntryKind: UInt8, ProtoEnumeration {
         case .delivery: "delivery"
         case .draft: "draft"
         case .review: "review"
+        case .redaction: "redaction"
         }
     }
 }
@@ -1469,20 +1473,26 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
     public var byteCount: UInt64
     /// SHA-256 of the bytes, 32 bytes.
     public var sha256: SHA256Digest
+    /// True if a supervisor has removed the file. The other fields are then empty or zero. The item
+    /// stays, so that the message's other attachments keep their positions.
+    public var isRedacted: Bool
 
     public init(
         fileName: String = "",
         mediaType: String = "",
         byteCount: UInt64 = 0,
-        sha256: SHA256Digest
+        sha256: SHA256Digest,
+        isRedacted: Bool = false
     ) {
         self.fileName = fileName
         self.mediaType = mediaType
         self.byteCount = byteCount
         self.sha256 = sha256
+        self.isRedacted = isRedacted
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(145, self.isRedacted)
         writer.plain(4, self.sha256)
         writer.plain(3, self.byteCount)
         writer.plain(2, self.mediaType)
@@ -1494,6 +1504,7 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
         self.mediaType = try reader.plain(2)
         self.byteCount = try reader.plain(3)
         self.sha256 = try reader.plain(4)
+        self.isRedacted = try reader.plain(145)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
@@ -1501,10 +1512,17 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
         guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
         guard left.byteCount == right.byteCount else { return false }
         guard left.sha256 == right.sha256 else { return false }
+        guard left.isRedacted == right.isRedacted else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256"] }
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.isRedacted.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256", 145: "is_redacted"] }
 }
 
 /// One item of a case's history.
@@ -1532,10 +1550,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var arrivedAtMs: Int64 = 0
         internal var replyState: ReplyState?
         internal var call: PhoneCall?
+        internal var isRedacted: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(145, self.isRedacted)
             writer.optional(105, self.call)
             writer.optional(95, self.replyState)
             writer.plain(28, self.arrivedAtMs)
@@ -1583,6 +1603,13 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.arrivedAtMs = try reader.plain(28)
             self.replyState = try reader.known(95)
             self.call = try reader.optional(105)
+            self.isRedacted = try reader.plain(145)
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            for item in self.attachments { needed = max(needed, item.versionNeeded) }
+            return needed
         }
     }
 
@@ -1704,6 +1731,11 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.call }
         _modify { Box.makeUnique(&box); yield &box.value.call }
     }
+    /// True if a supervisor has removed the message. Its text is then "[redacted]".
+    public var isRedacted: Bool {
+        get { box.value.isRedacted }
+        _modify { Box.makeUnique(&box); yield &box.value.isRedacted }
+    }
 
     public init(
     ) {
@@ -1715,8 +1747,9 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted"] }
 }
 
 /// A line of a chat.

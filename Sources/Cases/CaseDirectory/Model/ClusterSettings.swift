@@ -87,6 +87,8 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var language = "en"
     /// Whether a solution's email asks if it helped, and the customer's page asks for a rating.
     package private(set) var asksSatisfaction = true
+    /// Whether nodes mask payment card numbers in incoming texts.
+    package private(set) var masksCardNumbers = true
     /// Whether the desk offers admins the setup checklist.
     package private(set) var showsChecklist = true
     /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
@@ -344,6 +346,15 @@ package struct ClusterSettings: Hashable, Sendable {
             since: 5,
             { $0.asksSatisfaction ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.asksSatisfaction) }
+        ),
+        row(
+            "mask-card-numbers",
+            "on or off",
+            "on",
+            "Payment card numbers in new messages are masked to their last four digits before they are stored. Attachments are not masked.",
+            since: 5,
+            { $0.masksCardNumbers ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.masksCardNumbers) }
         ),
         row(
             "setup-checklist",

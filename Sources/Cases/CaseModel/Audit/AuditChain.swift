@@ -40,6 +40,7 @@ package enum AuditChain {
     ///   - heads: the stored bytes of all entries, starting at version 1.
     ///   - head: the case's `auditHead`. Without it, a truncated chain or a modified last entry is
     ///     not detected.
+    ///   - rewritten: by version, the digest that the latest redaction recorded for a row.
     ///   - row: reads the rest of an entry's row, or returns nil if it was erased.
     /// - Returns: `.intact` with the last hash, or `.broken` with the first invalid entry and the
     ///   reason.
@@ -47,6 +48,7 @@ package enum AuditChain {
     package static func verify<Failure>(
         _ heads: [[UInt8]],
         head: SHA256Digest? = nil,
+        rewritten: [UInt64: SHA256Digest] = [:],
         row: (AuditEntry) throws(Failure) -> ChangeRow?
     ) throws(Failure) -> AuditVerdict {
         let entries = heads.map(decoded)
@@ -72,7 +74,8 @@ package enum AuditChain {
                 return .broken(version: expected, error: error)
             }
             if let row = try row(entry) {
-                guard row.fits(entry) else {
+                guard rewritten[expected].map({ $0 == row.rewrittenDigest }) ?? row.fits(entry)
+                else {
                     return .broken(version: expected, error: .changedContent)
                 }
                 checked += 1

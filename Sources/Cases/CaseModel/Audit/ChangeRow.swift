@@ -5,7 +5,7 @@ import Primitives
 ///
 /// The history, the audit log and the change feed are decoded from these rows without business
 /// logic, so changing a rule does not change past records. Erasing a case clears every part except
-/// `head`.
+/// `head`. A redaction rewrites the contents and the salt.
 package struct ChangeRow: Hashable, Sendable {
     /// The encoded `AuditEntry`.
     package var head: [UInt8] = []
@@ -23,6 +23,13 @@ package struct ChangeRow: Hashable, Sendable {
     /// Returns the salted digest of `contents`, or nil if `contents` is empty.
     func digest(of contents: [UInt8]) -> SHA256Digest? {
         contents.isEmpty ? nil : SHA256Digest(hashing: salt + contents)
+    }
+
+    /// The digest that vouches for a row after a redaction has rewritten it.
+    package var rewrittenDigest: SHA256Digest {
+        var writer = ByteWriter()
+        for part in [names, salt, publicContents, staffContents] { writer.write(part) }
+        return SHA256Digest(hashing: writer.bytes)
     }
 
     /// Whether this row's contents and actor match the digests and the actor in its audit entry,

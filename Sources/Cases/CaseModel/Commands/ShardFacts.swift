@@ -13,6 +13,8 @@ package struct ShardFacts: Hashable, Sendable {
     package var service: [QueueID: QueueService]
     /// The cluster version whose rules apply.
     package var version: ClusterVersion
+    /// The effects of a `redact` command, which depend on the case's history.
+    package var redaction: EntryRedaction?
 
     package init(
         ownerIsGone: Bool = false,

@@ -65,6 +65,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case undoMerge = 141
     case receiveMerge = 142
     case unlinkMerge = 143
+    case redact = 145
 
     package var label: String {
         switch self {
@@ -126,6 +127,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .undoMerge: "undo-merge"
         case .receiveMerge: "receive-merge"
         case .unlinkMerge: "unlink-merge"
+        case .redact: "redact"
         }
     }
 
@@ -141,6 +143,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .undoMerge: 5
         case .receiveMerge: 5
         case .unlinkMerge: 5
+        case .redact: 5
         default: .first
         }
     }
@@ -301,6 +304,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             needed = max(needed, self.copies.versionNeeded)
             if self.claim != nil { needed = max(needed, 3) }
             if !self.files.isEmpty { needed = max(needed, 3) }
+            for item in self.files { needed = max(needed, item.versionNeeded) }
             if !self.setsPending.isProtoDefault { needed = max(needed, 5) }
             if !self.titleFromLine.isProtoDefault { needed = max(needed, 5) }
             if self.chat != nil { needed = max(needed, 5) }
@@ -654,6 +658,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case receiveMerge(MergeSource)
     /// Removes the target's link to a source, if that link is older than `version`.
     case unlinkMerge(MergeSource)
+    /// Permanently removes one message, or its attachment at a position that starts at 1.
+    case redact(entry: UInt64, attachment: UInt32)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -715,6 +721,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .undoMerge: 141
         case .receiveMerge: 142
         case .unlinkMerge: 143
+        case .redact: 145
         }
     }
 
@@ -916,6 +923,11 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.put(142, value142)
         case .unlinkMerge(let value143):
             writer.put(143, value143)
+        case .redact(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(145, since: end)
         }
     }
 
@@ -1155,6 +1167,11 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .receiveMerge(try reader.take())
         case 143:
             self = .unlinkMerge(try reader.take())
+        case 145:
+            let outer = try reader.enter()
+            self = .redact(entry: try reader.plain(1), attachment: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -1207,6 +1224,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.undoMerge(let left1), .undoMerge(let right1)): return left1 == right1
         case (.receiveMerge(let left142), .receiveMerge(let right142)): return left142 == right142
         case (.unlinkMerge(let left143), .unlinkMerge(let right143)): return left143 == right143
+        case (.redact(let left1, let left2), .redact(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
         }
     }
@@ -1329,6 +1347,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .receiveMerge(_):
             needed = 5
         case .unlinkMerge(_):
+            needed = 5
+        case .redact(_, _):
             needed = 5
         }
         return needed
@@ -2174,6 +2194,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
+        for item in self.attachments { needed = max(needed, item.versionNeeded) }
         if !self.html.isProtoDefault { needed = max(needed, 3) }
         if self.fullText != nil { needed = max(needed, 5) }
         if !self.arrivedAt.isProtoDefault { needed = max(needed, 5) }

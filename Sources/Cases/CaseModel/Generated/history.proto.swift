@@ -166,18 +166,23 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
         package var event: CaseEvent
         /// SHA-256 of the raw message, if this audience may read one.
         package var rawDigest: SHA256Digest?
+        /// True if a supervisor has removed the event's message.
+        package var isRedacted: Bool
 
         package init(
             offset: UInt32 = 0,
             event: CaseEvent,
-            rawDigest: SHA256Digest? = nil
+            rawDigest: SHA256Digest? = nil,
+            isRedacted: Bool = false
         ) {
             self.offset = offset
             self.event = event
             self.rawDigest = rawDigest
+            self.isRedacted = isRedacted
         }
 
         package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(145, self.isRedacted)
             writer.optional(3, self.rawDigest)
             writer.plain(2, self.event)
             writer.plain(1, self.offset)
@@ -187,11 +192,13 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
             self.offset = try reader.plain(1)
             self.event = try reader.plain(2)
             self.rawDigest = try reader.optional(3)
+            self.isRedacted = try reader.plain(145)
         }
 
         package var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
             needed = max(needed, self.event.versionNeeded)
+            if !self.isRedacted.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -575,6 +582,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case mergeReceived(MergeSource)
     /// The named case is not merged into this one any more.
     case mergeUnlinked(CaseID)
+    /// A supervisor removed one message or attachment.
+    indirect case redacted(EntryRedaction)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -611,6 +620,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .mergeUndone: 141
         case .mergeReceived: 142
         case .mergeUnlinked: 143
+        case .redacted: 145
         }
     }
 
@@ -734,6 +744,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.put(142, value142)
         case .mergeUnlinked(let value143):
             writer.put(143, value143)
+        case .redacted(let value145):
+            writer.put(145, value145)
         }
     }
 
@@ -860,6 +872,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             self = .mergeReceived(try reader.take())
         case 143:
             self = .mergeUnlinked(try reader.take())
+        case 145:
+            self = .redacted(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -897,6 +911,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.mergeUndone(let left141), .mergeUndone(let right141)): return left141 == right141
         case (.mergeReceived(let left142), .mergeReceived(let right142)): return left142 == right142
         case (.mergeUnlinked(let left143), .mergeUnlinked(let right143)): return left143 == right143
+        case (.redacted(let left145), .redacted(let right145)): return left145 == right145
         default: return true
         }
     }
@@ -970,8 +985,86 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             needed = 5
         case .mergeUnlinked(_):
             needed = 5
+        case .redacted(_):
+            needed = 5
         }
         return needed
+    }
+}
+
+/// The removal of one message or attachment.
+package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
+    /// A row that no longer matches its audit entry. The chain vouches for it through this event.
+    package struct Row: Hashable, Sendable, ProtoMessage {
+        /// The version of the case that the row belongs to.
+        package var version: UInt64
+        /// See `ChangeRow.rewrittenDigest`.
+        package var digest: SHA256Digest
+
+        package init(
+            version: UInt64 = 0,
+            digest: SHA256Digest
+        ) {
+            self.version = version
+            self.digest = digest
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.digest)
+            writer.plain(1, self.version)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.version = try reader.plain(1)
+            self.digest = try reader.plain(2)
+        }
+    }
+
+    /// The number of the message's history entry.
+    package var entry: UInt64
+    /// The attachment's position, starting at 1, or 0 for the whole message.
+    package var attachment: UInt32
+    /// The message's row, and the rows that repeated its title.
+    package var rows: [EntryRedaction.Row]
+    /// True if the case's present title came from the message.
+    package var clearsTitle: Bool
+    /// True if lists showed the beginning of the message.
+    package var clearsPreview: Bool
+    /// True if the message was a reply whose email the case still waited for.
+    package var cancelsReply: Bool
+
+    package init(
+        entry: UInt64 = 0,
+        attachment: UInt32 = 0,
+        rows: [EntryRedaction.Row] = [],
+        clearsTitle: Bool = false,
+        clearsPreview: Bool = false,
+        cancelsReply: Bool = false
+    ) {
+        self.entry = entry
+        self.attachment = attachment
+        self.rows = rows
+        self.clearsTitle = clearsTitle
+        self.clearsPreview = clearsPreview
+        self.cancelsReply = cancelsReply
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.cancelsReply)
+        writer.plain(5, self.clearsPreview)
+        writer.plain(4, self.clearsTitle)
+        writer.repeated(3, self.rows)
+        writer.plain(2, self.attachment)
+        writer.plain(1, self.entry)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.attachment = try reader.plain(2)
+        self.rows = try reader.repeated(3)
+        self.clearsTitle = try reader.plain(4)
+        self.clearsPreview = try reader.plain(5)
+        self.cancelsReply = try reader.plain(6)
     }
 }
 

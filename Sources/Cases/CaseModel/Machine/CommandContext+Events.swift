@@ -129,6 +129,8 @@ extension CommandContext {
             return [.deliveryEnded(report)]
         case .erase(let reason):
             return [.erased(reason: reason)]
+        case .redact(let entry, let attachment):
+            return [.redacted(facts.redaction ?? .init(entry: entry, attachment: attachment))]
         case .markRead:
             return [.fieldChanged(name: FieldName.unread, from: "yes", to: "")]
         case .serviceLevel(let goal):

@@ -92,6 +92,7 @@ extension CaseMachine {
         Row([.assigned, .open, .pending], .delete, by: .owner, to: .status(.deleted), guards: [.carriedBeforeVersion5(.reason)]),
         Row(beforeClosed + ended, .delete, by: .supervisor, to: .status(.deleted), guards: [.carriedBeforeVersion5(.reason)]),
         Row([.deleted], .restore, by: .supervisor, to: .asBefore, guards: [.notErased]),
+        Row(beforeClosed + ended, .redact, by: .supervisor, to: .same, since: 5),
         Row(beforeClosed + ended, .erase, by: .supervisor, to: .status(.deleted), guards: [.carriedBeforeVersion5(.reason)]),
         Row([.deleted], .erase, by: .supervisor, to: .same, guards: [.notErased, .carriedBeforeVersion5(.reason)]),
         Row([.deleted], .erase, by: .system, to: .same, guards: [.notErased, .trashTimeOver]),

@@ -20,7 +20,7 @@ extension CaseEvent {
     /// The event without its raw message.
     package var withoutRaw: CaseEvent { changingInteraction { $0?.raw = [] } }
 
-    fileprivate func changingInteraction(_ change: (inout Interaction?) -> Void) -> CaseEvent {
+    func changingInteraction(_ change: (inout Interaction?) -> Void) -> CaseEvent {
         var changed = interaction
         change(&changed)
         switch self {

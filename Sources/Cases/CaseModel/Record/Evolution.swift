@@ -168,6 +168,7 @@ extension CaseRecord {
             review = latest
         case .erased:
             erase()
+        case .redacted(let redaction): apply(redaction)
         case .serviceLevel(let goal, _): mark(goal)
         case .calledForHelp(let reason):
             alerts.append(SupervisorAlertRecord(reason: reason, since: at))

@@ -13,7 +13,8 @@ extension CaseEvent {
         switch self {
         case .noteAdded, .drafted, .escalated, .parked, .declined, .assignedFrom, .tagChanged,
             .deliveryEnded, .serviceLevel, .calledForHelp, .helped, .senderMarked, .reviewed,
-            .repliesUnseen, .callChanged, .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked:
+            .repliesUnseen, .callChanged, .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked,
+            .redacted:
             return nil
         case .queueChanged(let from, let to) where from == to.id:
             return nil  // Only the team changed.

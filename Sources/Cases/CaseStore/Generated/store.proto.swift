@@ -702,6 +702,42 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// A message or attachment that has been redacted.
+package struct PastRedaction: Hashable, Sendable, ProtoMessage {
+    package var caseID: CaseID
+    package var entry: UInt64
+    /// The attachment's position, starting at 1, or 0 for the whole message.
+    package var attachment: UInt32
+    /// The time of the message. After a restore, another message may have the same number.
+    package var writtenAt: Timestamp
+
+    package init(
+        caseID: CaseID,
+        entry: UInt64 = 0,
+        attachment: UInt32 = 0,
+        writtenAt: Timestamp
+    ) {
+        self.caseID = caseID
+        self.entry = entry
+        self.attachment = attachment
+        self.writtenAt = writtenAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.writtenAt)
+        writer.plain(3, self.attachment)
+        writer.plain(2, self.entry)
+        writer.plain(1, self.caseID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseID = try reader.plain(1)
+        self.entry = try reader.plain(2)
+        self.attachment = try reader.plain(3)
+        self.writtenAt = try reader.plain(4)
+    }
+}
+
 /// A queue that is being removed.
 package struct ClosedQueue: Hashable, Sendable, ProtoMessage {
     package var queue: QueueID

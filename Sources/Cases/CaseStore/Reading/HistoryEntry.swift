@@ -20,6 +20,8 @@ package struct HistoryEntry: Hashable, Sendable {
     package var event: CaseEvent
     /// The digest of the raw message. Nil if there is none or the reader may not see it.
     var rawDigest: SHA256Digest?
+    /// True if a supervisor has removed the message, which leaves the event without text.
+    package var isRedacted = false
 
     package var hasRaw: Bool { rawDigest != nil }
 
@@ -44,7 +46,8 @@ package struct HistoryEntry: Hashable, Sendable {
                 isByLink: head.isByLink,
                 isStaffOnly: forCustomer == nil,
                 event: item.event,
-                rawDigest: item.rawDigest
+                rawDigest: item.rawDigest,
+                isRedacted: item.isRedacted
             )
         }
     }

@@ -104,7 +104,8 @@ extension ShardReader {
             [id]
         )
         defer { select.reset() }
-        let verdict = try AuditChain.verify(heads(of: id), head: record.auditHead) {
+        let (heads, rewritten) = try (heads(of: id), rewrittenRows(of: id))
+        let verdict = try AuditChain.verify(heads, head: record.auditHead, rewritten: rewritten) {
             _ throws(StoreError) in
             var row = ChangeRow()
             guard try select.step() else { return row }

@@ -133,6 +133,17 @@ enum ShardSchema {
             ) WITHOUT ROWID
             """
         ),
+        // Backups and the audit chain's check find redactions without reading whole histories.
+        (
+            5,
+            """
+            CREATE TABLE redactions (
+                position INTEGER PRIMARY KEY, at INTEGER NOT NULL, case_id INTEGER NOT NULL,
+                number INTEGER NOT NULL, attachment INTEGER NOT NULL, written_at INTEGER NOT NULL
+            );
+            CREATE INDEX redactions_of_case ON redactions (case_id)
+            """
+        ),
     ]
 
     /// The tables of the first version.
@@ -295,5 +306,6 @@ enum ShardSchema {
         ("uploads", "case_id, holder, file"),
         ("profiles", "id"), ("profile_identities", "identity, profile"),
         ("profile_words", "word, profile"),
+        ("redactions", "position"),
     ]
 }

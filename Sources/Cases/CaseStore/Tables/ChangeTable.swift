@@ -42,6 +42,41 @@ struct ChangeTable {
         try sql.run("DELETE FROM raw WHERE case_id = ?", id)
     }
 
+    /// Visits a case's rows in order, one at a time.
+    func forEachRow(
+        of id: CaseID,
+        _ visit: (_ position: UInt64, DecodedRow) -> Void
+    ) throws(StoreError) {
+        let select = try sql.statement(
+            """
+            SELECT position, head, names, salt, public, staff FROM changes
+            WHERE case_id = ? ORDER BY last_entry
+            """,
+            [id]
+        )
+        defer { select.reset() }
+        while try select.step() {
+            let row = DecodedRow(
+                head: try select.value(1),
+                names: select.bytes(2),
+                actor: try select.value(3),
+                forCustomer: try select.value(4),
+                forStaff: try select.value(5)
+            )
+            visit(select.bits(0), row)
+        }
+    }
+
+    /// Replaces a row's salt and contents after a redaction.
+    func rewrite(_ row: ChangeRow, at position: UInt64) throws(StoreError) {
+        let update = "UPDATE changes SET salt = ?, public = ?, staff = ? WHERE position = ?"
+        try sql.run(update, row.salt, row.publicContents, row.staffContents, position)
+    }
+
+    func eraseRaw(_ digest: SHA256Digest, of id: CaseID) throws(StoreError) {
+        try sql.run("DELETE FROM raw WHERE case_id = ? AND digest = ?", id, digest.bytes)
+    }
+
     /// Drops the names of an erased case's customers.
     func forgetCustomers(of id: CaseID) throws(StoreError) {
         try sql.run("UPDATE changes SET names = x'' WHERE case_id = ?", id)

@@ -74,6 +74,11 @@ struct DeliveryTable {
         try sql.run(delete, delivery.caseID, delivery.entry, delivery.copy)
     }
 
+    /// Removes an entry's mails to all its recipients.
+    func removeAll(of id: CaseID, entry: UInt64) throws(StoreError) {
+        try sql.run("DELETE FROM deliveries WHERE case_id = ? AND number = ?", id, entry)
+    }
+
     func removeAll(of id: CaseID) throws(StoreError) {
         try sql.run("DELETE FROM deliveries WHERE case_id = ?", id)
     }

@@ -70,6 +70,14 @@ struct FileTable {
         try uploads.erase(id)
     }
 
+    /// Removes one file of a case, unless another case uses it.
+    func erase(_ file: SHA256Digest, of id: CaseID) throws(StoreError) {
+        // A retried upload leaves a row with case ID 0, as in `erase(_:)`.
+        try release("case_id = 0 AND file = ?1", file.bytes)
+        try release("case_id = ?1 AND file = ?2", id, file.bytes)
+        try uploads?.erase(file, of: id)
+    }
+
     /// Removes at most `limit` uploads that were not attached to a case within `uploadLifetime`.
     func expire(at time: Timestamp, limit: Int64) throws(StoreError) {
         let expired = time - Self.uploadLifetime

@@ -79,6 +79,11 @@ struct UploadTable {
         try removeReleased()
     }
 
+    func erase(_ file: SHA256Digest, of id: CaseID) throws(StoreError) {
+        try sql.run("DELETE FROM uploads WHERE case_id = ? AND file = ?", id, file.bytes)
+        try removeUnattached(file.bytes)
+    }
+
     /// Removes the unattached rows whose files `FileTable` has released.
     func removeReleased() throws(StoreError) {
         let used = "SELECT file FROM file_uses WHERE case_id = 0"

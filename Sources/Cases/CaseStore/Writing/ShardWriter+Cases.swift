@@ -84,16 +84,17 @@ extension ShardWriter {
         // instead, who gets the case back if the move is undone.
         let owner = stored?.record.owner ?? stored?.record.moved?.owner
         let isOwnerGone = owner.map { memory.gone.contains($0) } ?? false
+        let facts = ShardFacts(
+            ownerIsGone: isOwnerGone,
+            candidateIsGone: memory.gone.contains(command.candidate),
+            service: memory.state.service,
+            version: rules
+        )
         let step = CaseMachine.step(
             stored?.record,
             command,
             at: time,
-            facts: ShardFacts(
-                ownerIsGone: isOwnerGone,
-                candidateIsGone: memory.gone.contains(command.candidate),
-                service: memory.state.service,
-                version: rules
-            ),
+            facts: facts,
             newID: newID
         )
         switch step {
@@ -107,6 +108,9 @@ extension ShardWriter {
                 try !isForwardable(entry, of: step.record)
             {
                 return .failure(.invalid(field: "entry", reason: "is internal, or no message"))
+            }
+            if case .redact(let entry, let attachment) = command.action, let stored {
+                return try redact(entry, attachment, command, on: stored, facts, &changes)
             }
             if case .split(let entry, let queue) = command.action {
                 // Create the new case before updating the case being split, so that nothing is
@@ -187,7 +191,7 @@ extension ShardWriter {
 
     // Avoid copying `step` or its record into local variables. Each copy costs about twenty
     // reference count increments.
-    private func write(
+    func write(
         _ step: CaseStep,
         _ command: CaseCommand,
         over stored: StoredCase?,

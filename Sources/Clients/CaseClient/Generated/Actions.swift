@@ -226,6 +226,17 @@ extension CaseOperation {
         }))
     }
 
+    /// As a supervisor, permanently remove one message or attachment.
+    ///
+    /// The raw email and a title that came from the message go too, and an unsent email is not sent.
+    /// The audit trail is kept. Quotes in other messages, and a case that was split off, are not changed.
+    public static func redact(entry: UInt64, attachment: UInt32 = 0) -> CaseOperation {
+        CaseOperation(.redact(.with {
+            $0.entry = entry
+            $0.attachment = attachment
+        }))
+    }
+
     /// Add a tag.
     public static func addTag(_ text: String) -> CaseOperation {
         CaseOperation(.addTag(.with {
@@ -352,6 +363,8 @@ extension CaseOperation {
             self = .restore
         case "erase":
             self = .erase(reason: value("reason"))
+        case "redact":
+            self = .redact(entry: UInt64(value("entry")) ?? 0, attachment: UInt32(value("attachment")) ?? 0)
         case "add-tag":
             self = .addTag(value("text"))
         case "remove-tag":

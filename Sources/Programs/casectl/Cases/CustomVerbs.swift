@@ -112,6 +112,29 @@ struct EraseVerb: CaseVerb {
     }
 }
 
+struct RedactVerb: CaseVerb {
+    @Option(help: "The message's number in the case's history.")
+    var entry: UInt64
+
+    @Option(help: "Remove only the attachment at this position, starting at 1.")
+    var attachment: UInt32?
+
+    @Flag(help: "Do not ask for confirmation.")
+    var yes = false
+
+    @OptionGroup var target: VerbOptions
+
+    func validate() throws {
+        guard attachment != 0 else { throw ValidationError("--attachment starts at 1.") }
+    }
+
+    func action() throws -> CaseOperation {
+        let what = (attachment.map { "attachment \($0) of " } ?? "") + "entry \(entry)"
+        if !yes { try Terminal.confirm("Remove \(what) from case \(target.caseID), for good?") }
+        return .redact(entry: entry, attachment: attachment ?? 0)
+    }
+}
+
 struct UpdateVerb: CaseVerb {
     @Option(help: "The title, which the customer sees.")
     var title: String?

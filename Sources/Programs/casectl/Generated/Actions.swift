@@ -8,7 +8,7 @@ extension CaseCommand {
         CommandGroup(name: "Write", subcommands: [CommentVerb.self, AnswerWithoutTakingVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
         CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, ThanksVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
-        CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, RestoreVerb.self, EraseVerb.self]),
+        CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
         CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, MergeVerb.self, UndoMergeVerb.self, ReviewVerb.self])
     ]
     static let formerNames = [
@@ -480,6 +480,14 @@ extension EraseVerb: TextCommand {
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
+}
+
+extension RedactVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "redact",
+        abstract: "As a supervisor, permanently remove one message or attachment.",
+        discussion: "The raw email and a title that came from the message go too, and an unsent email is not sent. The audit trail is kept. Quotes in other messages, and a case that was split off, are not changed.\n\nEXAMPLES\n  casectl case redact ID --entry 4\n  casectl case redact ID --entry 4 --attachment 1"
+    )
 }
 
 extension UpdateVerb {

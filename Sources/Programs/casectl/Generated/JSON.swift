@@ -211,7 +211,8 @@ extension CaseEntry: JSONConvertible {
             "attachments": attachments,
             "interaction": interaction,
             "has_raw": hasRaw,
-            "call": call
+            "call": call,
+            "is_redacted": isRedacted
         ]
     }
 }
@@ -222,7 +223,8 @@ extension Attachment: JSONConvertible {
             "file_name": fileName,
             "media_type": mediaType,
             "bytes": byteCount,
-            "sha256": sha256.description
+            "sha256": sha256.description,
+            "is_redacted": isRedacted
         ]
     }
 }

@@ -295,16 +295,21 @@ package struct ErasedCases: Hashable, Sendable, ProtoMessage {
     package var ids: [CaseID]
     /// The erased customer profiles.
     package var profiles: [CaseID]
+    /// The messages and attachments that have been redacted, which a restore redacts again.
+    package var redactions: [PastRedaction]
 
     package init(
         ids: [CaseID] = [],
-        profiles: [CaseID] = []
+        profiles: [CaseID] = [],
+        redactions: [PastRedaction] = []
     ) {
         self.ids = ids
         self.profiles = profiles
+        self.redactions = redactions
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(145, self.redactions)
         writer.repeated(130, self.profiles)
         writer.repeated(1, self.ids)
     }
@@ -312,11 +317,13 @@ package struct ErasedCases: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.ids = try reader.repeated(1)
         self.profiles = try reader.repeated(130)
+        self.redactions = try reader.repeated(145)
     }
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         if !self.profiles.isEmpty { needed = max(needed, 5) }
+        if !self.redactions.isEmpty { needed = max(needed, 5) }
         return needed
     }
 }

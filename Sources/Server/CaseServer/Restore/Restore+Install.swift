@@ -185,8 +185,8 @@ extension Restore {
         max(former.clusterVersion, SystemState.restoreVersion)
     }
 
-    /// Sets a restored shard's new voters. Cases and profiles that were erased after the restore
-    /// point are erased again.
+    /// Sets a restored shard's new voters. Erasures and redactions from after the restore point are
+    /// repeated.
     private func prepare(
         _ target: ShardTarget,
         _ outcome: Outcome,
@@ -206,16 +206,33 @@ extension Restore {
             try id.shard == target.shard
                 && store.read { reader throws(StoreError) in try reader.profile(id) } != nil
         }
-        let commands: [ShardCommand] =
-            [.raiseVersion(Self.version(system))] + erased.map(Self.erasure)
-            + profiles.map { .eraseProfile($0) }
+        let redactions = try outcome.erasures.redactions.filter { past in
+            try past.caseID.shard == target.shard && !erased.contains(past.caseID)
+                && store.read { reader throws(StoreError) in try reader.isUndone(past) }
+        }
+        let reason = "It was erased after the time to which the cluster was restored."
+        let erasures: [ShardCommand] =
+            [.raiseVersion(Self.version(system))]
+            + erased.map { Self.command(.erase(reason: reason), on: $0, key: "\($0)") }
+        let commands =
+            erasures + profiles.map { ShardCommand.eraseProfile($0) }
+            + redactions.map {
+                let action = CaseAction.redact(entry: $0.entry, attachment: $0.attachment)
+                return Self.command(action, on: $0.caseID, key: Hex.encode($0.encodedBytes))
+            }
         let entries = Self.entries(
             commands.map { StampedShardCommand(at: before.shardTime, command: $0).encodedBytes },
             after: SnapshotID(index: before.appliedIndex, term: before.appliedTerm),
             voters: target.nodes
         )
         for result in try store.apply(entries) {
-            if case .answered(.refused(let refusal), _) = result.outcome { throw refusal }
+            guard case .answered(.refused(let refusal), _) = result.outcome else { continue }
+            switch refusal {
+            // The restored case is in the Trash, or its cluster is older than redactions. The guide
+            // names both. A whole message may also have gone before its attachment.
+            case .wrongStatus(.redact, _), .needsVersion, .alreadyDone(.redact): break
+            default: throw refusal
+            }
         }
         try store.close(
             lastNight: system.lastNight?.number ?? 0,
@@ -224,23 +241,21 @@ extension Restore {
         return (target, store.state, erased, before.appliedIndex == .zero)
     }
 
-    /// Returns the command that erases a case. The command contains no personal data, so the salt
-    /// for its hash need not be secret.
-    private static func erasure(of id: CaseID) -> ShardCommand {
+    /// Returns the command that erases or redacts. The command contains no personal data, so the
+    /// salt for its hash need not be secret.
+    private static func command(_ action: CaseAction, on id: CaseID, key: String) -> ShardCommand {
         let actor = Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor)
         return .onCase(
             CaseCommand(
                 actor: actor,
                 target: id,
-                action: .erase(
-                    reason: "It was erased after the time to which the cluster was restored."
-                ),
+                action: action,
                 salt: Array(repeating: 0, count: CaseLimits.saltBytes)
             ),
             IdempotencyScope(
                 principal: actor.id,
                 method: "restore",
-                key: "\(id)",
+                key: key,
                 requestHash: .zero
             )
         )

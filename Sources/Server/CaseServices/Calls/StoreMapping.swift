@@ -42,6 +42,9 @@ extension CaseEntry {
         if entry.role.isStaff, html.isEmpty, kind == .comment || kind == .note {
             html = ReplyFormat.html(text) ?? ""
         }
+        // The store keeps no text, so that search finds none. A client that doesn't know the flag
+        // must still show that something was there.
+        if entry.isRedacted { (isRedacted, text) = (true, "[redacted]") }
     }
 }
 

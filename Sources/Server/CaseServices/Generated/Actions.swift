@@ -40,6 +40,7 @@ extension ExecuteRequest {
         case .delete(let body): try .delete(reason: Check.length(body.reason, "delete.reason", bytesMax: CaseLimits.textBytesMax))
         case .restore: .restore
         case .erase(let body): try .erase(reason: Check.length(body.reason, "erase.reason", bytesMax: CaseLimits.textBytesMax))
+        case .redact(let body): .redact(entry: body.entry, attachment: body.attachment)
         case .update(let body): try body.action(directory)
         case .addTag(let body): try .addTag(Check.name(body.text, "add_tag.text", bytesMax: CaseLimits.nameBytesMax))
         case .removeTag(let body): try .removeTag(Check.name(body.text, "remove_tag.text", bytesMax: CaseLimits.nameBytesMax))

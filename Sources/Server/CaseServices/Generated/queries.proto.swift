@@ -887,6 +887,10 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             var needed = ClusterVersion.first
             needed = max(needed, self.record.versionNeeded)
             needed = max(needed, self.mail.versionNeeded)
+            if let item = self.forwarded { needed = max(needed, item.versionNeeded) }
+            for item in self.history { needed = max(needed, item.versionNeeded) }
+            if let item = self.answered { needed = max(needed, item.versionNeeded) }
+            for item in self.replies { needed = max(needed, item.versionNeeded) }
             return needed
         }
     }
@@ -1176,6 +1180,12 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
         guard left.by == right.by else { return false }
         guard left.at == right.at else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.files { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 }
 

@@ -80,6 +80,8 @@ package struct IncomingContact: Equatable, Sendable {
     /// The time at which an email reached its mailbox, according to the mail server. The mailbox's
     /// reader sets it, because the raw bytes do not prove it.
     package var arrivedAt: Timestamp?
+    /// True if a card number was found only in the decoded text, so that the raw mail still has it.
+    var hasCardInRaw = false
     /// True for an email of the built-in samples. No parser sets it.
     package var isSample = false
 

@@ -8,6 +8,8 @@ package struct MailCentre: Equatable, Sendable {
     /// The addresses of external web forms and mailing lists that send mail on behalf of other
     /// people.
     let forms: Set<String>
+    /// Whether payment card numbers are masked before anything is read from a mail.
+    package var masksCardNumbers = false
 
     /// All names and addresses must be lowercase. Pass an empty array for a setting that is not
     /// configured.

@@ -21,7 +21,7 @@ package enum MailParser {
     }
 
     /// Returns the contact, and the mail with our tokens overwritten. Everything in the contact
-    /// except its key and digest comes from those bytes.
+    /// except its key and digest comes from those bytes. Card numbers are masked before the digest.
     private static func parseAndBlank(
         _ bytes: [UInt8],
         centre: MailCentre
@@ -29,6 +29,7 @@ package enum MailParser {
         guard bytes.count <= IntakeLimits.mailBytesMax else {
             throw .tooLarge(bytes: bytes.count, limit: IntakeLimits.mailBytesMax)
         }
+        let bytes = centre.masksCardNumbers ? MailCards.masked(bytes) : bytes
         let (blanked, digest) = (LinkSecrets.overwritten(bytes), SHA256Digest(hashing: bytes))
         let units = IntakeLimits.workMax + IntakeLimits.workPerByte * bytes.count
         var (contact, isSpent) = WorkBudget.limiting(to: units) {
@@ -44,7 +45,7 @@ package enum MailParser {
             }
         }
         guard let contact else { throw .noSender }
-        return (contact, blanked)
+        return (contact, contact.hasCardInRaw ? [] : blanked)
     }
 
     /// Returns nil if the mail has no sender. Without `readsBody`, the raw text becomes an
@@ -87,18 +88,34 @@ package enum MailParser {
         let automatic =
             report == nil ? AutomaticMail.kind(of: headers, body: structure.root) : .bounce
 
-        let ownID = headers.all("message-id").compactMap(MailThreading.messageID).first
-        let key = ownID ?? MailThreading.digestPrefix + digest.description
+        // `MailCards` reads the usual encodings. This catches the rest, such as `winmail.dat`.
+        var hasCardInRaw = false
+        func masked(_ text: String, isHTML: Bool = false) -> String {
+            guard centre.masksCardNumbers else { return text }
+            let masked = CardNumbers.masked(text, isHTML: isHTML)
+            hasCardInRaw = hasCardInRaw || !masked.hasSameBytes(as: text)
+            return masked
+        }
+        func maskedText(_ text: String) -> String {
+            masked(TextHygiene.truncated(text, bytesMax: IntakeLimits.textBytesMax))
+        }
         let title = TextHygiene.line(
-            LinkSecrets.blanked(subject ?? ""),
+            LinkSecrets.blanked(masked(subject ?? "")),
             bytesMax: IntakeLimits.titleBytesMax
         )
+        let (fullText, attachedText) = (maskedText(body.text), maskedText(body.attachedText))
+        var digest = digest
+        if hasCardInRaw {
+            let envelope = ["from", "date"].flatMap { headers.first($0) ?? [] }
+            digest = SHA256Digest(hashing: envelope + (title + fullText + attachedText).utf8)
+        }
+        let ownID = headers.all("message-id").compactMap(MailThreading.messageID).first
+        let key = ownID ?? MailThreading.digestPrefix + digest.description
         let references = MailThreading.references(
             of: headers,
             further: (report?.thread ?? []) + (report?.mails ?? []) + returned,
             excluding: key
         )
-        let fullText = TextHygiene.truncated(body.text, bytesMax: IntakeLimits.textBytesMax)
         let isReply = !references.isEmpty || MailWords.isReplySubject(title)
         let reply = ReplyText.newPart(
             of: fullText,
@@ -109,14 +126,14 @@ package enum MailParser {
                 || MailWords.isForwardSubject(title, text: fullText)
         )
         func withAttachedMails(_ text: String) -> String {
-            let texts = [text, body.attachedText].filter { !TextHygiene.isBlank($0) }
+            let texts = [text, attachedText].filter { !TextHygiene.isBlank($0) }
             return TextHygiene.truncated(
                 texts.joined(separator: "\n\n"),
                 bytesMax: IntakeLimits.textBytesMax
             )
         }
         let shown = withAttachedMails(reply)
-        let contact = IncomingContact(
+        var contact = IncomingContact(
             channel: .email,
             externalKey: key,
             sender: from.sender,
@@ -147,9 +164,10 @@ package enum MailParser {
             details: details(headers, structure),
             rawByteCount: bytes.count,
             rawDigest: digest,
-            html: body.html(newText: reply) ?? "",
+            html: masked(body.html(newText: reply) ?? "", isHTML: true),
             files: body.files
         )
+        contact.hasCardInRaw = hasCardInRaw
         assert(contact.externalKey.utf8.count <= IntakeLimits.keyBytesMax)
         assert(contact.text.utf8.count <= IntakeLimits.textBytesMax)
         return contact
@@ -181,7 +199,7 @@ package enum MailParser {
         keptBytesMax: Int
     ) throws(IntakeError) -> (contact: IncomingContact, kept: [UInt8]) {
         var (contact, blanked) = try parseAndBlank(bytes, centre: centre)
-        guard bytes.count > keptBytesMax else { return (contact, blanked) }
+        guard blanked.count > keptBytesMax else { return (contact, blanked) }
         let (kept, smallestBytes) = LargeMail.reduced(blanked, bytesMax: keptBytesMax)
         blanked = []
         // Base64 and its line breaks make a file up to 38% larger.

@@ -16,6 +16,7 @@ import Testing
                 "visitor-lines=30", "visitor-line-bytes=4096", "mail-relay=", "desk-address=",
                 "centre-name=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
+                "mask-card-numbers=on",
                 "setup-checklist=on",
                 "chat-email-delay=2m", "mail-rate=0", "mail-return-tags=on", "automatic-mails=4",
                 "acknowledgements=200",

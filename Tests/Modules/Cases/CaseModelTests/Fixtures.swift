@@ -194,6 +194,7 @@ enum Fixture {
         case .release: return .release(note: "has left")
         case .delete: return .delete(reason: byStaff ? "asked for" : "")
         case .restore: return .restore
+        case .redact: return .redact(entry: 1, attachment: 0)
         case .erase: return .erase(reason: byStaff ? "asked for" : "")
         case .withdraw: return .withdraw
         case .thanks: return .thanks

@@ -324,6 +324,7 @@ struct RandomValues {
         case .reassign: .reassign(agentFacts(), reason: text())
         case .release: .release(note: text())
         case .delete: .delete(reason: text())
+        case .redact: .redact(entry: number(), attachment: limit())
         case .erase: .erase(reason: text())
         case .update: .update(update())
         case .addTag: .addTag(text())

@@ -151,6 +151,12 @@ extension SettingsData {
                     "Leave it empty to keep them. A new or shorter time first waits seven nights."
                 )
             ),
+            setting(
+                "mask-card-numbers",
+                t("Mask payment card numbers"),
+                Toggle(on: "on", off: "off"),
+                hint: t("New messages keep only the last four digits. Attachments are not masked.")
+            ),
         ]
     }
 

@@ -112,6 +112,9 @@ extension CaseEntry {
         case .surveySubmitted(let survey):
             set(.survey, text: survey.text, field: "rating", to: String(survey.rating))
         case .erased(let reason): set(.erased, text: reason)
+        case .redacted(let redaction):
+            let position = redaction.attachment == 0 ? "" : "\(redaction.attachment)"
+            set(.redaction, from: "\(redaction.entry)", to: position)
         case .serviceLevel(let goal, let isLate):
             set(
                 .status,

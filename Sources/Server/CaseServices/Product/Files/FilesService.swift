@@ -221,7 +221,7 @@ extension ServiceContext {
         in shard: GroupRoute<ShardMachine>
     ) async throws -> [MailFile] {
         var found: [MailFile] = []
-        for (index, file) in zip(UInt32(0)..., files) {
+        for (index, file) in zip(UInt32(0)..., files) where !file.isRedacted {
             var content: [UInt8] = []
             content.reserveCapacity(Int(file.byteCount))
             for chunk in 0..<UInt32(file.chunkCount) {
@@ -264,7 +264,7 @@ extension GetFile: CaseRead {
                 includeStaff: isStaff
             ).first, entry.number == request.number,
             let file = entry.event.interaction?.attachments.dropFirst(Int(request.index)).first,
-            request.chunk < file.chunkCount
+            !file.isRedacted, request.chunk < file.chunkCount
         else { throw missing }
         // A mail from before version 5 may have its attachments only in its raw bytes.
         let content =

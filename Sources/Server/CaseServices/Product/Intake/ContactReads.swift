@@ -40,6 +40,11 @@ extension ReadContactLines: ShardQuery {
             after = last.number
             for entry in page where entry.event.interaction?.externalKey == key {
                 lines += entry.event.message.split(separator: "\n").map(String.init)
+                // An empty line stands for each redacted one.
+                let redacted = entry.event.interaction?.info.first {
+                    $0.name == Interaction.redactedLines && entry.isRedacted
+                }
+                lines += repeatElement("", count: redacted.flatMap { Int($0.value) } ?? 0)
             }
         }
         return lines

@@ -15,7 +15,7 @@ struct IntakeJob: Sendable {
 
     let context: ServiceContext
     let contact: IncomingContact
-    let raw: [UInt8]
+    var raw: [UInt8]
     let queue: QueueFacts
     let alsoFor: [QueueFacts]
     let origin: String
@@ -88,7 +88,11 @@ struct IntakeJob: Sendable {
         }
         if let begun, let record = try await read(begun) {
             let cases = try await withFollowUps(record)
-            return try await join(cases, saying: try await added(to: cases))
+            let (text, hasRedacted) = try await added(to: cases)
+            var job = self
+            // The raw record would bring the redacted lines back.
+            if hasRedacted { job.raw = [] }
+            return try await job.join(cases, saying: text)
         }
         if let sibling { return try await create(after: sibling, by: .correspondent) }
         guard let target = try await target() else {
@@ -209,7 +213,7 @@ struct IntakeJob: Sendable {
     }
 
     /// Returns the lines of the incoming text that none of `cases` contains yet.
-    private func added(to cases: [CaseRecord]) async throws -> String {
+    private func added(to cases: [CaseRecord]) async throws -> (String, hasRedacted: Bool) {
         var known: [String: Int] = [:]
         for record in cases {
             guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
@@ -218,12 +222,14 @@ struct IntakeJob: Sendable {
         }
         // A transcript can repeat a line. If the line is stored once and now appears twice, the
         // second occurrence is new.
-        return contact.text.split(separator: "\n").map(String.init).filter { line in
+        let lines = contact.text.split(separator: "\n").map(String.init).filter { line in
             guard let count = known[line], count > 0 else { return true }
             known[line] = count - 1
             return false
         }
-        .joined(separator: "\n")
+        // A transcript only grows, so its first unknown lines are the redacted ones.
+        let redacted = known[""] ?? 0
+        return (lines.dropFirst(redacted).joined(separator: "\n"), redacted > 0)
     }
 
     /// Completes the setup of a new case. `record` must run last: it marks the incoming message as

@@ -60,8 +60,9 @@ struct IntakeService: Sendable {
         guard let (way, data) = request.contact?.parts else {
             throw WireError.invalid("contact", "is required: mail, chat or call")
         }
-        if way == .call, let call = try await parseEvent(data, voicemail: request.voicemail) {
-            return try await take(call, raw: data, queue: request.queue, from: actor)
+        if way == .call, let (call, raw) = try await parseEvent(data, voicemail: request.voicemail)
+        {
+            return try await take(call, raw: raw, queue: request.queue, from: actor)
         }
         guard request.voicemail.isEmpty else {
             throw WireError.invalid("voicemail", "needs a call record whose event is voicemail")
@@ -142,10 +143,16 @@ struct IntakeService: Sendable {
     }
 
     /// Returns nil if the call record describes a whole call, not one event.
-    private func parseEvent(_ bytes: [UInt8], voicemail: [UInt8]) async throws -> ReportedCall? {
-        let code = context.system.machine.state.settings.countryCode
+    private func parseEvent(
+        _ bytes: [UInt8],
+        voicemail: [UInt8]
+    ) async throws -> (call: ReportedCall, kept: [UInt8])? {
+        let state = context.system.machine.state
+        let (code, masks) = (state.settings.countryCode, state.masksCardNumbers)
         return try await parsing(bytes: bytes.count + voicemail.count) {
-            try CallEventParser.parse(bytes, voicemail: voicemail, countryCode: code)
+            let bytes = masks ? RecordCards.masked(bytes) : bytes
+            return try CallEventParser.parse(bytes, voicemail: voicemail, countryCode: code)
+                .map { ($0, bytes) }
         }
     }
 
@@ -181,12 +188,14 @@ struct IntakeService: Sendable {
     ) async throws -> (contact: IncomingContact, kept: [UInt8]) {
         let state = context.system.machine.state
         let code = state.settings.countryCode
-        let centre = MailCentre(
+        var centre = MailCentre(
             servers: state.settings.trustedMailServers,
             domains: state.mailDomains,
             forms: state.settings.mailForms
         )
-        return try await parsing(bytes: bytes.count) {
+        centre.masksCardNumbers = state.masksCardNumbers
+        return try await parsing(bytes: bytes.count) { [centre] in
+            let bytes = way != .email && centre.masksCardNumbers ? RecordCards.masked(bytes) : bytes
             switch way {
             case .email:
                 return try MailParser.parse(

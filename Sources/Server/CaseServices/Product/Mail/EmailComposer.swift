@@ -80,7 +80,7 @@ struct EmailComposer {
         // The tag stays out of the subject, because Gmail begins a new conversation when the
         // subject changes.
         layout.footer = OutgoingMail.tag(of: record.id, t)
-        layout.firstQuotedFile = mail.attachments.count
+        layout.firstQuotedFile = mail.attachments.count { !$0.isRedacted }
         email.setBody(layout)
         return email
     }

@@ -10,7 +10,7 @@ extension ShardReader {
     /// replied. These entries are stored without text unless the queue defines its own. Returns nil
     /// for any other entry.
     func usualText(of entry: HistoryEntry, in id: CaseID) throws -> AutomaticText? {
-        guard entry.role == .system, case .commentAdded = entry.event,
+        guard entry.role == .system, !entry.isRedacted, case .commentAdded = entry.event,
             entry.event.outgoingMail?.text.isEmpty == true
         else {
             return nil

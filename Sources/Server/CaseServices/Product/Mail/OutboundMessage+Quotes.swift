@@ -46,6 +46,8 @@ extension ReadOutboundMessage {
         var message = ForwardedMessage(found, of: record)
         message.files = found.event.interaction?.attachments ?? []
         message.html = found.event.interaction?.html ?? ""
+        // The HTML names pictures by position, and the email leaves redacted files out.
+        if message.files.contains(where: \.isRedacted) { message.html = "" }
         // The text of a reply omits the quoted history. The HTML must not tell a third party more.
         if number > 1, let fold = message.html.range(of: "<details>") {
             message.html.removeSubrange(fold.lowerBound...)

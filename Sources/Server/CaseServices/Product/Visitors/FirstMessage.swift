@@ -17,7 +17,9 @@ struct FirstMessage {
     private let text: String
     private let state: SystemState
 
-    init(_ request: BeginRequest, _ state: SystemState) throws(WireError) {
+    init(_ given: BeginRequest, _ state: SystemState) throws(WireError) {
+        var request = try state.masked(given)
+        (request.key, request.identity) = (given.key, given.identity)
         widget = try state.requiredWidget(request.widget)
         guard Self.keyBytes.contains(request.key.utf8.count),
             request.key.utf8.allSatisfy({ (0x21...0x7E).contains($0) })

@@ -20,6 +20,7 @@ extension VisitorService {
             var access = VisitorAccess(header: call.metadata["authorization"] ?? "", context.seal),
             var id = access.chat?.id, let shard = context.shard(of: id)
         else { throw WireError.forbidden(caller.role, needs: "a visitor's token") }
+        let request = try context.masked(request)
         let line = try context.scope(caller, VisitorsMethods.send.path, request)
         var command = context.command(
             caller,

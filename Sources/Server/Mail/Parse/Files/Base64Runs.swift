@@ -61,7 +61,7 @@ enum Base64Runs {
 
     /// Rewrites the characters of `run` so that they decode to `decoded`. Characters of unchanged
     /// bytes stay, because a run can reach into the boundary and the header of the next part.
-    private static func encode(
+    static func encode(
         _ decoded: [UInt8],
         replacing before: [UInt8],
         over run: Range<Int>,

@@ -37,6 +37,7 @@ enum GoldenPage {
           thanks              A>resolved S>resolved
           delete              A>deleted S>deleted
           erase               S>deleted
+          redact              S=
           comment             R= A>open S>open IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
@@ -72,6 +73,7 @@ enum GoldenPage {
           propose-solution    A>resolved S>resolved
           delete              S>deleted
           erase               S>deleted
+          redact              S=
           comment             R= A>open S>open IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
@@ -110,6 +112,7 @@ enum GoldenPage {
           close               R>closed O>closed B>closed S>closed
           delete              O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
+          redact              B= S=
           comment             R= O>open B>open S= IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
@@ -150,6 +153,7 @@ enum GoldenPage {
           close               R>closed O>closed B>closed S>closed
           delete              O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
+          redact              B= S=
           comment             R= O= B= S= IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
@@ -189,6 +193,7 @@ enum GoldenPage {
           close               R>closed O>closed B>closed S>closed
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
+          redact              B= S=
           comment             R>open O= B= S= IN= C>open
           automatic-reply     R= IN= C=
           update              R>open staff=
@@ -229,6 +234,7 @@ enum GoldenPage {
           close               R>closed O>closed B>closed S>closed
           delete              O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
+          redact              B= S=
           comment             R>open O= B= S= IN= C>open E>open
           automatic-reply     R= IN= C= E=
           update              R>open staff=
@@ -263,6 +269,7 @@ enum GoldenPage {
           withdraw            R>closed
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
+          redact              B= S=
           comment             R>open O= B= S= C>open
           automatic-reply     R= IN= C=
           update              R= staff=
@@ -292,6 +299,7 @@ enum GoldenPage {
           link                SYS= IN= C=
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
+          redact              B= S=
           email-replies       SYS=
           delivered           SYS=
           delivery-failed     SYS= IN= C=
@@ -308,6 +316,7 @@ enum GoldenPage {
           link                SYS= IN= C=
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted SYS>deleted
+          redact              B= S=
           email-replies       SYS=
           delivered           SYS=
           delivery-failed     SYS= IN= C=

@@ -245,7 +245,7 @@ private struct Life {
         if let before { demand(CaseMachine.maySee(command.actor, before), "unseen", step) }
         // Invariant 11: only these actions are allowed after a case has ended.
         let afterEnd: Set<ActionName> = [
-            .split, .review,
+            .split, .review, .redact,
             .archive, .submitSurvey, .link, .delete, .erase, .automaticReply, .delivered,
             .deliveryFailed, .markRead, .emailReplies, .reportCall, .undoMerge, .unlinkMerge,
         ]

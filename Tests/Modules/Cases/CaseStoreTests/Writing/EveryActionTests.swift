@@ -132,6 +132,7 @@ import Testing
         _ = try run(People.kim, .submitSurvey(Survey(rating: 5, text: "good")), one)
         let two = try run(People.kim, newCase("Closed by hand"), nil)
         _ = try run(anna, .close(notes: "twice"), two)
+        _ = try run(People.boss, .redact(entry: 1, attachment: 0), two)
         let three = try run(People.kim, newCase("A mistake"), nil)
         _ = try run(anna, .delete(reason: "spam"), three)
         #expect(try fixture.record(three).status == .deleted)

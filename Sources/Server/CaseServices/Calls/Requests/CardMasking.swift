@@ -1,0 +1,32 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Primitives
+
+extension SystemState {
+    /// Below cluster version 5, the setting can't be turned off, and older nodes would compute other
+    /// digests for a retry.
+    var masksCardNumbers: Bool { clusterVersion >= 5 && settings.masksCardNumbers }
+
+    /// Returns the request with the card numbers in its texts masked, if the setting asks for that.
+    /// Call it before `ServiceContext.scope`, because the digits could be guessed from a digest.
+    func masked<Request: CallMessage>(_ request: Request) throws(WireError) -> Request {
+        guard masksCardNumbers else { return request }
+        do {
+            return try CardNumbers.masked(request: request)
+        } catch {
+            throw .invalid("request", "has a card number in a field that takes no free text")
+        }
+    }
+}
+
+extension ServiceContext {
+    /// See `SystemState.masked`. The idempotency key stays, because two keys must not become one.
+    func masked<Request: KeyedRequest>(_ request: Request) throws(WireError) -> Request {
+        var plain = request
+        plain.idempotencyKey = ""
+        var masked = try system.machine.state.masked(plain)
+        masked.idempotencyKey = request.idempotencyKey
+        return masked
+    }
+}
