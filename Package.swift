@@ -113,7 +113,7 @@ let server = [
         "Sources/Server/CaseServices",
         uses: [
             "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
-            "CaseModel", "CaseRuntime",
+            "CaseLabels", "CaseModel", "CaseRuntime",
             "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "ReplicaStore",
             "ShardRuntime", "Translations", "Logging", "NIOCore", "NIOPosix",
         ],

@@ -31,6 +31,7 @@ KEYS = {
     "Sender": "address kind",
     "Delivery": "case_id entry=number copy since tries next_at problem?",
     "PhoneCall": "id is_outbound state started_at answered_at ended_at agent? answering_number? has_voicemail",
+    "Passage": "entry? author? staff_only text=@plainText matches=@matches",
     "Draft": "text by at",
     "Entry": "number version kind at actor? role? link_sent_to? action? staff_only text field? from? to? attachments interaction has_raw call is_redacted",
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",

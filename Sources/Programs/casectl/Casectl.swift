@@ -43,7 +43,7 @@ struct Casectl: AsyncParsableCommand {
             CommandGroup(
                 name: "Case",
                 subcommands: [
-                    CaseCommand.self, CustomerCommand.self, WatchCommand.self,
+                    CaseCommand.self, SearchCommand.self, CustomerCommand.self, WatchCommand.self,
                     DashboardCommand.self, StatsCommand.self,
                     ExportCommand.self, IntakeCommand.self, EmailCommand.self, MailboxCommand.self,
                     ChatCommand.self, SamplesCommand.self,

@@ -58,6 +58,7 @@ package final class Features: Sendable {
         let cases = CasesService(context: context, assignments: assignments)
         cases.register(in: &router)
         ListService(cases: cases).register(in: &router)
+        SearchService(context: context).register(in: &router)
         StatisticsService(context: context).register(in: &router)
 
         CustomerService(context: context).register(in: &router)

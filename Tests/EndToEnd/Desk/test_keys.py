@@ -63,7 +63,8 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     keys.type("Åkesson")
     expect(chosen).to_have_text("Search for “Åkesson”")
     keys.press("Enter")
-    expect(page.locator("#cases li b")).to_have_text(["Ny adress från fredag"])
+    expect(page.locator("#hits li b")).to_have_text(["Ny adress från fredag"])
+    page.wait_for_load_state()
 
     # A key also waits for a page that is loaded anew.
     release = holding("**/board")

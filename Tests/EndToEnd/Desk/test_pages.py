@@ -101,6 +101,8 @@ def pages(page, node, *starts):
     while waiting:
         address = urllib.parse.urlsplit(waiting.popleft())
         kind = re.sub(r"/desk/[^/]+/|;.*", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
+        # The search's menus combine freely, and all lead to the same page.
+        kind = kind[:1] if address.path == "/find" else kind
         if kind in seen or NO_PAGE.search(address.path):
             continue
         seen.add(kind)

@@ -1,5 +1,6 @@
-"""Cases that have ended, as people look for them."""
+"""Searching, at the desk and at a terminal, also for cases that have ended."""
 
+import json
 import re
 
 import pytest
@@ -21,7 +22,7 @@ def archived(node, token, *words):
 
 
 @pytest.mark.long
-def test_old_cases_are_found(node, browser, samples, pictures):
+def test_old_cases_are_found(node, browser, samples):
     """By a number as people write it, beside a conversation, and on the customer's own page; not in lists of work."""
     node.ctl("agent", "add", "sofia", "--role", "supervisor")
     boss = node.ctl("token", "issue", "sofia")[0]["secret"]
@@ -33,13 +34,14 @@ def test_old_cases_are_found(node, browser, samples, pictures):
     node.ctl("case", "create", "--title", "A new delivery", "--message", "Where is it?", *frida, token=boss)
     eva = Screen(browser, node.link("eva"))
     for words in ["070-123 45 67", "akerstrom", "OLD invoice"]:
-        eva.page.locator("input[name=q]").fill(words)
+        eva.page.locator("#nav input[name=q]").fill(words)
         with eva.page.expect_navigation():
             eva.page.keyboard.press("Enter")
-        eva.see("An old invoice", "#cases .group ~ li")
+        eva.see("An old invoice", "#hits")
+    eva.page.goto(f"{node.address}/desk/find.invoice")
+    eva.see("An old invoice", "#cases .group ~ li")
     expect(eva.page.locator("#cases .group")).to_have_text("Closed")
     eva.see("It does not read messages.", "#reach")
-    pictures(eva, "search")
     eva.page.goto(f"{node.address}/desk/waiting")
     expect(eva.page.locator("#cases")).not_to_contain_text("An old invoice")
     eva.page.locator("#cases").get_by_role("link", name="A new delivery").click()
@@ -98,3 +100,95 @@ def a_search_goes_on(node, eva):
     eva.page.goto(address)
     expect(eva.page.locator("#cases li a")).to_have_count(LAMPS)
     eva.see("It does not read messages.", "#reach")
+
+
+LETTERS = {
+    "soren": ("Søren Holt <holt@kund.example>", "Fakturaadress", "We moved to Hauptstraße, or Lange Straße 4. Order AB-12345."),
+    "tokyo": ("Aiko <aiko@kund.example>", "A question", "先月の請求書が届いていません。"),
+    "sofa": ("Ida Strand <ida@kund.example>", "Furniture", "The <b>orange</b> sofa came today."),
+}
+
+
+class Archive:
+    """The samples, three emails, a call and a case of another team. `cases` has their IDs by name."""
+
+    def __init__(self, node):
+        self.node = node
+        node.ctl("team", "add", "billing")
+        node.ctl("queue", "add", "billing", "--team", "billing")
+        node.ctl("field", "add", "product")
+        node.ctl("agent", "add", "robot", "--role", "ai-agent", "--queue", "billing")
+        node.ctl("requester", "add", "ida", "--address", "ida@kund.example")
+        self.tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("sam", "eva", "robot", "ida")}
+        self.cases = {name: self.sam("intake", "mail", "-", given=(
+            f"From: {sender}\nSubject: {subject}\nContent-Type: text/plain; charset=utf-8\n\n{text}\n"))[0]["id"]
+            for name, (sender, subject, text) in LETTERS.items()}
+        call = {"callID": "1", "direction": "inbound", "callerNumber": "+46701740612", "startedAt": "2026-03-02T09:00:00Z", "endedAt": "2026-03-02T09:01:00Z"}
+        self.cases["call"] = self.sam("intake", "call", "-", given=json.dumps(call))[0]["id"]
+        self.cases["other"] = self.sam("case", "create", "An orange bill", "--requester-name", "Bo", "--queue", "billing")[0]["id"]
+        self.sam("case", "update", self.cases["sofa"], "--add-tag", "outage", "--field", "product=Big Sofa")
+        self.sam("case", "note", self.cases["sofa"], "A zeppelin brings the spare leg.")
+
+    def sam(self, *words, given=None):
+        return self.node.ctl(*words, token=self.tokens["sam"], given=given)
+
+    def found(self, query, who="sam"):
+        names = {case: name for name, case in self.cases.items()}
+        return [names.get(hit["id"], hit["title"]) for hit in self.node.ctl("search", "--", query, token=self.tokens[who])]
+
+    def finds(self, query, *names, who="sam"):
+        """Each shard's index catches up by itself, so every search may have to wait."""
+        until(f"{who} finds {names} by {query}", lambda: self.found(query, who) == list(names))
+
+
+@pytest.mark.short
+def test_any_word_is_found_by_those_who_may_read_it(node, samples):
+    archive = Archive(node)
+    for query, *names in [
+        ("soren", "soren"), ("strasse", "soren"), ("ab12345", "soren"), ("請求書", "tokyo"), ("070-174 06 12", "call"),
+        ("orange zeppelin", "sofa"), ("zepp", "sofa"), ("orange", "other", "sofa"), ('"spare leg"', "sofa"), ('"leg spare"',),
+        ("turaadr", "soren"), (archive.cases["call"].lower(), "call"),
+        ("from:ida", "sofa"), ("from:ida strasse",), ("tag:outage", "sofa"), ("product:sofa", "sofa"), ("product:orange",),
+        ("orange queue:billing", "other"), ("orange kö:support", "sofa"), ("channel:call", "call"), ("orange status:closed",),
+        ("orange after:2020-01-01", "other", "sofa"), ("orange before:2020-01-01",), ("orange after:9999-12-31",),
+        ("",), ('" * ( NEAR/2 ^ AND -x: \'',),
+    ]:
+        archive.finds(query, *names)
+    archive.finds("orange", "sofa", who="eva")
+    archive.finds("orange", "other", who="robot")
+    node.cluster.refuses("token", None, "search", "orange", f"--token={archive.tokens['ida']}", nodes=[1])
+    passages = archive.sam("search", "orange zeppelin")[0]["passages"]
+    assert [(one["author"], one["staff_only"], one["matches"]) for one in passages] == [("Ida Strand", False, ["orange"]), ("Sam Holm", True, ["zeppelin"])]
+    # The store decides, so an erased word is gone at once.
+    archive.sam("case", "erase", archive.cases["sofa"], "Asked for it")
+    assert archive.found("orange") == ["other"]
+
+
+@pytest.mark.long
+def test_a_result_opens_its_case_at_the_message(node, browser, samples, pictures):
+    archive = Archive(node)
+    for number in range(12):
+        archive.sam("case", "note", archive.cases["sofa"], f"Later note {number}\n\nwith\n\nsome lines")
+    archive.sam("customer", "set", "ida@kund.example", "--company", "Orange Garden")
+    archive.finds("orange zeppelin", "sofa")
+    archive.finds("orange", "other", "sofa")
+    sam = Screen(browser, samples[1])
+    page = sam.page
+    page.locator("#nav input[name=q]").fill("orange")
+    page.keyboard.press("Enter")
+    sam.see("Ida Strand: The <b>orange</b> sofa came today.", "#hits")
+    expect(page.locator("#hits mark").last).to_have_text("orange")
+    expect(page.locator("#customers")).to_contain_text("Orange Garden")
+    pictures(sam, "search")
+    page.get_by_text("Any queue").first.click()
+    page.locator(".filters").get_by_role("link", name="billing").click()
+    expect(page.locator("#hits b")).to_have_text(["An orange bill"])
+    page.goto(f"{node.address}/find?q=orange+queue:nowhere")
+    sam.see("“queue:nowhere” has an unknown value", "main")
+    page.goto(f"{node.address}/find?q=zeppelin")
+    page.keyboard.press("j")
+    page.keyboard.press("Enter")
+    sam.see("A zeppelin brings", "#log > :target")
+    expect(page.locator("#log > :target")).to_be_in_viewport()
+    expect(page.get_by_text("Later note 11").last).not_to_be_in_viewport()
+    pictures(sam, "search-opened")

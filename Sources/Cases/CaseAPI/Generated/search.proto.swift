@@ -52,10 +52,14 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
     public var titlesOnly: Bool = false
     /// The filters with an unknown value, such as `queue:nowhere`. They were searched as words.
     public var unknownFilters: [String] = []
+    /// Up to five customers whose profile matches the words, without their notes. Only for agents and
+    /// supervisors, and only on the first page.
+    public var customers: [Customer] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(9, self.customers)
         writer.repeated(8, self.unknownFilters)
         writer.plain(7, self.titlesOnly)
         writer.plain(6, self.partsLimited)
@@ -75,9 +79,10 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
         self.partsLimited = try reader.plain(6)
         self.titlesOnly = try reader.plain(7)
         self.unknownFilters = try reader.repeated(8)
+        self.customers = try reader.repeated(9)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters", 9: "customers"] }
 }
 
 /// A case that a search found.

@@ -14,7 +14,8 @@ extension CustomFieldRecord: DirectoryItem {
 
     /// The search's own filters. A field of such a name could not be searched.
     private static let reservedNames = [
-        "after", "before", "channel", "from", "owner", "priority", "queue", "status", "tag",
+        "after", "assignee", "before", "channel", "from", "on", "owner", "priority", "queue",
+        "status", "tag",
     ]
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {

@@ -104,6 +104,14 @@ package struct ZoneRules: Hashable, Sendable {
         return Timestamp(millisecondsSince1970: found * 1_000)
     }
 
+    /// Returns the instants of a local day. They are none if the clocks jump over it.
+    package func times(of day: CivilDay) -> Range<Timestamp> {
+        func start(_ day: CivilDay) -> Timestamp {
+            Timestamp(millisecondsSince1970: firstInstant(atOrAfterLocal: day.localSeconds) * 1_000)
+        }
+        return start(day)..<start(day.next)
+    }
+
     /// Returns the local day at the given time.
     func day(at time: Timestamp) -> CivilDay {
         let seconds = floorDivide(time.rawValue, 1_000)

@@ -39,7 +39,9 @@ package struct CaseWords: Hashable, Sendable {
         return "\(record.title)\n\(name)\n\(requester.address)\n\(requester.phone)"
     }
 
-    func fit(_ record: CaseRecord) -> Bool { fit(record.id, Array(Self.text(of: record).utf8)) }
+    package func fit(_ record: CaseRecord) -> Bool {
+        fit(record.id, Array(Self.text(of: record).utf8))
+    }
 
     /// Returns whether the case's customer matches the search terms, regardless of its title.
     package func fitCustomer(of record: CaseRecord) -> Bool {

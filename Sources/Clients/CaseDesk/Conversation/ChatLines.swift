@@ -44,7 +44,8 @@ struct ChatLines {
             : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)\(log.origin)</header>"
         let body = MessageBody(t: t, caseID: log.record.id, entry: entry)
         let line: HTML = """
-            <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.actor : "")">\
+            <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.actor : "")" \
+            id="\(log.id(of: entry))">\
             \(header)\(body.html)</li>
             """
         return note + [line]

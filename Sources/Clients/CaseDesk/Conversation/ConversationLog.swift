@@ -47,6 +47,14 @@ struct ConversationLog {
         let text: HTML
     }
 
+    /// The ID of a message's element. A search result links to it.
+    static func anchor(_ entry: UInt64) -> String { "entry-\(entry)" }
+
+    /// The entries of merged cases have the same numbers, so their IDs also name the case.
+    func id(of entry: CaseEntry) -> String {
+        Self.anchor(entry.number) + (isOfMergedCase ? "-\(record.id)" : "")
+    }
+
     /// Renders the list items. The first message that `reader` has not read gets `data-unread`.
     func entries(_ entries: [CaseEntry], for reader: String? = nil) -> [HTML] {
         linksBefore + self.entries(entries, in: entries.indices, for: reader) + linksAfter
@@ -77,7 +85,8 @@ struct ConversationLog {
         var chat = ChatLines(self)
         for entry in entries[range] {
             let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
-            let mark: HTML? = isFirstUnread ? " data-unread" : nil
+            let mark: HTML? =
+                #" id="\#(id(of: entry))"\#(isFirstUnread ? " data-unread" : "")"#
             if entry.isOfCall {
                 guard let call = calls[entry.number] else { continue }
                 lines += folded(steps) + chat.end() + [call.html(mark)]

@@ -16,6 +16,7 @@ struct Area: Sendable {
         .merge,
         .navigation,
         .profiles,
+        .search,
         .settings,
         .setup,
         .signIn,

@@ -62,22 +62,22 @@ export function show(page, sent) {
   }
   if (version) for (const form of document.querySelectorAll("form")) follow(form, before, version, wasInSight);
   document.dispatchEvent(new Event("page:updated"));
-  if (version !== before && (wasInSight || sent)) showLatest();
+  if (version !== before && (wasInSight || sent)) showLatest("[data-unread]");
 }
 
-// Scrolls to the top of the first unread message, or of the last message if all are read.
-export function showLatest() {
+// Scrolls to the top of the message that the address names, or else of the first unread one, or else of the last.
+export function showLatest(wanted = `[id="${CSS.escape(location.hash.slice(1))}"]`) {
   const log = document.querySelector(".log"), messages = [...document.querySelectorAll("#log > .entry:not(.event)")];
   if (!log || !messages.length) return;
-  const first = log.querySelector("[data-unread]") ?? messages.at(-1);
+  const first = log.querySelector(wanted) ?? log.querySelector("[data-unread]") ?? messages.at(-1);
   log.scrollTop = 0;
   log.scrollTop = Math.min(0, first.getBoundingClientRect().top - log.getBoundingClientRect().top - 12);
-  log.dataset.placed = log.scrollTop;
+  Object.assign(log.dataset, { placed: log.scrollTop, wanted });
 }
 // A picture that loads makes its message longer. Keep the start in view, unless the user has scrolled.
 document.addEventListener("load", ({ target }) => {
   const log = target.closest?.(".log");
-  if (log && log.dataset.placed == log.scrollTop) showLatest();
+  if (log && log.dataset.placed == log.scrollTop) showLatest(log.dataset.wanted);
 }, true);
 
 function replace(old, fresh, isOwn) {

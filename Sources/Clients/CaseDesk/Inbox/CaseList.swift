@@ -105,7 +105,7 @@ struct CaseList: Component {
         }
         guard case .find = view.kind else { return progress ?? .nothing }
         let scope = t(
-            "Search reads subjects and customers' names, addresses and phone numbers. It does not read messages."
+            "This list matches subjects and customers' names, addresses and phone numbers. It does not read messages."
         )
         return #"<p class="soft">\#(scope)</p>\#(progress)"#
     }

@@ -68,19 +68,6 @@ struct Desk: Sendable {
 
     var options: CaseCallOptions { CaseCallOptions(token: session.token) }
 
-    /// Returns the desk path for a search text, which may be a case ID or a customer's name,
-    /// address or phone number.
-    func find(_ words: String) async throws -> String {
-        let words = words.trimmingCharacters(in: .whitespacesAndNewlines)
-        do {
-            return
-                "mine/\(try await client.cases.get(CaseID(checking: words), options: options).id)"
-        } catch {
-            guard error.code == .invalidArgument || error.code == .notFound else { throw error }
-            return DeskView.find(words).address
-        }
-    }
-
     /// Returns the actions that the user may perform on a case, or nil if the user can no longer
     /// see it.
     func actions(on caseID: CaseID) async throws -> [String]? { try await visible(caseID)?.actions }

@@ -25,12 +25,6 @@ extension DeskRoutes {
                 caseID
             )
         }
-        page(router, "find") { session, request, _ in
-            let words = try FormValues(query: request)["q"]
-            return .redirect(
-                to: "/desk/\(try await Desk(client: client, session: session).find(words))"
-            )
-        }
     }
 
     private func desk(

@@ -8,6 +8,8 @@ struct Navigation {
     /// A navigation target: a list of cases or another page.
     enum Destination: Hashable {
         case view(DeskView)
+        /// The results for these words.
+        case search(String)
         case new, board, settings, setup, none
     }
 
@@ -34,7 +36,8 @@ struct Navigation {
 
     private var html: HTML {
         // The search terms stay in the field, so that the user can edit them.
-        let words = if case .find(let words) = view?.kind { words } else { "" }
+        var words = if case .find(let words) = view?.kind { words } else { "" }
+        if case .search(let typed) = destination { words = typed }
         let find: HTML = """
             <form class="find" action="/find" role="search">\(Icon.search.html())<input name="q" type="search" \
             aria-label="\(t("Search cases and customers"))" placeholder="\(t("Search"))" value="\(words)" data-key="/" required><kbd aria-hidden="true">/</kbd></form>

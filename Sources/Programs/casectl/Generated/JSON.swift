@@ -182,6 +182,18 @@ extension PhoneCall: JSONConvertible {
     }
 }
 
+extension Passage: JSONConvertible {
+    var json: JSONValue {
+        [
+            "entry": JSONValue.optional(entry),
+            "author": JSONValue.optional(author),
+            "staff_only": staffOnly,
+            "text": plainText,
+            "matches": matches
+        ]
+    }
+}
+
 extension Draft: JSONConvertible {
     var json: JSONValue {
         [

@@ -36,7 +36,10 @@ enum ShardQuestion {
         140: ReadChunk.self,
         130: ReadCustomer.self,
         131: ReadProfile.self,
-        132: FindProfiles.self
+        132: FindProfiles.self,
+        127: SearchTexts.self,
+        125: SearchParts.self,
+        126: ReadHits.self
     ]
 }
 
@@ -67,6 +70,9 @@ extension ReadChunk { static let fieldNumber: UInt64 = 140 }
 extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
 extension ReadProfile { static let fieldNumber: UInt64 = 131 }
 extension FindProfiles { static let fieldNumber: UInt64 = 132 }
+extension SearchTexts { static let fieldNumber: UInt64 = 127 }
+extension SearchParts { static let fieldNumber: UInt64 = 125 }
+extension ReadHits { static let fieldNumber: UInt64 = 126 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -385,6 +391,141 @@ package struct FindProfiles: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         if !self.limit.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Asks one shard's index for a page of a full-text search.
+package struct SearchTexts: Hashable, Sendable, ProtoMessage {
+    package var query: TextQuery
+
+    package init(
+        _ query: TextQuery
+    ) {
+        self.query = query
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.query)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.query = try reader.plain(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.query.versionNeeded)
+        return needed
+    }
+}
+
+/// Finds parts of words in the titles and customers of one shard's latest cases.
+package struct SearchParts: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        package var page: TextPage
+        /// True if the shard has more cases than were scanned.
+        package var isLimited: Bool
+
+        package init(
+            page: TextPage,
+            isLimited: Bool = false
+        ) {
+            self.page = page
+            self.isLimited = isLimited
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.isLimited)
+            writer.plain(1, self.page)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.page = try reader.plain(1)
+            self.isLimited = try reader.plain(2)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.page.versionNeeded)
+            return needed
+        }
+    }
+
+    /// The filters, the cursor and the page size. The terms are ignored.
+    package var query: TextQuery
+    package var words: CaseWords
+    /// The maximum number of cases to scan.
+    package var textsMax: Int
+
+    package init(
+        query: TextQuery,
+        words: CaseWords,
+        textsMax: Int
+    ) {
+        self.query = query
+        self.words = words
+        self.textsMax = textsMax
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.textsMax)
+        writer.plain(2, self.words)
+        writer.plain(1, self.query)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.query = try reader.plain(1)
+        self.words = try reader.plain(2)
+        self.textsMax = try reader.plain(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.query.versionNeeded)
+        if !self.textsMax.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Reads the cases that a search has found in one shard, with their passages. Leaves out a case
+/// that the caller may not see, or that has neither all `terms` nor all `words`.
+package struct ReadHits: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var ids: [CaseID]
+    package var terms: [SearchTerm]
+    package var words: CaseWords?
+
+    package init(
+        caller: Actor,
+        ids: [CaseID] = [],
+        terms: [SearchTerm] = [],
+        words: CaseWords? = nil
+    ) {
+        self.caller = caller
+        self.ids = ids
+        self.terms = terms
+        self.words = words
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.words)
+        writer.repeated(3, self.terms)
+        writer.repeated(2, self.ids)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.ids = try reader.repeated(2)
+        self.terms = try reader.repeated(3)
+        self.words = try reader.optional(4)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        if !self.ids.isEmpty { needed = max(needed, 5) }
         return needed
     }
 }

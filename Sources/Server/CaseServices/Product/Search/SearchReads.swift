@@ -1,0 +1,90 @@
+import CaseAPI
+import CaseModel
+import CaseStore
+import Primitives
+
+extension TextPage {
+    /// Returns the page, cut to `limit` cases and to the size of one message.
+    fileprivate func fitting(_ limit: Int) -> TextPage {
+        var (page, budget) = (self, PageBudget(itemsMax: limit))
+        page.records = Array(records.prefix { budget.take($0.pageBytes) })
+        if page.records.count < records.count { page.next = page.records.last?.id }
+        return page
+    }
+}
+
+extension SearchTexts: ShardQuery {
+    func read(_ shard: ShardReader) throws -> TextPage {
+        try shard.search(query).fitting(query.limit)
+    }
+}
+
+extension SearchParts: ShardQuery {
+    func read(_ shard: ShardReader) throws -> Answer {
+        let (records, isLimited) = try shard.recent(with: words, query, textsMax: textsMax)
+        return Answer(page: TextPage(records: records).fitting(query.limit), isLimited: isLimited)
+    }
+}
+
+extension ReadHits: ShardQuery {
+    /// Most cases have all terms within this many bytes of their latest texts, so the rest of a
+    /// long case is read only if one is missing.
+    private static let firstBytes = 32 << 10
+
+    /// Returns the hits with each author's principal in place of the name, which only the
+    /// directory knows.
+    func read(_ shard: ShardReader) throws -> [SearchHit] {
+        try ids.compactMap { id in
+            guard let record = try shard.record(id), !record.isErased,
+                CaseMachine.maySee(caller, record)
+            else { return nil }
+            let latest = try shard.texts(of: record, bytesMax: Self.firstBytes)
+            var passages = Passages(of: terms, in: latest)
+            let isCut = latest.reduce(0) { $0 + $1.text.utf8.count } >= Self.firstBytes
+            if isCut, !passages.hasAllTerms {
+                passages = Passages(of: terms, in: try shard.texts(of: record))
+            }
+            guard passages.hasAllTerms || words?.fit(record) == true else { return nil }
+            var hit = SearchHit(record, terms)
+            hit.passages = try passages.best(title: record.title).map { number, runs in
+                try passage(runs, entry: number, of: record, in: shard)
+            }
+            return hit
+        }
+    }
+
+    private func passage(
+        _ runs: [TextRun],
+        entry number: UInt64,
+        of record: CaseRecord,
+        in shard: ShardReader
+    ) throws -> Passage {
+        var passage = Passage.with { ($0.entry, $0.text) = (number, runs) }
+        guard number > 0 else { return passage }
+        let found = try shard.entries(
+            of: record.id,
+            after: number - 1,
+            limit: 1,
+            includeStaff: true
+        )
+        guard let entry = found.first.map(CaseEntry.init) else { return passage }
+        passage.staffOnly = entry.staffOnly || number <= record.publicAfter
+        let customer = record.requester
+        let sender = [.created, .comment].contains(entry.kind) ? entry.from : ""
+        let isOutside = entry.role == .requester || entry.role == .intake
+        let isCustomer =
+            isOutside && number > record.publicAfter
+            && ["", customer.address, customer.principal.rawValue].contains(sender)
+        let name = [customer.name, customer.address, customer.phone].first { !$0.isEmpty }
+        passage.author = isCustomer ? name ?? "" : isOutside ? sender : entry.actor
+        return passage
+    }
+}
+
+extension SearchHit {
+    init(_ record: CaseRecord, _ terms: [SearchTerm]) {
+        self.init()
+        self.record = Case(record, forStaff: true)
+        title = Passages.marking(terms, in: self.record.title)
+    }
+}

@@ -1,0 +1,201 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseStore
+import NIOCore
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.Cases/Search`.
+///
+/// Each shard offers candidates from its index, and from a scan of its latest titles and names for
+/// parts of words. The newest candidates are then read from the store, which decides: an index
+/// that is behind can miss a case, but can't show a word that is gone.
+struct SearchService: Sendable {
+    /// The default and the maximum number of cases per page.
+    static let (pageDefault, pageMax) = (20, 100)
+    /// The maximum number of profiles above the cases.
+    static let customersMax = 5
+    /// The number of cases, over all shards, that are scanned for parts of words (about 15 ms).
+    static let partsMax = 32_000
+    /// A call asks the shards again for this long to fill a page that has hits. For an empty page
+    /// it tries as long as a list does.
+    static let fillMilliseconds: Int64 = 50
+
+    let context: ServiceContext
+
+    func register(in router: inout RPCRouter) {
+        context.serve(&router, CasesMethods.search, search)
+    }
+
+    @Sendable
+    private func search(_ request: SearchRequest, _ actor: Actor) async throws -> SearchResponse {
+        guard actor.role.isStaff || actor.role == .reviewer else {
+            throw WireError.forbidden(
+                actor.role,
+                needs: "an agent's, supervisor's or reviewer's token"
+            )
+        }
+        guard request.pageSize <= Self.pageMax else {
+            throw WireError.invalid("page_size", "must be at most \(Self.pageMax)")
+        }
+        let state = context.system.machine.version.state
+        let plan = SearchPlan(request.query, for: actor, in: state)
+        var query = plan.query
+        query.limit = request.pageSize == 0 ? Self.pageDefault : Int(request.pageSize)
+        query.below = try cursor(request.pageToken)
+        var response = SearchResponse.with { $0.unknownFilters = plan.unknownFilters }
+        let isFirst = query.below == nil && !plan.words.isEmpty
+        async let customers =
+            isFirst ? context.findProfiles(plan.words, for: actor, limit: Self.customersMax) : []
+        let next =
+            state.clusterVersion >= 5
+            ? try await fill(&response, query, plan, actor)
+            : try await fillFromTitles(&response, query, plan)
+        response.customers = try await customers
+        for index in response.hits.indices { response.hits[index].nameStaff(state) }
+        if let next {
+            // The cursor may name a matching case that the caller may not see, so it is sealed and
+            // its time is rounded up to the hour.
+            response.nextPageToken = PageToken.encode(context.seal.seal(Array("\(next)".utf8)))
+            let hour: Int64 = 3_600_000
+            response.searchedSinceMs = (next.madeAt.rawValue / hour + 1) * hour
+        }
+        return response
+    }
+
+    private func cursor(_ token: String) throws(WireError) -> CaseID? {
+        guard !token.isEmpty else { return nil }
+        guard let bytes = PageToken.decode(token).flatMap(context.seal.open),
+            let id = CaseID(String(decoding: bytes, as: UTF8.self))
+        else { throw .invalid("page_token", "was not issued by this cluster") }
+        return id
+    }
+
+    /// Adds hits until the page is full or the time is up. Returns the next page's cursor.
+    private func fill(
+        _ response: inout SearchResponse,
+        _ first: TextQuery,
+        _ plan: SearchPlan,
+        _ actor: Actor
+    ) async throws -> CaseID? {
+        let began = NIODeadline.now()
+        var (query, budget) = (first, PageBudget(itemsMax: first.limit))
+        // One case more tells whether there is a next page.
+        query.limit += 1
+        var parts: [TextPage]?
+        while true {
+            let question = SearchTexts(query)
+            async let indexed = plan.asksIndex ? context.queryAll(question) : []
+            if parts == nil, let words = plan.parts {
+                let share = Self.partsMax / context.shards.count
+                let answers = try await context.queryAll(
+                    SearchParts(query: query, words: words, textsMax: share)
+                )
+                parts = answers.map(\.page)
+                response.partsLimited = answers.contains(where: \.isLimited)
+            }
+            let pages = try await indexed + (parts ?? [])
+            response.noteReach(of: pages)
+            let (taken, next) = Self.merge(pages, below: query.below, within: budget)
+            let hits = try await read(taken.map(\.id), plan, actor)
+            for record in taken {
+                guard let hit = hits[record.id], budget.take(record.pageBytes) else { continue }
+                response.hits.append(hit)
+            }
+            let time =
+                response.hits.isEmpty ? ListService.searchMilliseconds : Self.fillMilliseconds
+            guard let next, budget.items < first.limit, !taken.isEmpty || next != query.below,
+                NIODeadline.now() < began + .milliseconds(time), !Task.isCancelled
+            else { return next }
+            query.below = next
+            if parts?.contains(where: { $0.next == next }) == true { parts = nil }
+        }
+    }
+
+    /// Returns the newest cases that fit the budget, and the cursor after them. The merge stops at
+    /// the end of any page that has more, because its next case may be newer than the others.
+    static func merge(
+        _ pages: [TextPage],
+        below: CaseID?,
+        within budget: PageBudget
+    ) -> (taken: [CaseRecord], next: CaseID?) {
+        let bound = pages.compactMap(\.next).max()
+        var (seen, budget) = (Set<CaseID>(), budget)
+        let records = pages.flatMap(\.records).filter { record in
+            record.id >= bound ?? .zero && below.map { record.id < $0 } != false
+                && seen.insert(record.id).inserted
+        }
+        let taken = Array(records.sorted { $0.id > $1.id }.prefix { budget.take($0.pageBytes) })
+        return (taken, taken.count < records.count ? taken.last?.id ?? below : bound)
+    }
+
+    /// Reads cases and their passages. Leaves out those that no longer match.
+    private func read(
+        _ ids: [CaseID],
+        _ plan: SearchPlan,
+        _ actor: Actor
+    ) async throws -> [CaseID: SearchHit] {
+        try await withThrowingTaskGroup(of: [SearchHit].self) { group in
+            for (shard, ids) in Dictionary(grouping: ids, by: \.shard) {
+                let read = ReadHits(
+                    caller: actor,
+                    ids: ids,
+                    terms: plan.query.terms,
+                    words: plan.parts
+                )
+                group.addTask {
+                    try await context.query(read, of: context.shards[Int(shard.rawValue)])
+                }
+            }
+            return try await group.reduce(into: [:]) { all, hits in
+                for hit in hits { all[CaseID(hit.record.idText) ?? .zero] = hit }
+            }
+        }
+    }
+
+    /// Searches a cluster below version 5, whose nodes may have no index, as a list does.
+    private func fillFromTitles(
+        _ response: inout SearchResponse,
+        _ query: TextQuery,
+        _ plan: SearchPlan
+    ) async throws -> CaseID? {
+        response.titlesOnly = true
+        guard plan.asksIndex || plan.parts != nil else { return nil }
+        var list = query.filter
+        (list.sort, list.limit) = (.createdDescending, query.limit + 1)
+        list.words = plan.parts ?? CaseWords(query.terms.flatMap(\.words).joined(separator: " "))
+        list.after = query.below.map { CaseSortKey([-Int64($0.rawValue)]) }
+        let pages = try await context.queryAll(ListCases(list)).map { page in
+            TextPage(
+                records: page.records.filter(query.admits),
+                next: page.next.flatMap { CaseID(rawValue: UInt64(-$0.parts[0])) }
+            )
+        }
+        let budget = PageBudget(itemsMax: query.limit)
+        let (taken, next) = Self.merge(pages, below: query.below, within: budget)
+        response.hits = taken.map { SearchHit($0, query.terms) }
+        return next
+    }
+}
+
+extension SearchResponse {
+    fileprivate mutating func noteReach(of pages: [TextPage]) {
+        for page in pages where page.rebuiltSince != nil || page.behindSince != nil {
+            incomplete = true
+            indexedSinceMs = max(indexedSinceMs, page.rebuiltSince?.rawValue ?? 0)
+        }
+    }
+}
+
+extension SearchHit {
+    fileprivate mutating func nameStaff(_ state: SystemState) {
+        record.nameStaff(state)
+        for index in passages.indices {
+            guard let author = state.principal(PrincipalID(passages[index].author)),
+                author.role != .requester
+            else { continue }
+            passages[index].author = author.title
+        }
+    }
+}
