@@ -55,7 +55,7 @@ extension ShardReader {
     /// those of the history, newest first. They include internal notes, so they are for staff only.
     /// An erased case has none.
     ///
-    /// - Parameter bytesMax: reading ends with the text that reaches this size, which is cut there.
+    /// Reading ends with the text that reaches `bytesMax`, which is cut there.
     package func texts(
         of record: CaseRecord,
         bytesMax: Int = CaseText.bytesMax

@@ -66,5 +66,5 @@ struct IndexBacklog {
 
 extension ActionName {
     /// True if the action removes text for good, so that it must leave the index's file too.
-    var erasesText: Bool { self == .erase }
+    var erasesText: Bool { self == .erase || self == .redact }
 }

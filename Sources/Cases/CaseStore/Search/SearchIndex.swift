@@ -67,7 +67,7 @@ package final class SearchIndex: Sendable {
     private let work = Mutex(Work())
 
     /// Touches no file before the first step.
-    /// - Parameter onLoss: called when a search finds the file missing or damaged. Must not block.
+    /// `onLoss` is called when a search finds the file missing or damaged, and must not block.
     package init(
         beside store: ShardStore,
         limits: Limits = Limits(),
@@ -137,8 +137,7 @@ package final class SearchIndex: Sendable {
         work.withLock { $0.writer?.backlog.hasErasures == true || purgeAt($0, state) != nil }
     }
 
-    /// Does about 30 ms of work.
-    /// - Parameter now: a monotonic time in milliseconds, above 0.
+    /// Does about 30 ms of work. `now` is a monotonic time in milliseconds, above 0.
     /// - Throws: an error of the store or of the index's file. Try again after a pause.
     package func step(_ store: ShardStore, now: Int64) throws(StoreError) {
         try work.withLock { work throws(StoreError) in

@@ -27,7 +27,7 @@ extension SearchTerm {
     }
 
     /// Splits unquoted text into terms at white space, except inside a phone number.
-    /// - Parameter endsInPrefix: true if the last word may be incomplete.
+    /// With `endsInPrefix`, the last word may be incomplete.
     package static func terms(in text: String, endsInPrefix: Bool = false) -> [SearchTerm] {
         let bytes = Array(text.utf8)
         // Long groups of digits, such as two order numbers, stay apart.

@@ -1,0 +1,56 @@
+import Testing
+
+@testable import CaseStore
+
+/// Typed texts, each with a text that it must find and the part that is highlighted.
+let searchSpellings: [(typed: String, text: String, marked: String)] = [
+    ("soren", "Hej Søren!", "Søren"),
+    ("STRASSE", "Hauptweg oder Straße 5", "Straße"),
+    ("cafe", "Un cafe\u{301} noir", "cafe\u{301}"),
+    ("οδος", "Η ΟΔΌΣ μας", "ΟΔΌΣ"),
+    ("注文", "昨日注文した商品が届きません", "注文"),
+    ("届きません", "商品が届きません。", "届きません"),
+    ("猫", "黒い猫", "猫"),
+    ("犬", "犬が好き", "犬が"),
+    ("ab12345", "Order AB-12345, please", "AB-12345"),
+    ("98765", "Order ＸＹ９８７６５", "９８７６５"),
+    ("ann.berg@example.com", "Write to <Ann.Berg@Example.com>.", "Ann.Berg@Example.com"),
+    ("070-174 06 12", "Call from +46701740612", "+46701740612"),
+    ("+46 (0)70 174 06 13", "Ring 070-1740613!", "070-1740613"),
+    ("(415) 555-0123", "It is +1 415 555 0123", "+1 415 555 0123"),
+    ("0035840123456", "Soita 040 123 456", "040 123 456"),
+    ("refri", "The refrigerator hums", "refrigerator"),
+]
+
+@Suite struct SearchWordsTests {
+    private func marks(_ typed: String, in text: String) -> [String] {
+        SearchTerm.terms(in: typed, endsInPrefix: true).flatMap { $0.ranges(in: SearchWords(text)) }
+            .map { String(decoding: Array(text.utf8)[$0], as: UTF8.self) }
+    }
+
+    @Test func everySpellingMarksItsPartOfTheText() {
+        for (typed, text, marked) in searchSpellings {
+            #expect(Set(marks(typed, in: text)) == [marked], "\(typed)")
+        }
+    }
+
+    @Test func similarTextsAreNotFound() {
+        #expect(marks("ref", in: "The refrigerator").isEmpty, "too short for a prefix")
+        #expect(marks("070-174 06 12", in: "+46731740612").isEmpty)
+        #expect(marks("ann@example.com", in: "example.com, ann").isEmpty)
+        #expect(marks("注文", in: "文注").isEmpty)
+        #expect(SearchTerm.terms(in: "\" * ( -- 🙂").isEmpty)
+        #expect(SearchTerm.terms(in: "12345 67890").count == 2, "two order numbers")
+    }
+
+    /// A quadratic splitter would take hours for these, and a linear one takes a moment.
+    @Test(
+        .timeLimit(.minutes(1)),
+        arguments: ["1 ", "1", "a", "a1", "注", "\u{301}", "0701740612,"]
+    )
+    func aLongTextGivesWordsInProportion(unit: String) {
+        let text = String(repeating: unit, count: 100_000 / unit.utf8.count)
+        #expect(SearchWords(text).bytes.count <= 3 * text.utf8.count)
+        #expect(SearchTerm.terms(in: text).allSatisfy { $0.words.count <= SearchTerm.wordsMax })
+    }
+}
