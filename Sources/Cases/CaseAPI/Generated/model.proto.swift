@@ -1473,7 +1473,7 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
     public var byteCount: UInt64
     /// SHA-256 of the bytes, 32 bytes.
     public var sha256: SHA256Digest
-    /// True if a supervisor has removed the file. The other fields are then empty or zero. The item
+    /// True if a supervisor has removed the file. Its name is then "[redacted]", and its size 0. The item
     /// stays, so that the message's other attachments keep their positions.
     public var isRedacted: Bool
 

@@ -34,7 +34,7 @@ struct ActionBar: Component {
             icon: .more,
             key: ".",
             isOpen: rest.contains(where: forms.isRefused) || forms.isNoteRefused,
-            items: forms.resolveWithNote + mergeLink + rest.map { forms.html($0) }
+            items: forms.resolveWithNote + mergeLink + rest.map { forms.html($0) } + redactLink
         )
         return
             #"<div class="moves">\#(next.map { forms.html($0, isNext: true) })\#(fixed)\#(more)</div>"#
@@ -47,6 +47,17 @@ struct ActionBar: Component {
             """
             <a class="button" href="\(MergePage.path(record.id, forms.content.view))" data-command="\(title)">\
             \(Icon.merge.html())<span>\(title)</span></a>
+            """
+        ]
+    }
+
+    private var redactLink: [HTML] {
+        guard record.actions.contains("redact") else { return [] }
+        let title = t("Redact a message")
+        return [
+            """
+            <a class="button" href="\(RedactPage.path(record.id, forms.content.view))" data-command="\(title)">\
+            \(Icon.bin.html())<span>\(title)</span></a>
             """
         ]
     }

@@ -49,6 +49,10 @@ struct EventLine {
         case (.delivery, "emailed"): t.markup("Unseen replies emailed to \(entry.to)")
         case (.field, _): fieldChange
         case (.survey, _): t.markup("\(actor) gave a satisfaction rating of \(entry.to) out of 5")
+        case (.redaction, _):
+            entry.to.isEmpty
+                ? t.markup("A message was redacted by \(actor)")
+                : t.markup("An attachment was redacted by \(actor)")
         case (.erased, _):
             isAutomatic ? t.markup("Erased automatically") : t.markup("Erased by \(actor)")
         default: nil

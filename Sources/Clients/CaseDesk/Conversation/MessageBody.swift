@@ -22,6 +22,9 @@ struct MessageBody {
     private var path: String { "/cases/\(caseID)/entries/\(entry.number)" }
 
     var html: HTML {
+        guard !entry.isRedacted else {
+            return #"<p class="text soft"><i>\#(t("This message was removed."))</i></p>"#
+        }
         guard entry.html.isEmpty else {
             let remote: HTML =
                 entry.html.contains("<img data-src=")
@@ -63,7 +66,11 @@ struct MessageBody {
     /// Returns the mail's HTML for display. The string replacements below match only real tags,
     /// because the node has sanitized the HTML and escaped every `<` in its text.
     func formatted(loadsPictures: Bool = false) -> HTML {
-        var text = entry.html.replacingOccurrences(
+        var text = entry.html
+        for (index, file) in entry.attachments.enumerated() where file.isRedacted {
+            text = text.replacingOccurrences(of: "<img data-file=\"\(index)\"", with: "<img hidden")
+        }
+        text = text.replacingOccurrences(
             of: "<img data-file=\"",
             with: "<img loading=\"lazy\" src=\"\(path)/files/"
         )
@@ -94,6 +101,9 @@ struct MessageBody {
         guard !entry.attachments.isEmpty else { return .nothing }
         let placed = placedPictures
         let items = entry.attachments.enumerated().map { index, file -> HTML in
+            guard !file.isRedacted else {
+                return #"<li class="soft"><i>\#(t("Attachment removed"))</i></li>"#
+            }
             let address = "\(path)/files/\(index)"
             let isPicture = Self.pictureTypes.contains(file.mediaType)
             let isShown = isPicture && index < Self.picturesMax && !placed.contains(index)

@@ -58,6 +58,7 @@ struct StepResult: Component {
         case .merge: (t("Cases merged"), nil)
         case .undoMerge: (t("Merge undone"), nil)
         case .erase: (t("Case erased"), nil)
+        case .redact: (t("Removed permanently"), nil)
         case .helped: (t("Alert dismissed"), nil)
         case .markRead: (t("Marked as read"), nil)
         case .forward: (t("Message forwarded"), nil)

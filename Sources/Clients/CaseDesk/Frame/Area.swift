@@ -17,6 +17,7 @@ struct Area: Sendable {
         .navigation,
         .profiles,
         .search,
+        .redact,
         .settings,
         .setup,
         .signIn,

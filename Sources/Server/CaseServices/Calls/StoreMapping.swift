@@ -45,6 +45,9 @@ extension CaseEntry {
         // The store keeps no text, so that search finds none. A client that doesn't know the flag
         // must still show that something was there.
         if entry.isRedacted { (isRedacted, text) = (true, "[redacted]") }
+        for index in attachments.indices where attachments[index].isRedacted {
+            attachments[index].fileName = "[redacted]"
+        }
     }
 }
 

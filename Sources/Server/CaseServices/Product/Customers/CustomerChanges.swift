@@ -9,6 +9,7 @@ extension CustomerService {
     private static let namingCasesMax = 5
 
     func change(_ request: ChangeCustomerRequest, by actor: Actor) async throws -> CustomerReceipt {
+        let request = try context.masked(request)
         var change = ProfileChange(
             name: request.name,
             company: request.company,

@@ -1,0 +1,125 @@
+"""Card numbers never reach a disk, and a redacted message leaves it. Both are checked in the files themselves."""
+import base64
+import datetime
+import email.message
+import json
+import re
+
+import pytest
+
+from cluster import until
+
+pytestmark = pytest.mark.long
+CARD, MASKED = "4012 8888 8888 1881", "XXXX XXXX XXXX 1881"
+
+
+def start(cluster):
+    cluster.start([1], "--shards", "2", "--log-level", "debug")
+    cluster.add("sara", "--role", "supervisor")
+    cluster.ctl("admin", "backup", "create", "backup", "--unencrypted")
+    return lambda *words, text=None: cluster.ctl("sara", *words, nodes=[1], text=text)
+
+
+def holders(cluster, pattern, folder="data-1"):
+    """The files that match. A file that vanishes meanwhile holds nothing."""
+    found = []
+    for path in cluster.work.glob(f"{folder}/**/*"):
+        try:
+            if path.is_file() and re.search(pattern, path.read_bytes()):
+                found.append(path.name)
+        except FileNotFoundError:
+            pass
+    return found
+
+
+def submit(cluster, ctl, kind, content):
+    path = cluster.work / f"incoming.{'eml' if kind == 'mail' else 'json'}"
+    path.write_bytes(content.as_bytes() if kind == "mail" else json.dumps(content).encode())
+    return ctl("intake", kind, str(path))[0]["id"]
+
+
+def letter(subject, text, **options):
+    mail = email.message.EmailMessage()
+    mail["From"], mail["To"], mail["Subject"] = "ann@kund.example", "support@example.com", subject
+    mail.set_content(text, **options)
+    return mail
+
+
+def transcript(*texts):
+    lines = [{"at": f"2026-03-02T08:1{minute}:00Z", "from": "visitor", "text": text} for minute, text in enumerate(texts)]
+    return {"chatID": "4012888888881881", "widget": "shop", "startedAt": "2026-03-02T08:10:00Z", "visitor": {"name": "Bo"}, "messages": lines}
+
+
+def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster):
+    ctl = start(cluster)
+    cases = []
+    for encoding in "8bit", "quoted-printable", "base64":
+        mail = letter(f"Återköp {encoding} {CARD}", f"{'å' * 65} {CARD} CVV 737", cte=encoding, charset="latin-1")
+        mail.add_alternative(f"<p>Card <b>{CARD.replace(' ', '&nbsp;')}</b></p>", subtype="html", cte=encoding)
+        cases.append(submit(cluster, ctl, "mail", mail))
+    cases.append(submit(cluster, ctl, "chat", transcript(f"Here:\n{CARD}") | {"chatID": "c1", "unknown": int(CARD.replace(" ", ""))}))
+    cases.append(submit(cluster, ctl, "call", {"callID": "p1", "direction": "inbound", "callerNumber": "+46701740612", "dialledNumber": "+46812345678",
+                                               "startedAt": "2026-03-02T08:10:00Z", "summary": f"Read out {CARD}"}))
+    cluster.ctl("admin", "widget", "add", "shop", "--site", "https://shop.example.com")
+    [chat] = cluster.ctl(None, "chat", "begin", "shop", f"Mine is {CARD}", "--token=none", nodes=[1])
+    cluster.ctl(None, "chat", "send", f"Again: {CARD}", f"--token={chat['token']}", nodes=[1])
+    typed = ctl("case", "create", "--message", CARD, "--requester-address", "cia@kund.example", "--as-owner")[0]["id"]
+    ctl("case", "note", typed, CARD)
+    ctl("case", "comment", typed, CARD)
+    ctl("case", "update", typed, "--title", f"Refund {CARD}", "--field", f"card={CARD}")
+    ctl("customer", "set", "cia@kund.example", "--note", CARD)
+    for case in [*cases, chat["id"], typed]:
+        assert MASKED in ctl("case", "history", case)[0]["text"], case
+    assert ctl("case", "show", cases[2])[0]["title"] == f"Återköp base64 {MASKED}"
+    assert ctl("case", "history", cases[1])[0]["text"].endswith("CVV XXX")
+    for case in cases[:3]:
+        raw = email.message_from_string(cluster.run(*cluster.command("sara", "case", "raw", case, "1", nodes=[1])))
+        assert [b"XXXX" in part.get_payload(decode=True) for part in raw.get_payload()] == [True, True]
+
+    cluster.ctl("admin", "backup", "create", "backup", "--unencrypted")
+    encoded = [re.escape(base64.b64encode(b"x" * shift + CARD.encode())[4:16]) for shift in range(3)]
+    pattern = b"|".join([rb"4012\D{0,6}8888", *encoded])
+    for folder in "data-1", "backup":
+        assert holders(cluster, MASKED.encode(), folder), f"{folder} can't be searched"
+        assert not holders(cluster, pattern, folder)
+    assert not re.search(pattern, cluster.log(1).encode())
+
+    cluster.ctl("admin", "settings", "set", "mask-card-numbers", "off")
+    ctl("case", "note", typed, CARD)
+    assert ctl("case", "history", typed)[-1]["text"] == CARD
+
+
+def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
+    ctl = start(cluster)
+    cluster.add("eva")
+    mail = letter("Password zebrafinch", "It is zebrafinch.")
+    mail.add_attachment(b"passport-okapi", maintype="application", subtype="octet-stream", filename="okapi.bin")
+    case = submit(cluster, ctl, "mail", mail)
+    chat = submit(cluster, ctl, "chat", transcript("My PIN is quetzal"))
+    ctl("case", "note", case, "A harmless remark")
+    until("the word is found", lambda: ctl("search", "zebrafinch"))
+    before = (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
+    assert holders(cluster, b"okapi")
+
+    cluster.refuses("", "eva", "case", "redact", case, "--entry", "1", "--yes", nodes=[1])
+    ctl("case", "redact", case, "--entry", "1", "--attachment", "1", "--yes")
+    first = ctl("case", "history", case)[0]
+    assert first["text"] == "It is zebrafinch." and first["attachments"][0]["is_redacted"] and not first["has_raw"]
+    ctl("case", "redact", case, "--entry", "1", "--yes")
+    ctl("case", "redact", chat, "--entry", "1", "--yes")
+    # The chat system submits the whole transcript again when it has grown.
+    assert submit(cluster, ctl, "chat", transcript("My PIN is quetzal", "Are you there?")) == chat
+    assert ctl("case", "history", chat)[-1]["text"].endswith("Are you there?")
+    assert not ctl("search", "zebrafinch")
+    until("the words have left all files", lambda: not holders(cluster, b"zebrafinch|okapi|quetzal"))
+
+    cluster.ctl("admin", "backup", "create", "backup", "--unencrypted")
+    cluster.stop(1)
+    cluster.offline(1, "restore", "backup", "--replace", "--at", before)
+    cluster.start([1])
+    until("a new admin token", lambda: list(cluster.work.glob("data-*/admin.token")))
+    cluster.token_file("sara").unlink()
+    cluster.issue("sara")
+    history = ctl("case", "history", case)
+    assert history[0]["is_redacted"] and "A harmless remark" in [entry["text"] for entry in history]
+    assert ctl("case", "verify", case)[0]["valid"] and ctl("case", "show", case)[0]["title"] == f"Case {case}"

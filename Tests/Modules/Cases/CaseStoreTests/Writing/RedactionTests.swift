@@ -1,0 +1,126 @@
+import CaseModel
+import Primitives
+import ReplicaStore
+import Testing
+
+@testable import CaseStore
+
+/// Goal: a redaction removes one message or file from every row, and the chain still verifies.
+@Suite struct RedactionTests {
+    private let fixture: ShardFixture
+    private let id: CaseID
+    private let files = [1, 2].map {
+        CaseModel.Attachment(fileName: "\($0).png", byteCount: 1, sha256: .init(hashing: [$0]))
+    }
+
+    /// Creates Kim's case from an email with two files.
+    init() throws {
+        fixture = try ShardFixture()
+        try fixture.apply(.raiseVersion(.newest))
+        for (byte, file) in zip(UInt8(1)..., files) {
+            try fixture.apply(.putChunk(file: file.sha256, number: 0, bytes: [byte]))
+        }
+        let mail = Interaction(
+            channel: .email,
+            info: [NamedValue("forwarded-subject", "hunter2")],
+            attachments: files,
+            raw: [7],
+            html: "<b>hunter2</b>",
+            fullText: "hunter2 and more"
+        )
+        let new = NewCase(
+            title: "About hunter2",
+            requester: Requester(principal: People.kim.id, address: "kim@example.net"),
+            channel: .email,
+            firstMessage: CaseMessage(text: "It is hunter2.", interaction: mail),
+            queue: People.queue
+        )
+        id = try fixture.succeed(People.mail, .create(new)).id
+    }
+
+    @discardableResult
+    private func redact(_ entry: UInt64, _ attachment: UInt32 = 0) throws -> CaseRefusal? {
+        let action = CaseAction.redact(entry: entry, attachment: attachment)
+        guard case .refused(let refusal) = try fixture.act(People.boss, action, on: id) else {
+            let version = try fixture.record(id).version
+            #expect(try fixture.verifiedVersions(of: id) == Int(version))
+            return nil
+        }
+        return refusal
+    }
+
+    private func everything() throws -> String {
+        let entries = try [true, false].map { isStaff in
+            try fixture.read { try $0.entries(of: id, limit: 100, includeStaff: isStaff) }
+        }
+        let bytes =
+            try entries.joined().flatMap(\.event.encodedBytes) + fixture.record(id).encodedBytes
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
+    private func storedFiles() throws -> [Bool] {
+        try files.map { file in try fixture.read { try $0.chunk(0, of: file.sha256) } != nil }
+    }
+
+    @Test(arguments: [false, true])
+    func aMessageGoesWithItsTitlePreviewAndFiles(isRenamed: Bool) throws {
+        if isRenamed { try fixture.succeed(People.anna, .update(.init(title: "Lamp")), on: id) }
+        try fixture.succeed(People.anna, .note("stays"), on: id)
+        #expect(try everything().contains("hunter2"))
+        #expect(try redact(1) == nil)
+        #expect(try !everything().contains("hunter2") && everything().contains("stays"))
+        #expect(try fixture.record(id).title == (isRenamed ? "Lamp" : "Case \(id)"))
+        #expect(try storedFiles() == [false, false])
+        #expect(fixture.store.state.erasedIndex == fixture.store.state.appliedIndex)
+        #expect(try redact(1) == .alreadyDone(action: .redact))
+    }
+
+    @Test func anAttachmentGoesWithTheRawEmailAndTheOtherKeepsItsPosition() throws {
+        #expect(try redact(1, 1) == nil)
+        #expect(try storedFiles() == [false, true])
+        let entry = try fixture.read { try $0.entries(of: id, limit: 1, includeStaff: true) }[0]
+        #expect(entry.event.interaction?.attachments.map(\.fileName) == ["", "2.png"])
+        #expect(try !entry.hasRaw && everything().contains("It is hunter2."))
+        #expect(try redact(1, 1) == .alreadyDone(action: .redact))
+        #expect(try redact(1, 3) == .invalid(field: "attachment", reason: "is not in this message"))
+        #expect(try redact(1) == nil)
+    }
+
+    @Test(arguments: [2, 3, UInt64.max])
+    func onlyAMessageCanBeRedacted(entry: UInt64) throws {
+        try fixture.succeed(People.anna, .addTag("vip"), on: id)
+        #expect(try redact(entry) == .invalid(field: "entry", reason: "is no message of this case"))
+    }
+
+    @Test func anUnsentReplyIsCancelledAndItsCaseCanClose() throws {
+        try fixture.succeed(People.anna, .assignToMe, on: id)
+        var solving = command(People.anna, .proposeSolution(note: "", message: "Oops"), on: id)
+        solving.mail = MailFacts(domain: "example.com", incarnation: 1)
+        try fixture.apply(.onCase(solving, fixture.log.scope(solving, key: "solve")))
+        let unsent = try #require(try fixture.read { try $0.deliveries(of: id) }.first)
+        #expect(try fixture.record(id).dueAt == nil)
+        #expect(try redact(unsent.entry) == nil)
+        #expect(try fixture.read { try $0.deliveries(of: id) }.isEmpty)
+        #expect(try fixture.record(id).dueAt != nil && !everything().contains("Oops"))
+    }
+
+    @Test func aRewrittenRowFitsOnlyTheDigestOfItsRedaction() throws {
+        try redact(1)
+        let verdict = try fixture.read { reader in
+            var rows: [ChangeRow] = try reader.sql.all(
+                "SELECT head, names, salt, public, staff FROM changes ORDER BY position"
+            ) {
+                var row = ChangeRow()
+                (row.head, row.names, row.salt) = ($0.bytes(0), $0.bytes(1), $0.bytes(2))
+                (row.publicContents, row.staffContents) = ($0.bytes(3), $0.bytes(4))
+                return row
+            }
+            rows[0].publicContents = []
+            let rewritten = try reader.rewrittenRows(of: id)
+            return AuditChain.verify(rows.map(\.head), rewritten: rewritten) {
+                rows[Int($0.version) - 1]
+            }
+        }
+        #expect(verdict == .broken(version: 1, error: .changedContent))
+    }
+}
