@@ -9,7 +9,7 @@ extension DeskRoutes {
     private static let erasedBatchesMax = 20
 
     func addCustomerData(to router: DeskRouter) {
-        customerPage(router, "/erase") { session, customer, _ in
+        addProfilePage(router, "/erase") { session, customer, _ in
             html(try await eraseQuestion(session, customer, Form(session.t)))
         }
         staffForm(router, "customers/:customer/erase") { session, _, context, values in

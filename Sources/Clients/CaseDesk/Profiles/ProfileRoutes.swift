@@ -13,12 +13,12 @@ extension DeskRoutes {
     private static let matchesMax: UInt32 = 20
 
     fileprivate func addProfiles(to router: DeskRouter) {
-        customerPage(router, "") { session, customer, query in
+        addProfilePage(router, "") { session, customer, query in
             var page = try await profilePage(session, customer, from: query["from"])
             page.done = query["done"]
             return html(page.html)
         }
-        customerPage(router, "/merge") { session, customer, query in
+        addProfilePage(router, "/merge") { session, customer, query in
             html(try await mergePage(session, customer, query).html)
         }
         step(router, "change") { customer, form, options in
@@ -38,7 +38,7 @@ extension DeskRoutes {
     }
 
     /// Adds a page below `/customers/ID`. `body` gets the customer and the query.
-    func customerPage(
+    func addProfilePage(
         _ router: DeskRouter,
         _ path: String,
         _ body: @escaping @Sendable (Session, String, FormValues) async throws -> Response
