@@ -12,7 +12,7 @@ extension Centre {
     /// An agent of the smallest team, who may see the fewest cases.
     var agent: Stage.Actor { agents[Self.teamCount - 1] }
 
-    /// - Parameter lastChange: the time of the newest change of a case.
+    /// `lastChange` is the time of the newest change of a case.
     func listProbes(lastChange: Date) -> [Probe] {
         let (statuses, filters) = (Self.live + [.resolved, .closed], filters(lastChange))
         let views: [(name: String, request: ListRequest)] = [

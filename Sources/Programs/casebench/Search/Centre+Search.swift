@@ -9,7 +9,7 @@ extension Centre {
     /// How long a word may stay unfound before the run fails.
     private static let wordTimeout = Duration.seconds(60)
 
-    /// - Parameter count: the number of cases on the node.
+    /// `count` is the number of cases on the node.
     func searchProbes(count: Int) -> [Probe] {
         // Recent cases may be deleted, so the samples are archived ones.
         let step = max(1, (count - count / 20) / Self.samplesMax)

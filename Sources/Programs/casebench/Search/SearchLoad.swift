@@ -121,7 +121,7 @@ struct SearchLoad: AsyncParsableCommand {
     private static func indexBytes(in directory: String) throws -> Int {
         let files = FileManager.default
         let paths = try files.subpathsOfDirectory(atPath: directory).filter {
-            $0.contains("search")
+            $0.contains(".search-index")
         }
         guard !paths.isEmpty else { throw ValidationError("--data-dir: it has no search index") }
         return try paths.reduce(0) { sum, path in

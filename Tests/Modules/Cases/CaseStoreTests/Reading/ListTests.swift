@@ -30,8 +30,8 @@ import Testing
         }
         var query = CaseQuery(scope: actors.randomElement(using: &random) ?? nil)
         query.sort = CaseSort.allCases.randomElement(using: &random) ?? .created
-        // Only staff may sort by service level deadline or by stage.
-        if query.scope?.role == .requester, [.due, .work].contains(query.sort) {
+        // Only staff may sort by service level deadline, by stage or as a queue is served.
+        if query.scope?.role == .requester, [.due, .work, .queue].contains(query.sort) {
             query.sort = .created
         }
         if Bool.random(using: &random) {
@@ -164,7 +164,7 @@ import Testing
             } while query.after != nil
             #expect(
                 pieces.map(\.id) == expected.map(\.id),
-                "SIM_SEED=\(seed) round=\(round) in pages"
+                "SIM_SEED=\(seed) round=\(round) in pages \(query)"
             )
         }
     }
