@@ -15,3 +15,8 @@ def test_version_4_refuses_with_the_advice_to_upgrade():
         cluster.add("pbx", "--role", "intake")
         for who, words, text in [("admin", "widget add shop", None), ("pbx", "chat begin shop Hello", None), ("pbx", "intake call -", event)]:
             cluster.refuses("casectl cluster upgrade", who, *words.split(), text=text)
+        cluster.add("sam", "--role", "supervisor")
+        cluster.ctl("sam", "case", "create", "Hello", "--requester-name", "Ann", "--requester-address", "ann@example.com", "--requester-phone", "+46701234567")
+        cluster.refuses("casectl cluster upgrade", "sam", "customer", "set", "ann@example.com", "--company", "Bakery")
+        assert [found["name"] for found in cluster.ctl("sam", "customer", "find", "ann")] == ["Ann"]
+        assert cluster.ctl("sam", "customer", "erase", "ann@example.com")[0]["erased"] == 1

@@ -126,6 +126,8 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     post.send(private)
     post.take("ben")
     erased = titled(cluster, "Private")[0]["id"]
+    for name in ("kept", "gone"):
+        cluster.ctl("sara", "customer", "set", f"{name}@example.com", "--company", name)
     post.send(letter("Early", "Before the backup."))
     post.take("ann")
     early = titled(cluster, "Early")[0]["id"]
@@ -159,6 +161,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
         post.send(letter("Re: Private", "And this.", "ben", answers=private))
         until("the reply has left the inbox", lambda: len(post.files("help", "Cases")) == 3)
         case(cluster, "erase", erased, "--reason", "asked for")
+        cluster.ctl("sara", "customer", "erase", "gone@example.com")
         post.send(letter("Late", "After the named second.", "ben"))
         until("the late mail has left the inbox", lambda: len(post.files("help", "Cases")) == 4)
         last = time.time()
@@ -193,6 +196,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     call = connect(cluster, protocol)
     assert all(pool.map(lambda id: call("Verify", case_id=id).valid, found | {erased}))
     assert not case(cluster, "show", erased)["title"]
+    assert [cluster.ctl("sara", "customer", "show", f"{name}@example.com")[0]["company"] for name in ("kept", "gone")] == ["kept", None]
     assert b"".join(call("GetFile", case_id=with_file, number=1, chunk=chunk).content for chunk in range(3)) == (cluster.work / "file").read_bytes()
     print(f"all {len(before)} acknowledged before it have their chain; none of the {len(after)} sent after it is there", flush=True)
 

@@ -123,14 +123,22 @@ extension CustomerService {
         let customer = Customer(known, latestName: "", state)
         var found: Set<CaseID> = []
         for text in customer.addresses + customer.phones {
-            var query = CaseQuery(scope: actor)
-            (query.words, query.sort, query.limit) = (
-                CaseWords(text), .liveFirst, Self.otherCasesMax
-            )
-            found.formUnion(
-                try await context.queryAll(ListCases(query)).flatMap(\.records).map(\.id)
-            )
+            found.formUnion(try await cases(mentioning: text, by: actor).map(\.id))
         }
         report.otherCases = found.sorted(by: >).prefix(Self.otherCasesMax).map(\.description)
+    }
+
+    /// Returns each shard's latest cases that hold the text. Below cluster version 5, only titles
+    /// and customers' details can be searched.
+    private func cases(mentioning text: String, by actor: Actor) async throws -> [CaseRecord] {
+        var filter = CaseQuery(scope: actor)
+        filter.statuses = CaseStatus.allCases
+        guard context.clusterVersion >= 5 else {
+            (filter.words, filter.sort) = (CaseWords(text), .liveFirst)
+            return try await context.queryAll(ListCases(filter)).flatMap(\.records)
+        }
+        guard let term = SearchTerm(phrase: text) else { return [] }
+        let query = TextQuery(filter: filter, terms: [term], limit: Self.otherCasesMax)
+        return try await context.queryAll(SearchTexts(query)).flatMap(\.records)
     }
 }

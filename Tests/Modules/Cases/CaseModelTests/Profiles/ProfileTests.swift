@@ -1,0 +1,80 @@
+import Primitives
+import Testing
+
+@testable import CaseModel
+
+@Suite struct ProfileTests {
+    private let home = PrincipalID("mailto:ann@home")
+    private let work = PrincipalID("mailto:ann@work")
+    private let phone = PrincipalID("tel:+4681234567")
+
+    private func run(
+        _ actions: ProfileAction...,
+        on start: ProfileRecord? = nil
+    ) throws(CaseRefusal) -> ProfileRecord {
+        var profile =
+            start
+            ?? ProfileRecord(id: .zero, details: ProfileDetails(name: "Ann"), identities: [home])
+        for action in actions {
+            let command = ProfileCommand(identity: home, by: PrincipalID("eva"), action: action)
+            profile = try profile.applying(command, at: Timestamp(rawValue: 9))
+        }
+        return profile
+    }
+
+    private var merge: ProfileAction {
+        .merge(
+            ProfileDetails(name: "A. Berg", company: "Bakery", language: "sv"),
+            identities: [work, phone],
+            notes: [
+                ProfileNote(
+                    number: 1,
+                    text: "theirs",
+                    by: PrincipalID("bo"),
+                    at: Timestamp(rawValue: 1)
+                )
+            ]
+        )
+    }
+
+    @Test func undoRemovesWhatTheMergeAddedAndKeepsLaterChanges() throws {
+        let merged = try run(.change(ProfileChange(addNote: "before")), merge)
+        #expect(merged.details == ProfileDetails(name: "Ann", company: "Bakery", language: "sv"))
+        #expect(merged.identities == [home, work, phone])
+        #expect(merged.notes.map(\.text) == ["theirs", "before"])
+        let later = ProfileChange(language: "en", addNote: "after")
+        let undone = try run(.change(later), .undoMerge(0), on: merged)
+        #expect(undone.details == ProfileDetails(name: "Ann", language: "en"))
+        #expect(undone.identities == [home] && undone.merges.isEmpty && undone.version == 4)
+        #expect(undone.notes.map(\.text) == ["before", "after"])
+    }
+
+    @Test func theLastIdentityOfAMergeTakesItsNotesAlong() throws {
+        let part = try run(merge, .change(ProfileChange(removeIdentities: [work])))
+        #expect(part.notes.count == 1 && part.merges.map(\.identities) == [[phone]])
+        let none = try run(.change(ProfileChange(removeIdentities: [phone])), on: part)
+        #expect(none.notes.isEmpty && none.merges.isEmpty && none.details.company.isEmpty)
+    }
+
+    @Test func aProfileKeepsOneToSixteenIdentities() throws {
+        let noneLeft = CaseRefusal.invalid(field: "identities", reason: "one must remain")
+        let leave = ProfileAction.change(ProfileChange(removeIdentities: [home]))
+        #expect(throws: noneLeft) { try run(leave) }
+        #expect(throws: noneLeft) { try run(merge, leave, .undoMerge(0)) }
+        let many = (1...15).map { PrincipalID("visitor:\($0)") }
+        let full = try run(.change(ProfileChange(addIdentities: many + many)))
+        #expect(throws: CaseRefusal.tooLong(field: "identities", limit: 16)) {
+            try run(merge, on: full)
+        }
+        #expect(throws: CaseRefusal.sameCustomer) { try run(merge, merge) }
+    }
+
+    @Test(arguments: [
+        ProfileChange(name: "two\nlines"), ProfileChange(language: "swedish"),
+        ProfileChange(language: "sv-"),
+        ProfileChange(addNote: String(repeating: "x", count: 2_001)), ProfileChange(removeNote: 7),
+    ])
+    func aBadValueIsRefused(change: ProfileChange) {
+        #expect(throws: CaseRefusal.self) { try run(.change(change)) }
+    }
+}
