@@ -1,5 +1,6 @@
-"""Staff type a unique marker into every field, in random actions through the desk's forms and casectl. Then everything that
-customers, Cc recipients and third parties can get is searched for markers that were not meant for them.
+"""Staff type a unique marker into every field, in random actions through the desk's forms and casectl. They also merge cases and
+profiles, which must give nobody more to read. Then everything that customers, Cc recipients and third parties can get is searched
+for markers that were not meant for them.
 """
 import collections
 import contextlib
@@ -27,7 +28,7 @@ VERBS = [
     "escalate --to-supervisor --reason internal --summary internal", "wait-external --party internal --reason internal",
     "transfer-queue --to other --reason internal", "transfer-agent --to eva --reason internal", "reassign --to eva --reason internal",
     "decline --reason internal", "reopen --reason internal", "comment --text reply file", "request-info --text reply",
-    "resolve --note internal --message reply file", "review --mark 2 --remarks internal", "draft --text internal",
+    "resolve --note internal --message reply file", "review --mark 2 --remarks internal", "draft --text internal", "undo-merge",
 ]
 
 
@@ -46,7 +47,7 @@ class Forms(html.parser.HTMLParser):
     def handle_starttag(self, tag, attributes):
         given = dict(attributes)
         if tag == "form":
-            self.forms.append({"targets": [given["action"]], "fields": []})
+            self.forms.append({"id": given.get("id"), "targets": [given["action"]], "fields": []})
         elif tag == "button" and "formaction" in given and "form" not in given:
             self.forms[-1]["targets"].append(given["formaction"])
         elif tag == "button" and given.get("name") == "step":
@@ -95,20 +96,49 @@ class Trial:
     def begin(self, case, customer):
         self.customer[case], self.said[case] = customer, []
 
-    def mail(self, case=None):
-        customer, marker = self.customer.get(case) or self.chance.choice(CUSTOMERS), self.marker()
+    def wrote(self, customer, case, marker):
+        """Records a customer's message. In another customer's case, it is not part of the conversation."""
+        if case not in self.customer:
+            self.begin(case, customer)
+        if self.customer[case] == customer:
+            self.tell(case, [marker])
+        else:
+            self.readers[marker] = {customer, SUPPLIER}
+            self.done["message in another's case"] += 1
+        return case
+
+    def mail(self, case=None, sender=None):
+        customer, marker = sender or self.customer.get(case) or self.chance.choice(CUSTOMERS), self.marker()
         copies = ", ".join(map(address, self.chance.sample(COPIES, self.chance.randrange(3))))
         subject = f"Help [Case {case}]" if case else "Help"
         text = f"From: {address(customer)}\nTo: help@example.com\nCc: {copies}\nSubject: {subject}\n\n{marker}\n"
-        made = self.ctl("sue", "intake", "mail", "-", text=text)[0]["id"]
-        if made not in self.customer:
-            self.begin(made, customer)
-        self.tell(made, [marker])
+        return self.wrote(customer, self.ctl("sue", "intake", "mail", "-", text=text)[0]["id"], marker)
+
+    def comment(self, case):
+        customer, marker = self.customer[case], self.marker()
+        with contextlib.suppress(Refused):
+            receipt = self.ctl(customer, "case", "comment", case, "--text", marker, *self.file(marker))[0]
+            self.wrote(customer, receipt["id"], marker)
+            assert self.customer[receipt["id"]] == customer, f"{customer} is told of another customer's case"
+
+    def merge(self, case):
+        with contextlib.suppress(Refused):
+            self.ctl("sue", "case", "merge", case, "--into", self.chance.choice(list(self.customer)[-5:]))
+            self.done["merge"] += 1
+
+    def profile(self, case):
+        """Writes to the customer's profile, or makes them one person with another customer."""
+        options = self.chance.choice([["set", "--company", self.marker(), "--note", self.marker()],
+                                      ["merge", "--with", address(self.chance.choice(CUSTOMERS))],
+                                      ["set", "--add", address(self.chance.choice(COPIES))]])
+        with contextlib.suppress(Refused):
+            self.ctl("sue", "customer", options[0], case, *options[1:])
 
     def create(self):
         customer, marker, sends = self.chance.choice(CUSTOMERS), self.marker(), self.chance.random() < 0.3
         if self.chance.random() < 0.5:
-            form = {"key": marker, "address": address(customer), "title": "Call", "text": marker, "send": "yes" * sends, "queue": "help"}
+            form = {"key": marker, "address": address(customer), "title": "Call", "text": marker, "send": "yes" * sends, "queue": "help",
+                    "field.order": self.marker()}
             case = self.request("eva", "/new", form).getheader("Location").rsplit("/", 1)[1]
         else:
             case = self.ctl("eva", "case", "create", "--message", marker, "--requester-address", address(customer), *["--send"] * sends,
@@ -124,19 +154,46 @@ class Trial:
         self.ctl("eva", "case", "forward", case, "--to", address(SUPPLIER), "--text", "Look", "--entry", "1")
         self.tell(case, [marker], [*COPIES, blind])
 
+    def control_merge(self):
+        """Merges Ann's case into Ben's, and then their profiles, so that every seed has both."""
+        source, target = self.mail(sender="ann"), self.mail(sender="ben")
+        for case, form in itertools.product((source, target), ("edit-field-order", "edit-field-plan", "remark", "company")):
+            assert self.at_the_desk(case, only=form), form
+        self.ctl("sue", "case", "merge", source, "--into", target)
+        for merges_profiles in (False, True):
+            if merges_profiles:
+                self.ctl("sue", "customer", "merge", source, "--with", target)
+            assert self.mail(source) == target
+            self.comment(source)
+            self.reply(target)
+        self.ctl("sue", "case", "undo-merge", source)
+        self.reply(source)
+
+    def reply(self, case):
+        marker, copies = self.marker(), self.copies(case)
+        self.ctl("sue", "case", "comment", case, "--text", marker)
+        self.tell(case, [marker], copies)
+
+    def copies(self, case):
+        return re.findall(r'name="shown-(\w+)@', self.page("sue", case))
+
     def file(self, marker):
         (self.cluster.work / f"{marker}.txt").write_text(marker)
         return ["--file", f"{marker}.txt"]
 
-    def at_the_desk(self, case):
+    def at_the_desk(self, case, only=None):
+        """Submits a random form, or one whose id or one of whose fields is named `only`. Returns true if it was accepted."""
         who = self.chance.choice(["eva", "sue"])
         forms = [form for form in Forms(self.page(who, case)).forms
                  if not re.search("/(erase|delete|close)", form["targets"][0]) or self.chance.random() < 0.1]
+        forms = [form for form in forms if not only or only in (form["id"], *(field["name"] for field in form["fields"]))]
         if not forms:
-            return
-        form = self.chance.choice(forms + [form for form in forms if "steps" in form] * 4)
+            return False
+        form = self.chance.choice(forms + [form for form in forms if "steps" in form or form["id"] == "edit-customer"] * 4)
         target, values, markers = self.chance.choice(form["targets"]), {}, {}
         action = target.rsplit("/", 1)[1].split("?")[0]
+        # The page of a merge's target also has forms of the merged case.
+        case = next((known for known in self.customer if target.startswith(f"/cases/{known}/")), case)
         for field in form["fields"]:
             name, kind = field["name"], field["type"]
             if kind == "hidden" or kind in ("checkbox", "radio") and self.chance.random() < 0.5:
@@ -155,7 +212,7 @@ class Trial:
             upload = self.request(who, f"/files?case={case}&name={markers['text']}.txt", markers["text"].encode())
             values["files"] = upload.read().decode()
         if self.request(who, target, values).status >= 400:
-            return
+            return False
         self.done[action] += 1
         if action == "update" and values.get("address", "") not in ("", address(self.customer[case])):
             self.begin(case, values["address"].split("@")[0])
@@ -166,13 +223,14 @@ class Trial:
             elif action == "forward":
                 self.readers[marker] = {SUPPLIER}
             elif action == "reply" and "note" not in (values.get("kind"), values["step"]):
-                chosen = [copy for copy in COPIES if f"shown-{address(copy)}" in values and f"without-{address(copy)}" not in values]
+                chosen = [copy for copy in COPIES + CUSTOMERS if f"shown-{address(copy)}" in values and f"without-{address(copy)}" not in values]
                 typed = [values[field].split("@")[0] for field in ("cc", "bcc") if values[field]]
                 self.tell(case, [marker], chosen + typed)
+        return True
 
     def at_the_terminal(self, case):
         verb, *options = self.chance.choice([*VERBS, f"forward --to {address(SUPPLIER)} --text Look --entry {self.chance.randint(1, 6)}"]).split()
-        words, replies, copies = [], [], re.findall(r'name="shown-(\w+)@', self.page("sue", case))
+        words, replies, copies = [], [], self.copies(case)
         for word in options:
             if word == "file":
                 words += self.file(words[-1])
@@ -192,9 +250,20 @@ class Trial:
             assert answer.status != 429, "the customer may not read so fast"
             self.received[name].append(f"{answer.getheaders()} {answer.read().decode()}")
 
+    def pry(self, name):
+        """Asks for that which only staff may read: any case, profiles, the search, and the definitions of fields."""
+        paths = [f"/my/{case}" for case in self.customer] + [f"/customers/{address(other)}" for other in CUSTOMERS] + ["/search?q=MARK", "/new"]
+        self.received[name] += [self.request(name, path).read().decode() for path in paths]
+        for words in ["customer find kund", "search MARK", "field list", *(f"customer {verb} {address(name)}" for verb in ("show", "export"))]:
+            try:
+                self.received[name].append(str(self.ctl(name, *words.split())))
+            except Refused as refusal:
+                self.received[name].append(str(refusal))
+
     def read_all(self):
         for name in CUSTOMERS:
             self.received[name].append(self.request(name, "/my").read().decode())
+            self.pry(name)
             for case in self.ctl(name, "case", "list"):
                 self.read(name, case)
                 self.received[name] += [str(self.ctl(name, "case", verb, case["id"])) for verb in ("show", "history")] + [str(case)]
@@ -219,6 +288,7 @@ def set_up(trial, relay):
     cluster.start([1], "--shards", "2")
     for line in ["team add help", "queue add help --team help --address help@example.com", "queue add other --team help",
                  "settings set default-queue help", "settings set requester-rate 10000",
+                 f"field add order --display-name {trial.marker()}", f"field add plan --choice {trial.marker()} --choice {trial.marker()}",
                  f"settings set mail-relay {relay.url}",
                  f"settings set desk-address http://{cluster.address(1, DESK)}",
                  *(f"requester add {name} --address {address(name)}" for name in CUSTOMERS)]:
@@ -239,12 +309,14 @@ def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
             watches.callback(trial.listen(name).kill)
         trial.control()
         until("the Bcc copy has left", lambda: any(name.startswith("MARK") for name, _ in relay.mails))
+        trial.control_merge()
         for number in range(actions):
             if number % 50 < 2:
                 trial.create() if number % 2 else trial.mail()
                 continue
             case = trial.chance.choice(list(trial.customer)[-3:])
-            trial.chance.choices([trial.at_the_desk, trial.at_the_terminal, trial.mail], [12, 5, 1])[0](case)
+            steps = {trial.at_the_desk: 24, trial.at_the_terminal: 10, trial.mail: 2, trial.comment: 2, trial.profile: 1, trial.merge: 1}
+            trial.chance.choices(list(steps), steps.values())[0](case)
         until("all email has left", lambda: not any(trial.ctl("sue", "case", "show", case)[0]["deliveries"] for case in trial.customer))
         received = trial.received
         for name, mail in relay.mails:
