@@ -11,7 +11,7 @@ struct SearchAddress: Sendable {
     /// The periods that the menu of dates offers, in days.
     static let periods = [7, 30, 365]
 
-    let words: String
+    private(set) var words: String
     private(set) var choices: [Choice: String] = [:]
 
     init(_ values: FormValues) {
