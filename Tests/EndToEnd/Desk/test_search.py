@@ -1,13 +1,16 @@
 """Searching, at the desk and at a terminal, also for cases that have ended."""
 
+import contextlib
+import functools
 import json
 import re
+import subprocess
 
 import pytest
 from playwright.sync_api import expect
 
 from cluster import until
-from stage import Screen
+from stage import Node, Screen
 
 # This is more cases than fit on one page of a list.
 LAMPS = 60
@@ -192,3 +195,59 @@ def test_a_result_opens_its_case_at_the_message(node, browser, samples, pictures
     expect(page.locator("#log > :target")).to_be_in_viewport()
     expect(page.get_by_text("Later note 11").last).not_to_be_in_viewport()
     pictures(sam, "search-opened")
+
+
+@pytest.mark.long
+def test_a_deleted_index_is_reported_and_comes_back(node, browser, samples, pictures):
+    archive, sam = Archive(node), Screen(browser, samples[1])
+
+    def search():
+        command = node.cluster.command(None, "search", "zeppelin", f"--token={archive.tokens['sam']}", nodes=[1])
+        done = subprocess.run(command, capture_output=True, text=True, check=True)
+        return archive.cases["sofa"] in done.stdout, "incomplete" in done.stderr
+
+    def block(path):
+        """A small index is back within milliseconds, so a folder takes its place. The node may be quicker than this."""
+        path.unlink(missing_ok=True)
+        with contextlib.suppress(FileExistsError):
+            path.mkdir()
+        return path.is_dir()
+
+    until("the word is found", lambda: search() == (True, False))
+    files = until("an index is written", lambda: list(node.work.glob("data-1/store/*.search-index.sqlite")))
+    for path in files:
+        until("the index is deleted", functools.partial(block, path))
+    until("the search says that it is incomplete", lambda: search()[1])
+    sam.page.goto(f"{node.address}/find?q=furniture")
+    sam.see("Results may be incomplete", "main")
+    expect(sam.page.locator("#hits b")).to_have_text(["Furniture"])
+    pictures(sam, "search-incomplete")
+    for path in files:
+        # The node may remove the folder itself.
+        with contextlib.suppress(FileNotFoundError, NotADirectoryError):
+            path.rmdir()
+    until("the index is back", lambda: search() == (True, False) and all(path.is_file() for path in files))
+
+
+@pytest.mark.long
+def test_pages_hold_each_case_once(cluster):
+    """Half of the cases have the word, and half have it as a part of their title. Version 4 reads only titles."""
+    node = Node(cluster, "--cluster-version-max", "4")
+    node.ctl("agent", "add", "sam", "--role", "supervisor")
+    sam = node.ctl("token", "issue", "sam")[0]["secret"]
+    folder = node.work / "lamps"
+    folder.mkdir()
+    for number in range(210):
+        subject, text = ("Desklamps", "It is dark.") if number % 2 else ("Dark", "The lamp is off.")
+        (folder / f"{number:03}.eml").write_text(f"From: c{number}@kund.example\nSubject: {subject}\n\n{text}\n")
+    cases = [made["id"] for made in node.ctl("intake", "mail", str(folder), token=sam)]
+
+    def found():
+        return [hit["id"] for hit in node.ctl("search", "lamp", "--all", token=sam)]
+
+    assert found() == sorted(cases[1::2], reverse=True)
+    cluster.stop(1)
+    node.options = ()
+    node.start()
+    until("the node reports its version", lambda: node.ctl("cluster", "upgrade", "--yes"))
+    until("messages are searched too", lambda: found() == sorted(cases, reverse=True))

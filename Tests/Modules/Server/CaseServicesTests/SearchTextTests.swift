@@ -1,9 +1,9 @@
 import CaseAPI
-import CaseStore
 import Primitives
 import Testing
 
 @testable import CaseServices
+@testable import CaseStore
 
 /// Tests the pure parts of a search: reading the query, and cutting passages.
 @Suite struct SearchTextTests {
