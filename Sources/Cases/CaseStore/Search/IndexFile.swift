@@ -74,6 +74,9 @@ final class IndexFile: Sendable {
     /// True if the file was deleted or replaced. SQLite would go on using it unawares.
     var isGone: Bool { Self.inodes(at: file.location) != inodes }
 
+    /// True if the write-ahead log is large enough to be worth the two syncs of a checkpoint.
+    var hasLargeLog: Bool { Self.status(of: file.location.walPath)?.st_size ?? 0 > 128 << 10 }
+
     /// The size of the file with its write-ahead log; 0 if there is none.
     static func bytes(at location: StoreLocation) -> Int64 {
         [location.path, location.walPath].reduce(0) { $0 + Int64(status(of: $1)?.st_size ?? 0) }

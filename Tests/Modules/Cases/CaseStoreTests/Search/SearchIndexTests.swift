@@ -2,6 +2,7 @@ import CaseModel
 import Foundation
 import Primitives
 import ReplicaStore
+import TestSupport
 import Testing
 
 @testable import CaseStore
@@ -96,6 +97,22 @@ import Testing
         try fixture.shard.archive(before: noon + .seconds(3_600))
         try fixture.catchUp()
         #expect(try !fixture.filesHold(secret))
+    }
+
+    /// The words are as frequent as a language's: the n-th has a share of 1/n.
+    @Test func theIndexTakesAtMostTwoAndAHalfTimesTheText() throws {
+        var random = SeededGenerator(seed: 1)
+        func word() -> String {
+            let rank = Int(pow(20_000, Double.random(in: 0..<1, using: &random)))
+            let letters = String(rank * 7_919, radix: 26).utf8.map { $0 < 0x61 ? $0 + 0x41 : $0 }
+            return String(decoding: letters, as: UTF8.self)
+        }
+        let texts = (0..<300).map { _ in (0..<150).map { _ in word() }.joined(separator: " ") }
+        try fixture.create(texts)
+        try fixture.catchUp()
+        fixture.now += 60_000
+        try fixture.catchUp()
+        #expect(Int(fixture.index.bytes) * 2 <= 5 * texts.joined().utf8.count)
     }
 
     @Test func aFullDiskDelaysTheIndexButNoErasure() throws {
