@@ -6,6 +6,8 @@ import Primitives
 extension CaseClient.Customers {
     /// The page size for reading all of a customer's cases, which is the server's maximum.
     private static let pageRows: UInt32 = 500
+    /// The number of batches that may erase nothing, because their cases changed meanwhile.
+    private static let idleBatchesMax = 10
 
     /// Permanently erases each case of a customer's identities, and then the profile. For
     /// supervisors.
@@ -25,9 +27,19 @@ extension CaseClient.Customers {
         progress: (_ done: UInt64, _ total: UInt64) -> Void = { _, _ in }
     ) async throws(CaseClientError) -> CustomerErasure {
         var report = CustomerErasure.with { $0.customer = customer }
+        var idle = 0
         while !report.done {
+            guard idle < Self.idleBatchesMax else {
+                throw CaseClientError(
+                    code: .aborted,
+                    kind: ErrorKind.staleVersion.rawValue,
+                    field: "customer",
+                    message: "the customer's cases keep changing: try again"
+                )
+            }
             let before = report.erased
             report = try await eraseBatch(report.customer, reason: reason, options: options)
+            if report.erased == 0 { idle += 1 }
             report.erased += before
             progress(report.erased, report.erased + report.remaining)
         }
