@@ -120,8 +120,11 @@ struct Centre: Sendable {
         request.asOwner = status != .new
         let id = try await client.cases.create(request, options: options("create", owner)).caseID
         guard status != .new else { return }
+        // A caller who gave no address can't be written to.
+        let isReachable = request.requester?.address.isEmpty == false
         if !made.reply.isEmpty {
-            let reply = CaseOperation.comment(made.reply, keepOpen: true)
+            let reply: CaseOperation =
+                isReachable ? .comment(made.reply, keepOpen: true) : .note(made.reply)
             try await client.cases.execute(reply, on: id, options: options("reply", owner))
         }
         let text = made.closeNotes
@@ -129,8 +132,8 @@ struct Centre: Sendable {
             switch status {
             case .escalated: .escalate(to: .supervisor, reason: text)
             case .parked: .park(reason: text)
-            case .pending: .requestInfo(text)
-            case .resolved: .proposeSolution(message: text)
+            case .pending where isReachable: .requestInfo(text)
+            case .resolved where isReachable: .proposeSolution(note: "Done.", message: text)
             case .closed: .close(notes: text)
             case .deleted: .delete(reason: text)
             default: .note(text)
