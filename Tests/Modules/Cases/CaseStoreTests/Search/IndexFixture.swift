@@ -2,6 +2,7 @@ import CaseModel
 import Foundation
 import Primitives
 import ReplicaStore
+import Testing
 
 @testable import CaseStore
 
