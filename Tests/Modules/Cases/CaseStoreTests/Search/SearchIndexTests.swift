@@ -2,7 +2,6 @@ import CaseModel
 import Foundation
 import Primitives
 import ReplicaStore
-import TestSupport
 import Testing
 
 @testable import CaseStore
