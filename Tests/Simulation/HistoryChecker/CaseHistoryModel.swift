@@ -266,6 +266,8 @@ package struct CaseHistoryModel: SequentialModel {
         record.answeredSolution?.at = Self.now
         if record.closesNotBefore != nil { record.closesNotBefore = Self.now }
         record.deletion?.at = Self.now
+        record.merge?.at = Self.now
+        record.merge?.waitsSince = nil
         for position in record.alerts.indices { record.alerts[position].since = Self.now }
         record.moved?.at = Self.now
         record.moved?.queuedAt = Self.now
