@@ -9,7 +9,7 @@ import subprocess
 import pytest
 from playwright.sync_api import expect
 
-from cluster import until
+from cluster import Refused, until
 from stage import Node, Screen
 
 # This is more cases than fit on one page of a list.
@@ -249,5 +249,10 @@ def test_pages_hold_each_case_once(cluster):
     cluster.stop(1)
     node.options = ()
     node.start()
-    until("the node reports its version", lambda: node.ctl("cluster", "upgrade", "--yes"))
+
+    def upgrade():
+        with contextlib.suppress(Refused):
+            return node.ctl("cluster", "upgrade")[0]["version"] >= 5
+
+    until("the node has reported its version", upgrade)
     until("messages are searched too", lambda: found() == sorted(cases, reverse=True))
