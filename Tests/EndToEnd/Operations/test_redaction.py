@@ -4,6 +4,7 @@ import datetime
 import email.message
 import json
 import re
+import subprocess
 
 import pytest
 
@@ -16,7 +17,7 @@ CARD, MASKED = "4012 8888 8888 1881", "XXXX XXXX XXXX 1881"
 def start(cluster):
     cluster.start([1], "--shards", "2", "--log-level", "debug")
     cluster.add("sara", "--role", "supervisor")
-    cluster.ctl("admin", "backup", "create", "backup", "--unencrypted")
+    cluster.ctl("admin", "backup", "create", "backup")
     return lambda *words, text=None: cluster.ctl("sara", *words, nodes=[1], text=text)
 
 
@@ -73,10 +74,10 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     assert ctl("case", "show", cases[2])[0]["title"] == f"Återköp base64 {MASKED}"
     assert ctl("case", "history", cases[1])[0]["text"].endswith("CVV XXX")
     for case in cases[:3]:
-        raw = email.message_from_string(cluster.run(*cluster.command("sara", "case", "raw", case, "1", nodes=[1])))
+        raw = email.message_from_bytes(subprocess.check_output(cluster.command("sara", "case", "raw", case, "1", nodes=[1])))
         assert [b"XXXX" in part.get_payload(decode=True) for part in raw.get_payload()] == [True, True]
 
-    cluster.ctl("admin", "backup", "create", "backup", "--unencrypted")
+    cluster.ctl("admin", "backup", "create", "backup")
     encoded = [re.escape(base64.b64encode(b"x" * shift + CARD.encode())[4:16]) for shift in range(3)]
     pattern = b"|".join([rb"4012\D{0,6}8888", *encoded])
     for folder in "data-1", "backup":
@@ -101,7 +102,7 @@ def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     before = (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
     assert holders(cluster, b"okapi")
 
-    cluster.refuses("", "eva", "case", "redact", case, "--entry", "1", "--yes", nodes=[1])
+    cluster.refuses("wrong-role", "eva", "case", "redact", case, "--entry", "1", "--yes", nodes=[1])
     ctl("case", "redact", case, "--entry", "1", "--attachment", "1", "--yes")
     first = ctl("case", "history", case)[0]
     assert first["text"] == "It is zebrafinch." and first["attachments"][0]["is_redacted"] and not first["has_raw"]
@@ -113,7 +114,7 @@ def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     assert not ctl("search", "zebrafinch")
     until("the words have left all files", lambda: not holders(cluster, b"zebrafinch|okapi|quetzal"))
 
-    cluster.ctl("admin", "backup", "create", "backup", "--unencrypted")
+    cluster.ctl("admin", "backup", "create", "backup")
     cluster.stop(1)
     cluster.offline(1, "restore", "backup", "--replace", "--at", before)
     cluster.start([1])

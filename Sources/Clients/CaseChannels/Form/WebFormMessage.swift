@@ -148,9 +148,10 @@ struct WebFormMessage: Sendable {
                 file.content.withUnsafeReadableBytes { "\(SHA256Digest(hashing: $0))" },
             ]
         }
-        let content =
-            [widget, "\(period)", self[.name], self[.email], self[.subject], self[.message]]
-            + fileMarks
+        // A card number could be guessed from a digest of it. The cluster itself tells messages apart
+        // that differ only in digits.
+        let texts = [self[.name], self[.subject], self[.message]].map { $0.filter { !$0.isNumber } }
+        let content = [widget, "\(period)", self[.email]] + texts + fileMarks
         return .with {
             ($0.widget, $0.form, $0.language) = (widget, true, language)
             ($0.name, $0.address) = (self[.name], self[.email])

@@ -96,7 +96,11 @@ export class Chat {
     this.#show();
   }
 
-  #echoes(line) { return this.#lines.some(other => other.mine && other.version > line.after && other.text === line.text); }
+  // The cluster may have masked a card number in the line.
+  #echoes(line) {
+    const matches = text => text.length === line.text.length && text.split("").every((own, at) => own === line.text[at] || "XＸ".includes(own));
+    return this.#lines.some(other => other.mine && other.version > line.after && matches(other.text));
+  }
 
   #setTrouble(part, hasTrouble) {
     this.#troubles[hasTrouble ? "add" : "delete"](part);
