@@ -222,6 +222,7 @@ def test_a_deleted_index_is_reported_and_comes_back(node, browser, samples, pict
     sam.see("Results may be incomplete", "main")
     expect(sam.page.locator("#hits b")).to_have_text(["Furniture"])
     pictures(sam, "search-incomplete")
+    until("the node reports the index", lambda: "search-index" in [problem["kind"] for problem in node.ctl("cluster", "status")[0]["problems"]])
     for path in files:
         # The node may remove the folder itself.
         with contextlib.suppress(FileNotFoundError, NotADirectoryError):

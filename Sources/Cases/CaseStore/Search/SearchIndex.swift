@@ -191,7 +191,8 @@ package final class SearchIndex: Sendable {
         // A shard that was empty at the start needs no rebuild: its feed has everything.
         let wasEmpty = reach.rebuiltSince == nil
         if wasEmpty { try IndexFile.remove(at: location) }
-        let (file, found) = try onFile { () throws(StoreError) in
+        // A file that can't be opened can't tell whether it holds erased words.
+        let (file, found) = try onFile(mustErase: true) { () throws(StoreError) in
             let file = try IndexFile(at: location, pagesMax: limits.pagesMax)
             return (file, try file.progress())
         }

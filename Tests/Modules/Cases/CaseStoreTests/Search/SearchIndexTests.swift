@@ -76,6 +76,7 @@ import Testing
     }
 
     @Test func redactedWordsLeaveTheFileAndTheOthersStay() throws {
+        try fixture.shard.apply(.raiseVersion(.newest))
         let ids = try fixture.create(["sofa"])
         try fixture.shard.succeed(People.anna, .note(secret), on: ids[0])
         try fixture.catchUp()
@@ -117,7 +118,7 @@ import Testing
     @Test func aFullDiskDelaysTheIndexButNoErasure() throws {
         let ids = try fixture.create([secret, "sofa"])
         try fixture.catchUp()
-        fixture.restart { $0.pagesMax = 1 }
+        fixture.restart { $0.pagesMax = 12 }
         let long = try fixture.create([String(repeating: "upholstery ", count: 3_000)])
         #expect(throws: StoreError.diskFull) { try fixture.step() }
         #expect(try fixture.find("sofa") == [ids[1]])

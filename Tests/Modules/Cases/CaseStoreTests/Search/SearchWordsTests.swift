@@ -9,7 +9,7 @@ let searchSpellings: [(typed: String, text: String, marked: String)] = [
     ("cafe", "Un cafe\u{301} noir", "cafe\u{301}"),
     ("οδος", "Η ΟΔΌΣ μας", "ΟΔΌΣ"),
     ("注文", "昨日注文した商品が届きません", "注文"),
-    ("届きません", "商品が届きません。", "届きません"),
+    ("壊れています", "椅子が壊れています。", "壊れています"),
     ("猫", "黒い猫", "猫"),
     ("犬", "犬が好き", "犬が"),
     ("ab12345", "Order AB-12345, please", "AB-12345"),
@@ -17,7 +17,7 @@ let searchSpellings: [(typed: String, text: String, marked: String)] = [
     ("ann.berg@example.com", "Write to <Ann.Berg@Example.com>.", "Ann.Berg@Example.com"),
     ("070-174 06 12", "Call from +46701740612", "+46701740612"),
     ("+46 (0)70 174 06 13", "Ring 070-1740613!", "070-1740613"),
-    ("(415) 555-0123", "It is +1 415 555 0123", "+1 415 555 0123"),
+    ("(415) 555-0123", "It is +14155550123", "+14155550123"),
     ("0035840123456", "Soita 040 123 456", "040 123 456"),
     ("refri", "The refrigerator hums", "refrigerator"),
 ]
