@@ -127,7 +127,7 @@ struct ProfileForms {
 
     func mergeButton(_ other: Customer) -> HTML {
         """
-        <form method="post" action="\(path)/merge" data-live>\(frame)\(Frame.hidden("other", other.id))\
+        <form method="post" action="\(path)/merge" data-live>\(frame)\(Frame.hidden("with", other.id))\
         <button>\(t("Merge profiles"))</button></form>
         """
     }

@@ -27,7 +27,7 @@ extension DeskRoutes {
             return try await client.customers.change(request, options: options).id
         }
         step(router, "merge", done: .merged) { customer, form, options in
-            try await client.customers.merge(customer, with: form["other"], options: options).id
+            try await client.customers.merge(customer, with: form["with"], options: options).id
         }
         step(router, "undo-merge", done: .unmerged) { customer, form, options in
             let number = UInt64(form["number"]) ?? 0

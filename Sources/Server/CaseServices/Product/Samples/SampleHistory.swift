@@ -23,12 +23,12 @@ struct SampleHistory: Sendable {
         let at = "2026-03-02T09:00:00Z"
         let call = """
             {"callID": "\(batch)", "direction": "inbound", "callerNumber": "\(Self.number)", "callerName": "Ann Berg",
-             "startedAt": "\(at)", "durationSeconds": 245, "subject": "Slow in the evenings",
+             "dialledNumber": "+46701740600", "startedAt": "\(at)", "durationSeconds": 245, "subject": "Slow in the evenings",
              "summary": "Video calls freeze after six. We moved her router to another channel, which helped."}
             """
         let chat = """
             {"chatID": "\(batch)", "widget": "sample", "startedAt": "\(at)", "endedAt": "\(at)",
-             "subject": "Invoices to my company", "visitor": {"id": "\(Self.visitor)", "name": "Ann Berg"}, "messages": [
+             "subject": "Invoices to my company", "visitor": {"id": "\(Self.visitor)", "name": "Ann Berg", "verified": true}, "messages": [
               {"at": "\(at)", "from": "visitor", "text": "Can my invoices say Berg Translations from now on?"},
               {"at": "\(at)", "from": "agent", "name": "Erik", "text": "Of course. It is changed from the next one."}]}
             """
