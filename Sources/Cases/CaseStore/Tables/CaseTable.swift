@@ -38,6 +38,8 @@ private struct CaseColumn: Sendable {
     let name: String
     /// The cluster version whose schema migration adds this column.
     var since = ClusterVersion.first
+    /// True if replies leave the column as it is, and an index holds it that they need not touch.
+    var isSteady = false
     let value: @Sendable (StoredCase) -> Value
 
     static let all = [
@@ -47,14 +49,18 @@ private struct CaseColumn: Sendable {
         CaseColumn(name: "queue") { .text($0.record.queue.rawValue) },
         CaseColumn(name: "team") { .text($0.record.team.rawValue) },
         CaseColumn(name: "owner") { .text($0.record.owner?.rawValue) },
-        CaseColumn(name: "requester") { .text($0.record.requester.principal.rawValue) },
+        CaseColumn(name: "requester", isSteady: true) {
+            .text($0.record.requester.principal.rawValue)
+        },
         CaseColumn(name: "unread") { .integer($0.record.isUnread ? 1 : 0) },
         CaseColumn(name: "turn") { .integer(Int64($0.record.turn)) },
         CaseColumn(name: "queued_at") { .integer($0.record.queuedAt.rawValue) },
-        CaseColumn(name: "closed_at") { .integer($0.record.closedAt?.rawValue) },
+        CaseColumn(name: "closed_at", isSteady: true) { .integer($0.record.closedAt?.rawValue) },
         CaseColumn(name: "shared") { .integer($0.record.isShared ? 1 : 0) },
         CaseColumn(name: "promised_at") { .integer($0.record.slaDueAt?.rawValue) },
-        CaseColumn(name: "words") { .words(title: $0.record.title, $0.record.requester) },
+        CaseColumn(name: "words", isSteady: true) {
+            .words(title: $0.record.title, $0.record.requester)
+        },
     ]
 }
 
@@ -63,8 +69,8 @@ final class CaseTable {
     /// The cluster version whose columns the statements use.
     let version: ClusterVersion
     private let sql: SQLConnection
-    private let columns: [CaseColumn]
-    private let insert, insertArchived, update, updateArchived: String
+    private let columns, unsteady: [CaseColumn]
+    private let insert, insertArchived, update, updateUnsteady, updateArchived: String
     private var tags: TagTable? { version >= 5 ? TagTable(sql: sql) : nil }
 
     /// Matches unfinished cases, and deleted cases that can still be restored. The text must equal
@@ -74,9 +80,14 @@ final class CaseTable {
     init(_ sql: SQLConnection, version: ClusterVersion) {
         (self.sql, self.version) = (sql, version)
         columns = CaseColumn.all.filter { $0.since <= version }
-        let names = (["updated_at", "record"] + columns.map(\.name)).joined(separator: ", ")
-        let marks = (2...columns.count + 3).map { "?\($0)" }.joined(separator: ", ")
-        let (values, set) = ("(id, \(names)) VALUES (?1, \(marks))", "(\(names)) = (\(marks))")
+        unsteady = columns.filter { !$0.isSteady }
+        func lists(_ columns: [CaseColumn]) -> (values: String, set: String) {
+            let names = (["updated_at", "record"] + columns.map(\.name)).joined(separator: ", ")
+            let marks = (2...columns.count + 3).map { "?\($0)" }.joined(separator: ", ")
+            return ("(id, \(names)) VALUES (?1, \(marks))", "(\(names)) = (\(marks))")
+        }
+        let (values, set) = lists(columns)
+        updateUnsteady = "UPDATE cases SET \(lists(unsteady).set) WHERE id = ?1"
         insert = "INSERT INTO cases \(values)"
         insertArchived = "INSERT INTO archived \(values)"
         update = "UPDATE cases SET \(set) WHERE id = ?1"
@@ -103,12 +114,17 @@ final class CaseTable {
     func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
         try tags?.update(stored, over: old)
         guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
-        // Leave the indexed columns out of the UPDATE if none has changed, for example after a
-        // comment. SQLite rewrites the index of every column that an UPDATE sets, even if the value
-        // is the same.
-        let isUnmoved = columns.allSatisfy { $0.value(stored) == $0.value(old) }
-        let touch = "UPDATE cases SET updated_at = ?2, record = ?3 WHERE id = ?1"
-        try run(isUnmoved ? touch : update, stored, isUnmoved ? [] : columns)
+        // Leave unchanged columns out of the UPDATE, because SQLite rewrites the index of every
+        // column that an UPDATE sets, even if the value is the same. Most comments change none, and
+        // a reply that changes the status changes no steady one.
+        let changed = columns.filter { $0.value(stored) != $0.value(old) }
+        if changed.isEmpty {
+            try run("UPDATE cases SET updated_at = ?2, record = ?3 WHERE id = ?1", stored, [])
+        } else if changed.contains(where: \.isSteady) {
+            try run(update, stored, columns)
+        } else {
+            try run(updateUnsteady, stored, unsteady)
+        }
     }
 
     /// Moves a case's record to the `archived` table. Its history stays in `changes`.

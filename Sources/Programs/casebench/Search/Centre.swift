@@ -114,6 +114,8 @@ struct Centre: Sendable {
         func options(_ step: String, _ actor: Stage.Actor) -> CaseCallOptions {
             var options = actor.call
             options.idempotencyKey = "bench-search-\(number)-\(step)"
+            // A node that also archives and indexes may keep so many callers waiting.
+            options.deadline = .seconds(120)
             return options
         }
         var request = made.request
