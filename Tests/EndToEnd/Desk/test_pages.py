@@ -91,6 +91,9 @@ def company(node, relay):
         ))[0]["id"]
         for verb, *words in steps:
             node.ctl("case", verb, case, *words, token=mia)
+    twins = [node.ctl("case", "create", "--message", "Нет связи", "--requester-name", name, "--requester-address", address, token=mia)[0]["id"]
+             for name, address in (("Анна Берг", "ann@kund.example"), ("Борис", "bo@kund.example"))]
+    node.ctl("case", "merge", twins[0], "--into", twins[1], token=mia)
     node.ctl("agent", "invite", "eva")
     return relay.mails
 
@@ -100,7 +103,7 @@ def pages(page, node, *starts):
     waiting, seen = collections.deque(starts), set()
     while waiting:
         address = urllib.parse.urlsplit(waiting.popleft())
-        kind = re.sub(r"/desk/[^/]+/|;.*", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
+        kind = re.sub(r"/desk/[^/]+/|;.*|(?<=/merge)/\w+", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
         # The search's menus combine freely, and all lead to the same page.
         kind = kind[:1] if address.path == "/find" else kind
         if kind in seen or NO_PAGE.search(address.path):

@@ -34,7 +34,7 @@ struct ActionBar: Component {
             icon: .more,
             key: ".",
             isOpen: rest.contains(where: forms.isRefused) || forms.isNoteRefused,
-            items: forms.resolveWithNote + mergeLink + rest.map { forms.html($0) } + redactLink
+            items: forms.resolveWithNote + rest.map { forms.html($0) } + mergeLink + redactLink
         )
         return
             #"<div class="moves">\#(next.map { forms.html($0, isNext: true) })\#(fixed)\#(more)</div>"#

@@ -23,10 +23,12 @@ struct CustomerCasePage: Component {
         let messages = entries.filter {
             [.created, .comment].contains($0.kind) && !$0.text.isEmpty
         }
+        // A merged case has no updates to follow, and one would remove the notice of `hasPassedOn`.
+        let follows: HTML? = record.isMerged ? nil : #" data-case="\#(record.id)""#
         return CustomerFrame(session).page(
             title: subject,
             """
-            <header><h1 id="title" translate="no">\(subject)</h1><p class="row soft" id="moves" data-case="\(record.id)">\
+            <header><h1 id="title" translate="no">\(subject)</h1><p class="row soft" id="moves"\(follows)>\
             <span class="tag\(record.awaitsCustomer ? " on" : "")">\(record.customerStatus(t))</span>\(owner)</p></header>\
             <p id="notice" class="late" role="alert" hidden></p><div id="answer">\(rating)\(nextStep)</div>\
             <ol id="log" class="said">\(messages.reversed().map(message))</ol>\
