@@ -16,7 +16,7 @@ struct ProfileMergePage {
 
     /// The URL to which a form leads when `identity` belongs to another profile.
     static func path(_ customer: String, taken identity: String) -> String {
-        "\(ProfilePage.path(customer))/merge?taken&q=\(DeskView.encoded(identity))"
+        "\(ProfilePage.path(customer))/merge?taken=1&q=\(DeskView.encoded(identity))"
     }
 
     var html: HTML {

@@ -9,17 +9,22 @@ import Primitives
 struct SampleHistory: Sendable {
     /// The number is from a range that Sweden keeps for fiction.
     private static let number = "+46701740648"
-    private static let visitor = "sample-ann"
-    static let identities = [PrincipalID("tel:\(number)"), PrincipalID("visitor:\(visitor)")]
+    private static let address = Sample.all[0].address
+    static let caller = PrincipalID("tel:\(number)")
+
+    /// True for the two cases of the history, among the samples.
+    static func contains(_ sample: CaseRecord) -> Bool {
+        sample.channel == .call || sample.channel == .chat && sample.requester.address == address
+    }
 
     let intake: IntakeService
 
     private var context: ServiceContext { intake.context }
     private var customers: CustomerService { CustomerService(context: context) }
 
-    /// Submits the contacts whose customers are not among `known`, and returns their cases. The
+    /// Submits the contacts that are missing from the `known` samples, and returns their cases. The
     /// same `batch` gives the same cases again.
-    func write(batch: String, besides known: [PrincipalID]) async throws -> [CaseID] {
+    func write(batch: String, besides known: [CaseRecord]) async throws -> [CaseID] {
         let at = "2026-03-02T09:00:00Z"
         let call = """
             {"callID": "\(batch)", "direction": "inbound", "callerNumber": "\(Self.number)", "callerName": "Ann Berg",
@@ -28,16 +33,14 @@ struct SampleHistory: Sendable {
             """
         let chat = """
             {"chatID": "\(batch)", "widget": "sample", "startedAt": "\(at)", "endedAt": "\(at)",
-             "subject": "Invoices to my company", "visitor": {"id": "\(Self.visitor)", "name": "Ann Berg", "verified": true}, "messages": [
+             "subject": "Invoices to my company", "visitor": {"email": "\(Self.address)", "name": "Ann Berg", "verified": true}, "messages": [
               {"at": "\(at)", "from": "visitor", "text": "Can my invoices say Berg Translations from now on?"},
               {"at": "\(at)", "from": "agent", "name": "Erik", "text": "Of course. It is changed from the next one."}]}
             """
         var written: [CaseID] = []
-        for (identity, (text, way)) in zip(
-            Self.identities,
-            [(call, IncomingContact.Way.call), (chat, .chat)]
-        )
-        where !known.contains(identity) {
+        let channels = known.filter(Self.contains).map(\.channel.label)
+        for (text, way) in [(call, IncomingContact.Way.call), (chat, .chat)]
+        where !channels.contains(way.rawValue) {
             var (contact, kept) = try await intake.parse(Array(text.utf8), as: way)
             (contact.isSample, contact.sentAt) = (true, nil)
             let response = try await intake.take(contact, raw: kept, via: "samples")
@@ -48,13 +51,12 @@ struct SampleHistory: Sendable {
 
     /// Writes the profile, unless one of its identities has one already.
     func writeProfile(batch: String, by actor: Actor) async throws {
-        let address = Sample.all[0].address
-        let all = Self.identities + context.system.machine.state.requesters(named: address)
+        let all = [Self.caller] + context.system.machine.state.requesters(named: Self.address)
         guard try await context.profiles(of: all).isEmpty else { return }
         let request = ChangeCustomerRequest.with {
-            ($0.idempotencyKey, $0.customer) = (batch, address)
+            ($0.idempotencyKey, $0.customer) = (batch, Self.address)
             ($0.name, $0.company) = ("Ann Berg", "Berg Translations")
-            $0.addIdentities = Self.identities.map(\.rawValue)
+            $0.addIdentities = [Self.caller.rawValue]
             $0.addNote = "Works from home. Don't call before ten."
         }
         _ = try await customers.change(request, by: actor)

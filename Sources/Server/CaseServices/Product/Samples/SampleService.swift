@@ -19,7 +19,7 @@ struct SampleService: Sendable {
     /// The identities of all sample customers.
     private var identities: [PrincipalID] {
         Sample.all.flatMap { context.system.machine.state.requesters(named: $0.address) }
-            + SampleHistory.identities
+            + [SampleHistory.caller]
     }
 
     func register(in router: inout RPCRouter) {
@@ -32,11 +32,12 @@ struct SampleService: Sendable {
 
     @Sendable
     private func add(_ request: SamplesRequest, _ actor: Actor) async throws -> SamplesResponse {
-        let known = try await samples(for: actor).map(\.requester)
+        let known = try await samples(for: actor)
+        let addresses = known.filter { !SampleHistory.contains($0) }.map(\.requester.address)
         guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
         let scope = try context.scope(actor, IntakeMethods.addSamples.path, request)
         let batch = Hex.encode(scope.digest.bytes.prefix(12))
-        for sample in Sample.all where !known.map(\.address).contains(sample.address) {
+        for sample in Sample.all where !addresses.contains(sample.address) {
             let id =
                 try await sample.age == nil
                 ? chat.begin(batch: batch)
@@ -47,7 +48,7 @@ struct SampleService: Sendable {
             _ = try await run(.reassign(owner, reason: ""), on: id, by: actor)
             if sample.name == Sample.all[0].name { _ = try await run(.accept, on: id, by: actor) }
         }
-        for id in try await history.write(batch: batch, besides: known.map(\.principal)) {
+        for id in try await history.write(batch: batch, besides: known) {
             _ = try await run(.close(notes: "Answered at once."), on: id, by: actor)
         }
         try await history.writeProfile(batch: batch, by: actor)
