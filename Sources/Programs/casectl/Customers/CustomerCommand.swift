@@ -120,7 +120,7 @@ struct CustomerCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let customers = session.client.customers
-            if !yes {
+            if !yes, Terminal.canAsk {
                 let found = try await customers.get(target.customer, pageSize: 1, withDeleted: true)
                 let who = found.customer.identities.joined(separator: ", ")
                 try Terminal.confirm("Erase \(who) and their cases (\(found.caseCount)), for good?")

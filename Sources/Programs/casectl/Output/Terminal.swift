@@ -42,12 +42,15 @@ enum Terminal {
     /// Asks the user for confirmation. Does nothing if standard input is not a terminal.
     /// - Throws: unless the user types "yes".
     static func confirm(_ question: String) throws(Failure) {
-        guard isatty(STDIN_FILENO) == 1 else { return }
+        guard canAsk else { return }
         complain(printable(question, keepLines: false) + " Type yes: ")
         guard readLine()?.lowercased() == "yes" else {
             throw Failure(.refused, "nothing was changed")
         }
     }
+
+    /// Whether standard input is a terminal.
+    static var canAsk: Bool { isatty(STDIN_FILENO) == 1 }
 
     /// Whether standard error is a terminal.
     static var isWatched: Bool { isatty(STDERR_FILENO) == 1 }

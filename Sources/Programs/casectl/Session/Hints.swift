@@ -20,7 +20,7 @@ extension Connection {
             return ["the token is from \(tokenSource); give another with --token-file"] + switching
         case .aborted:
             return error.currentVersion.map {
-                ["read it again with 'casectl case show', then repeat with --expect-version \($0)"]
+                ["read it again with the command 'show', then repeat with --expect-version \($0)"]
             } ?? []
         case .unavailable, .deadlineExceeded:
             if error.outcomeUnknown, let key = error.idempotencyKey {

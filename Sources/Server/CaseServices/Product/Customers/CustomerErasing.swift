@@ -20,6 +20,7 @@ extension CustomerService {
         guard request.reason.utf8.count <= CaseLimits.titleBytesMax else {
             throw WireError.invalid("reason", "has more than \(CaseLimits.titleBytesMax) bytes")
         }
+        let reason = try context.system.machine.state.masked(request).reason
         var report = CustomerErasure()
         if try await isErased(request.customer) {
             (report.customer, report.done) = (request.customer, true)
@@ -35,7 +36,7 @@ extension CustomerService {
         query.requesters = known.requesters
         report.customer = identity.rawValue
         for record in ListService.merge(known.pages, query.sort, limit: query.limit).records {
-            if try await erase(record, request.reason, by: actor) { report.erased += 1 }
+            if try await erase(record, reason, by: actor) { report.erased += 1 }
         }
         report.remaining = try await count(query)
         guard report.remaining == 0 else { return report }
@@ -60,6 +61,8 @@ extension CustomerService {
     private func erase(_ record: CaseRecord, _ reason: String, by actor: Actor) async throws -> Bool
     {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
+        // Shards below version 5 demand a reason.
+        let reason = reason.isEmpty && context.clusterVersion < 5 ? "Customer erased." : reason
         let command = context.command(
             actor,
             target: record.id,
