@@ -5,10 +5,12 @@ import email.message
 import json
 import re
 import subprocess
+import urllib.parse
+import urllib.request
 
 import pytest
 
-from cluster import until
+from cluster import DESK, until
 
 pytestmark = pytest.mark.long
 CARD, MASKED = "4012 8888 8888 1881", "XXXX XXXX XXXX 1881"
@@ -64,12 +66,18 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     cluster.ctl("admin", "widget", "add", "shop", "--site", "https://shop.example.com")
     [chat] = cluster.ctl(None, "chat", "begin", "shop", f"Mine is {CARD}", "--token=none", nodes=[1])
     cluster.ctl(None, "chat", "send", f"Again: {CARD}", f"--token={chat['token']}", nodes=[1])
+    # The form's key leaves digits out, and these two messages must still be two cases.
+    for order in 1, 2:
+        fields = urllib.parse.urlencode({"email": "dan@kund.example", "message": f"{CARD} paid order {order}"})
+        urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/form/shop", fields.encode()).close()
+    forms = [case["id"] for case in ctl("case", "list") if case["requester"]["address"] == "dan@kund.example"]
+    assert len(forms) == 2
     typed = ctl("case", "create", "--message", CARD, "--requester-address", "cia@kund.example", "--as-owner")[0]["id"]
     ctl("case", "note", typed, CARD)
     ctl("case", "comment", typed, CARD)
     ctl("case", "update", typed, "--title", f"Refund {CARD}", "--field", f"card={CARD}")
     ctl("customer", "set", "cia@kund.example", "--note", CARD)
-    for case in [*cases, chat["id"], typed]:
+    for case in [*cases, *forms, chat["id"], typed]:
         assert MASKED in ctl("case", "history", case)[0]["text"], case
     assert ctl("case", "show", cases[2])[0]["title"] == f"Återköp base64 {MASKED}"
     assert ctl("case", "history", cases[1])[0]["text"].endswith("CVV XXX")

@@ -9,7 +9,9 @@ func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> Int32 {
     _ = try? ChatParser.parse(bytes)
     _ = try? CallParser.parse(bytes)
     _ = ReplyFormat.html(String(decoding: bytes, as: UTF8.self))
-    guard let (contact, _) = try? MailParser.parse(bytes, centre: MailCentre(), keptBytesMax: 2_048)
+    var centre = MailCentre()
+    centre.masksCardNumbers = true
+    guard let (contact, _) = try? MailParser.parse(bytes, centre: centre, keptBytesMax: 2_048)
     else {
         return 0
     }

@@ -149,6 +149,7 @@ struct CardScan {
         var found: [Int] = []
         var (index, isAdjacent, isNewClause) = (range.lowerBound, followsCard, false)
         var label: (end: Int, isLoose: Bool)?
+        var hasExpiry = false
         while index < range.upperBound {
             if isLetter(index) {
                 let word = word(at: index)
@@ -160,7 +161,7 @@ struct CardScan {
                     label = (index, label.map(\.isLoose) ?? true)
                 }
             } else if let end = endOfExpiry(at: index) {
-                (index, isNewClause) = (end, false)
+                (index, hasExpiry) = (end, true)
             } else if isDigit(index) {
                 let code = index..<endOfDigits(at: index, limit: index + CardNumbers.digitsMin)
                 index = code.upperBound
@@ -173,7 +174,7 @@ struct CardScan {
                 }
                 let next = self[index] == 32 ? word(at: index + 1) : ""
                 let isAmount =
-                    Self.currencies.contains(next) || isNewClause && !next.isEmpty
+                    Self.currencies.contains(next) || isNewClause && !hasExpiry && !next.isEmpty
                     || (self[index] == 44 || self[index] == 46) && isDigit(index + 1)
                 if isLabelled == true || isAdjacent && code.count == length && !isAmount {
                     found += code
