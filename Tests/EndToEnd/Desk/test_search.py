@@ -126,10 +126,12 @@ class Archive:
         self.cases = {name: self.sam("intake", "mail", "-", given=(
             f"From: {sender}\nSubject: {subject}\nContent-Type: text/plain; charset=utf-8\n\n{text}\n"))[0]["id"]
             for name, (sender, subject, text) in LETTERS.items()}
-        call = {"callID": "1", "direction": "inbound", "callerNumber": "+46701740612", "startedAt": "2026-03-02T09:00:00Z", "endedAt": "2026-03-02T09:01:00Z"}
+        call = {"callID": "1", "direction": "inbound", "callerNumber": "+46701740612", "dialledNumber": "+46846500400",
+                "startedAt": "2026-03-02T09:00:00Z", "endedAt": "2026-03-02T09:01:00Z", "durationSeconds": 60}
         self.cases["call"] = self.sam("intake", "call", "-", given=json.dumps(call))[0]["id"]
         self.cases["other"] = self.sam("case", "create", "An orange bill", "--requester-name", "Bo", "--queue", "billing")[0]["id"]
-        self.sam("case", "update", self.cases["sofa"], "--add-tag", "outage", "--field", "product=Big Sofa")
+        self.sam("case", "tag", self.cases["sofa"], "outage")
+        self.sam("case", "update", self.cases["sofa"], "--field", "product=Big Sofa")
         self.sam("case", "note", self.cases["sofa"], "A zeppelin brings the spare leg.")
 
     def sam(self, *words, given=None):
@@ -137,7 +139,7 @@ class Archive:
 
     def found(self, query, who="sam"):
         names = {case: name for name, case in self.cases.items()}
-        return [names.get(hit["id"], hit["title"]) for hit in self.node.ctl("search", "--", query, token=self.tokens[who])]
+        return [names.get(hit["id"], hit["title"]) for hit in self.node.ctl("search", query, token=self.tokens[who])]
 
     def finds(self, query, *names, who="sam"):
         """Each shard's index catches up by itself, so every search may have to wait."""
@@ -170,8 +172,8 @@ def test_any_word_is_found_by_those_who_may_read_it(node, samples):
 @pytest.mark.long
 def test_a_result_opens_its_case_at_the_message(node, browser, samples, pictures):
     archive = Archive(node)
-    for number in range(12):
-        archive.sam("case", "note", archive.cases["sofa"], f"Later note {number}\n\nwith\n\nsome lines")
+    archive.sam("case", "note", archive.cases["sofa"], "A long note.\n\n" * 40)
+    archive.sam("case", "note", archive.cases["sofa"], "The last note.")
     archive.sam("customer", "set", "ida@kund.example", "--company", "Orange Garden")
     archive.finds("orange zeppelin", "sofa")
     archive.finds("orange", "other", "sofa")
@@ -193,14 +195,12 @@ def test_a_result_opens_its_case_at_the_message(node, browser, samples, pictures
     page.keyboard.press("Enter")
     sam.see("A zeppelin brings", "#log > :target")
     expect(page.locator("#log > :target")).to_be_in_viewport()
-    expect(page.get_by_text("Later note 11").last).not_to_be_in_viewport()
+    expect(page.get_by_text("The last note.").last).not_to_be_in_viewport()
     pictures(sam, "search-opened")
+    a_deleted_index_is_reported_and_comes_back(node, archive, sam, pictures)
 
 
-@pytest.mark.long
-def test_a_deleted_index_is_reported_and_comes_back(node, browser, samples, pictures):
-    archive, sam = Archive(node), Screen(browser, samples[1])
-
+def a_deleted_index_is_reported_and_comes_back(node, archive, sam, pictures):
     def search():
         command = node.cluster.command(None, "search", "zeppelin", f"--token={archive.tokens['sam']}", nodes=[1])
         done = subprocess.run(command, capture_output=True, text=True, check=True)
@@ -233,12 +233,12 @@ def test_a_deleted_index_is_reported_and_comes_back(node, browser, samples, pict
 @pytest.mark.long
 def test_pages_hold_each_case_once(cluster):
     """Half of the cases have the word, and half have it as a part of their title. Version 4 reads only titles."""
-    node = Node(cluster, "--cluster-version-max", "4")
+    node = Node(cluster, "--shards", "4", "--cluster-version-max", "4")
     node.ctl("agent", "add", "sam", "--role", "supervisor")
     sam = node.ctl("token", "issue", "sam")[0]["secret"]
     folder = node.work / "lamps"
     folder.mkdir()
-    for number in range(210):
+    for number in range(110):
         subject, text = ("Desklamps", "It is dark.") if number % 2 else ("Dark", "The lamp is off.")
         (folder / f"{number:03}.eml").write_text(f"From: c{number}@kund.example\nSubject: {subject}\n\n{text}\n")
     cases = [made["id"] for made in node.ctl("intake", "mail", str(folder), token=sam)]
