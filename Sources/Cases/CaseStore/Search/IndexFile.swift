@@ -3,6 +3,7 @@ import GRDB
 import Glibc
 import Primitives
 import ReplicaStore
+import Synchronization
 
 /// The SQLite file of a shard's search index. `Protocol/Specs/store.md` specifies it.
 ///
@@ -19,6 +20,15 @@ final class IndexFile: Sendable {
         /// The time of the oldest erasure whose words may still be somewhere in the file.
         var erasedAt: Timestamp?
     }
+
+    private struct Waste {
+        /// The size of the rows that were replaced since the last merge of all segments began.
+        var bytes: Int64 = 0
+        var isMerging = false
+    }
+
+    /// The number of pages that one call of `tidy` merges or frees.
+    private static let tidyPagesMax = 128
 
     /// Without positions (`detail=none`), the file is a quarter smaller. Phrases are checked in the
     /// row's text instead.
@@ -38,8 +48,9 @@ final class IndexFile: Sendable {
     )
     private static let suffixes = ["-wal", "-shm", "-journal", ""]
 
-    private let file: DatabaseFile
+    let file: DatabaseFile
     private let inodes: [UInt64?]
+    private let waste = Mutex(Waste())
 
     /// Opens or creates the file.
     init(at location: StoreLocation, pagesMax: Int?) throws(StoreError) {
@@ -57,6 +68,10 @@ final class IndexFile: Sendable {
                         PRAGMA secure_delete = OFF
                         """
                 )
+                // A file that has tables takes this setting only by a VACUUM. A new one is tiny.
+                if try Int.fetchOne(db, sql: "PRAGMA auto_vacuum") == 0 {
+                    try db.execute(sql: "PRAGMA auto_vacuum = INCREMENTAL; VACUUM")
+                }
             }
         }
         inodes = Self.inodes(at: location)
@@ -74,9 +89,6 @@ final class IndexFile: Sendable {
     /// True if the file was deleted or replaced. SQLite would go on using it unawares.
     var isGone: Bool { Self.inodes(at: file.location) != inodes }
 
-    /// True if the write-ahead log is large enough to be worth the two syncs of a checkpoint.
-    var hasLargeLog: Bool { Self.status(of: file.location.walPath)?.st_size ?? 0 > 128 << 10 }
-
     /// The size of the file with its write-ahead log; 0 if there is none.
     static func bytes(at location: StoreLocation) -> Int64 {
         [location.path, location.walPath].reduce(0) { $0 + Int64(status(of: $1)?.st_size ?? 0) }
@@ -93,6 +105,46 @@ final class IndexFile: Sendable {
         try file.onWriter { db throws(StoreError) in
             try translating { _ = try db.checkpoint(.truncate) }
         }
+    }
+
+    // MARK: Tidying
+
+    /// True if `tidy` would gain enough space to be worth its syncs.
+    var isUntidy: Bool {
+        waste.withLock { $0.isMerging } || needsMerge
+            || Self.status(of: file.location.walPath)?.st_size ?? 0 > 128 << 10
+    }
+
+    /// A replaced row stays in FTS5's segments, and so does its deletion, until both are merged.
+    private var needsMerge: Bool {
+        let size = Int64(Self.status(of: file.location.path)?.st_size ?? 0)
+        return waste.withLock { $0.bytes } > max(size / 16, 32 << 10)
+    }
+
+    /// Takes one step of merging the segments, returning free pages, and emptying the write-ahead
+    /// log. Returns true if more steps must follow.
+    func tidy() throws(StoreError) -> Bool {
+        let continues = waste.withLock { $0.isMerging }
+        let merges = continues || needsMerge
+        let hasMore = try file.write { db throws(StoreError) in
+            let sql = SQLConnection(db)
+            guard merges else {
+                try translating {
+                    try db.execute(sql: "PRAGMA incremental_vacuum(\(Self.tidyPagesMax))")
+                }
+                return try sql.first("PRAGMA freelist_count") { $0.integer(0) } != 0
+            }
+            // A negative number begins a merge of all segments. It has ended when a call writes nothing.
+            let (pages, before) = (
+                continues ? Self.tidyPagesMax : -Self.tidyPagesMax, db.totalChangesCount
+            )
+            try sql.run("INSERT INTO words (words, rank) VALUES ('merge', ?)", pages)
+            let isMerging = db.totalChangesCount &- before >= 2
+            waste.withLock { $0 = Waste(bytes: continues ? $0.bytes : 0, isMerging: isMerging) }
+            return true
+        }
+        if !hasMore { try checkpoint() }
+        return hasMore
     }
 
     // MARK: Writing
@@ -123,6 +175,7 @@ final class IndexFile: Sendable {
                     $0.bytes(0)
                 }
                 guard old ?? [] != Array(row.text.utf8) else { continue }
+                waste.withLock { $0.bytes += Int64(old?.count ?? 0) }
                 if row.text.isEmpty {
                     try sql.run("DELETE FROM words WHERE rowid = ?", number)
                 } else {
@@ -157,95 +210,10 @@ final class IndexFile: Sendable {
         }
     }
 
-    private static func id(_ row: PreparedStatement, in shard: ShardID) throws(StoreError) -> CaseID
-    {
+    static func id(_ row: PreparedStatement, in shard: ShardID) throws(StoreError) -> CaseID {
         guard let id = CaseID(indexRow: row.integer(0), in: shard) else {
             throw .corrupt(detail: "a row of the search index is no case's")
         }
         return id
-    }
-
-    // MARK: Searching
-
-    /// The maximum number of words that a prefix stands for. FTS5's own prefix queries read all
-    /// their hits before they return the first.
-    static let expansionsMax = 32
-
-    /// Returns the query in FTS5's syntax; empty if every row matches.
-    func expression(for query: TextQuery) throws(StoreError) -> String {
-        func anyOf(_ words: [String]) -> String {
-            "(\(words.map(Self.quoted).joined(separator: " OR ")))"
-        }
-        var parts = query.labels.map { anyOf($0.map(\.word)) }
-        for term in query.allTerms {
-            guard let last = term.words.last else { continue }
-            let end =
-                if term.endsInCharacter {
-                    Self.quoted(last) + "*"
-                } else {
-                    anyOf(term.endsInPrefix ? try expansions(of: last) : [last])
-                }
-            let all = (term.words.dropLast().map(Self.quoted) + [end]).joined(separator: " AND ")
-            parts.append(term.number.isEmpty ? all : "(\(all) OR \(Self.quoted(term.number)))")
-        }
-        return parts.joined(separator: " AND ")
-    }
-
-    /// Keeps only the bytes that the tokenizer takes for one word, so no text can be syntax.
-    private static func quoted(_ word: String) -> String {
-        let kept = word.utf8.filter {
-            $0 >= 0x80 || $0 == 0x5F || $0 &- 0x61 < 26 || $0 &- 0x30 < 10
-        }
-        return "\"\(String(decoding: kept, as: UTF8.self))\""
-    }
-
-    /// Returns the prefix and the first indexed words that begin with it. Each is found by a seek.
-    private func expansions(of prefix: String) throws(StoreError) -> [String] {
-        try file.read { db throws(StoreError) in
-            var words = [prefix]
-            let select = "SELECT term FROM vocabulary WHERE term >= ? LIMIT 1"
-            while words.count < Self.expansionsMax, let last = words.last,
-                let next = try SQLConnection(db).first(
-                    select,
-                    last + "\u{1}",
-                    read: { $0.text(0) }
-                ),
-                next.utf8.starts(with: prefix.utf8)
-            {
-                words.append(next)
-            }
-            return words
-        }
-    }
-
-    /// Returns the newest `limit` cases in `rows` that match `expression`, each with whether it has
-    /// the words of every term in their order.
-    func candidates(
-        _ expression: String,
-        _ terms: [SearchTerm],
-        among rows: Range<Int64>,
-        in shard: ShardID,
-        limit: Int
-    ) throws(StoreError) -> [(id: CaseID, hasPhrases: Bool)] {
-        let phrases = terms.filter { $0.words.count > 1 }.map { term in
-            let words = " " + term.words.joined(separator: " ") + (term.endsInPrefix ? "" : " ")
-            return (words: words, number: term.number.isEmpty ? nil : " \(term.number) ")
-        }
-        return try file.read { db throws(StoreError) in
-            let sql = SQLConnection(db)
-            let select = """
-                SELECT rowid FROM words WHERE \(expression.isEmpty ? "? = ''" : "words MATCH ?")
-                AND rowid >= ? AND rowid < ? ORDER BY rowid DESC LIMIT ?
-                """
-            let check = "SELECT instr(text, ?) OR instr(text, ?) FROM words WHERE rowid = ?"
-            return try sql.all(select, expression, rows.lowerBound, rows.upperBound, limit) { row in
-                let id = try Self.id(row, in: shard)
-                let hasPhrases = try phrases.allSatisfy { phrase in
-                    try sql.first(check, phrase.words, phrase.number, id.indexRow) { $0.integer(0) }
-                        == 1
-                }
-                return (id, hasPhrases)
-            }
-        }
     }
 }

@@ -48,15 +48,15 @@ package final class SearchIndex: Sendable {
         /// The new file of a purge, and the last case that it has.
         var purge: (file: IndexFile, last: CaseID?, began: Int64)?
         var purgeNotBefore: Int64 = 0
-        /// The time at which a grown write-ahead log is emptied, unless another write comes first.
-        var checkpointAt: Int64?
+        /// The time at which the file gives unused space back, unless another write comes first.
+        var tidyAt: Int64?
         var isClosed = false
     }
 
     /// The longest pause between two purges, in milliseconds. The pause gathers the erasures of
     /// one person's cases.
     private static let purgePauseMax: Int64 = 15_000
-    /// The quiet time, in milliseconds, after which the write-ahead log gives its space back.
+    /// The quiet time, in milliseconds, before the file is tidied.
     private static let quietMilliseconds: Int64 = 2_000
     /// The ending of the file's name. It begins with the store's, so it is removed with the store.
     package static let nameSuffix = ".search-index"
@@ -131,7 +131,7 @@ package final class SearchIndex: Sendable {
             guard !work.isClosed else { return nil }
             if published.withLock({ $0.isLost }) || work.purge != nil { return 0 }
             guard let writer = work.writer else { return state.feedPosition > 0 ? 0 : nil }
-            return [writer.dueAt(state), purgeAt(work, state), work.checkpointAt].compactMap { $0 }
+            return [writer.dueAt(state), purgeAt(work, state), work.tidyAt].compactMap { $0 }
                 .min()
         }
     }
@@ -157,16 +157,16 @@ package final class SearchIndex: Sendable {
                 try onFile(mustErase: true) { () throws(StoreError) in
                     try purge(file, &work, now: now)
                 }
-            } else if work.checkpointAt != nil, writer.dueAt(store.state) ?? .max > now {
-                work.checkpointAt = nil
-                try onFile { () throws(StoreError) in try file.checkpoint() }
+            } else if work.tidyAt != nil, writer.dueAt(store.state) ?? .max > now {
+                let hasMore = try onFile { () throws(StoreError) in try file.tidy() }
+                if !hasMore { work.tidyAt = nil }
             } else {
                 let rows = try writer.advance(store, now: now)
                 try onFile(mustErase: writer.progress.erasedAt != nil) { () throws(StoreError) in
                     try file.write(rows, writer.progress)
                 }
                 work.writer = writer
-                work.checkpointAt = file.hasLargeLog ? now + Self.quietMilliseconds : nil
+                work.tidyAt = file.isUntidy ? now + Self.quietMilliseconds : nil
             }
             publish(work)
         }
@@ -227,7 +227,7 @@ package final class SearchIndex: Sendable {
         }
         // A failed close loses nothing: the next start checks the file, or rebuilds it.
         for open in [file, work.purge?.file] { try? open?.close() }
-        (work.writer, work.purge, work.checkpointAt) = (nil, nil, nil)
+        (work.writer, work.purge, work.tidyAt) = (nil, nil, nil)
     }
 
     private func remove(_ work: inout Work) throws(StoreError) {
@@ -271,6 +271,7 @@ package final class SearchIndex: Sendable {
         }
         try IndexFile.remove(at: purgeLocation)
         work.writer?.progress = progress
+        work.tidyAt = now + Self.quietMilliseconds
         work.purgeNotBefore = now + min(10 * (now - began), Self.purgePauseMax)
     }
 }

@@ -22,9 +22,9 @@ final class SearchIndexer: ShardListener {
     private static let retryMilliseconds: Int64 = 2_000
     /// An index has a problem after this many failures in a row. One is repaired by a rebuild.
     private static let failuresMin = 3
-    /// The thread's nice value, which gives it a tenth of another thread's weight. At the lowest
-    /// priority it could starve while it holds a connection to a store.
-    private static let niceness: Int32 = 10
+    /// The thread's nice value, which gives it a third of another thread's weight. At a lower
+    /// priority it starves among other programs, even while it holds a connection to a store.
+    private static let niceness: Int32 = 5
 
     private struct Failure {
         var error: StoreError

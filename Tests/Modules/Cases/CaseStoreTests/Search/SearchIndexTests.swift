@@ -100,7 +100,7 @@ import Testing
     }
 
     /// The words are as frequent as a language's: the n-th has a share of 1/n.
-    @Test func theIndexTakesAtMostTwoAndAHalfTimesTheText() throws {
+    @Test func theIndexTakesAtMostTwoAndAHalfTimesTheTextAfterRewrites() throws {
         var random = SeededGenerator(seed: 1)
         func word() -> String {
             let rank = Int(pow(20_000, Double.random(in: 0..<1, using: &random)))
@@ -108,17 +108,21 @@ import Testing
             return String(decoding: letters, as: UTF8.self)
         }
         let texts = (0..<300).map { _ in (0..<150).map { _ in word() }.joined(separator: " ") }
-        try fixture.create(texts)
+        let ids = try fixture.create(texts)
+        try fixture.catchUp()
+        for id in ids { fixture.shard.log.add(command(People.anna, .note("zoo"), on: id)) }
+        try fixture.shard.applyPending()
         try fixture.catchUp()
         fixture.now += 60_000
         try fixture.catchUp()
+        #expect(try fixture.find("zoo") { $0.limit = 1_000 } == ids.reversed())
         #expect(Int(fixture.index.bytes) * 2 <= 5 * texts.joined().utf8.count)
     }
 
     @Test func aFullDiskDelaysTheIndexButNoErasure() throws {
         let ids = try fixture.create([secret, "sofa"])
         try fixture.catchUp()
-        fixture.restart { $0.pagesMax = 12 }
+        fixture.restart { $0.pagesMax = 13 }
         let long = try fixture.create([String(repeating: "upholstery ", count: 3_000)])
         #expect(throws: StoreError.diskFull) { try fixture.step() }
         #expect(try fixture.find("sofa") == [ids[1]])
