@@ -62,6 +62,7 @@ class Trial:
     def __init__(self, cluster, seed):
         self.cluster, self.chance, self.numbers, self.cookies = cluster, random.Random(seed), itertools.count(), {}
         self.readers = collections.defaultdict(set)  # The outsiders who may read each marker.
+        self.details = set()  # The markers in a subject or a customer's name, which every email has.
         self.customer, self.said = {}, {}  # For each case: its customer, and the markers of their conversation.
         self.received = collections.defaultdict(list)  # All that each outsider has got, by name.
         self.done = collections.Counter()
@@ -110,7 +111,7 @@ class Trial:
     def mail(self, case=None, sender=None):
         customer, marker = sender or self.customer.get(case) or self.chance.choice(CUSTOMERS), self.marker()
         copies = ", ".join(map(address, self.chance.sample(COPIES, self.chance.randrange(3))))
-        subject = f"Help [Case {case}]" if case else "Help"
+        subject = f"Help [Case {case}]" if case else f"Help {marker}" if sender else "Help"
         text = f"From: {address(customer)}\nTo: help@example.com\nCc: {copies}\nSubject: {subject}\n\n{marker}\n"
         return self.wrote(customer, self.ctl("sue", "intake", "mail", "-", text=text)[0]["id"], marker)
 
@@ -219,7 +220,7 @@ class Trial:
             self.done["change of customer"] += 1
         for name, marker in markers.items():
             if name in DETAILS:
-                self.readers[marker] = {*CUSTOMERS, *COPIES, SUPPLIER}
+                self.details.add(marker)
             elif action == "forward":
                 self.readers[marker] = {SUPPLIER}
             elif action == "reply" and "note" not in (values.get("kind"), values["step"]):
@@ -323,7 +324,7 @@ def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
             received[name] += [f"{part.items()} {(part.get_payload(decode=True) or b'').decode()}" for part in mail.walk()]
         trial.read_all()
     found = {(marker, name) for name, texts in received.items() for marker in re.findall(r"MARK\d+X", "".join(texts))}
-    leaks = sorted(pair for pair in found if pair[1] not in trial.readers[pair[0]])
+    leaks = sorted(pair for pair in found if pair[1] not in trial.readers[pair[0]] and pair[0] not in trial.details)
     assert not leaks, f"seed {SEED}: " + "\n".join(
         f"{name} has {marker}: {next(text for text in received[name] if marker in text)[:1500]}" for marker, name in leaks[:3])
     # The search proves nothing unless it finds the markers that were sent.

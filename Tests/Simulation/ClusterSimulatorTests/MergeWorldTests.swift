@@ -1,30 +1,42 @@
 import CaseModel
+import Primitives
 import Testing
 
 @testable import ClusterSimulator
 
 /// Runs a short world in which cases are merged, as it is and with a planted fault.
 @Suite struct MergeWorldTests {
+    /// A test goes through these until it has met its occasion, which the first few have.
+    private static let seeds: ClosedRange<UInt64> = 1...20
+
     private var options: WorldOptions {
         var options = WorldOptions(seed: 9)
-        (options.nodes, options.shards, options.clients, options.busyTime) = (3, 2, 6, 4_000_000)
+        (options.nodes, options.shards, options.clients, options.busyTime) = (3, 2, 4, 2_500_000)
         options.keepNothing()
         options.network = NetworkOptions()
         (options.thinkTime, options.syncTime, options.applyTime) = (
             40_000, 100...3_000, 100...2_000
         )
         (options.slowMachineFactor, options.hasWatchers, options.proposalsMax) = (1, false, 4_096)
-        options.attemptTime = 100_000...400_000
+        (options.attemptTime, options.checksumEntries) = (100_000...400_000, 1_000)
+        (options.checkpointEntries, options.checkpointTicks, options.ownerLeaves) = (
+            1_000, 50, false
+        )
+        (options.nightSeconds, options.reopenWindow) = (1, TimeSpan(milliseconds: 500))
+        options.mergePercent = 100
         return options
     }
 
     @Test func mergesSurviveCrashesBetweenTheirSteps() throws {
-        var options = options
-        (options.crashEvery, options.busyTime) = (20_000_000, 8_000_000)
-        let coverage = try World(options).run().coverage
-        for encounter in [Encounter.merged, .mergeUndone, .commentPassedOn, .crashDuringMerge] {
-            #expect(coverage[encounter] > 0, "\(encounter.rawValue)")
+        let wanted = [Encounter.merged, .mergeUndone, .commentPassedOn, .crashDuringMerge]
+        var coverage = Coverage()
+        for seed in Self.seeds where coverage.missing.contains(where: wanted.contains) {
+            var options = options
+            // The only crashes are those between the steps: the first random one would come too late.
+            (options.seed, options.crashEvery) = (seed, 4 * options.busyTime)
+            coverage.add(try World(options).run().coverage)
         }
+        #expect(coverage.missing.filter(wanted.contains).isEmpty)
     }
 
     @Test func aCommentThatIsShownToTheTargetsCustomerIsFound() {
@@ -54,13 +66,11 @@ import Testing
         }
     }
 
-    /// A fault needs its occasion, so this tries several seeds.
     private func expectFailure(
         _ reasons: String...,
         of fault: @escaping @Sendable (CaseCommand, CaseRecord) -> CaseCommand
     ) {
-        let seedsMax: UInt64 = 20
-        for seed in 1...seedsMax {
+        for seed in Self.seeds {
             var options = options
             (options.seed, options.plantedFault) = (seed, fault)
             do {

@@ -58,7 +58,9 @@ final class SimulatedClient {
                 rest()
             }
         }
-        if world.options.hasMerges, world.chance(60) { return actOnMerges() }
+        if world.options.hasMerges, world.chance(world.options.mergePercent) {
+            return actOnMerges()
+        }
         if ids.isEmpty || ids.count < Self.casesMax && world.chance(12) {
             return world.chance(25) ? submitMail() : create()
         }

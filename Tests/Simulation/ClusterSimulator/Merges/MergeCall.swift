@@ -50,19 +50,16 @@ private struct Steps {
             }
         case .propose(let command, let scope):
             propose(command, scope) { outcome in
-                if case .success = outcome,
-                    [.receiveMerge, .undoMerge].contains(command.action.name),
-                    isInterrupted()
-                {
-                    return
-                }
                 if case .merge(let order) = command.action, order.version > 0,
                     case .failure(.overtaken) = outcome
                 {
                     world.coverage[.mergeOvertaken] += 1
                 }
                 merger.applied(outcome)
-                run(merger)
+                guard case .success = outcome,
+                    [.receiveMerge, .undoMerge].contains(command.action.name)
+                else { return run(merger) }
+                betweenWrites { run(merger) }
             }
         case .done(let outcome): finish(outcome)
         }
@@ -123,20 +120,24 @@ private struct Steps {
         }
     }
 
-    /// Sometimes ends the call between its two writes, which random crashes would seldom hit. The
-    /// node crashes, if this world's nodes do.
-    private func isInterrupted() -> Bool {
-        guard !world.isHealing, world.chance(20) else { return false }
-        guard world.options.crashEvery > 0, !world.options.hasWrongClockAlone, world.chance(40)
-        else {
-            reply(.failed(.outcomeUnknown))
-            return true
+    /// Sometimes delays or ends the call between its two writes, which random faults would seldom
+    /// hit. The node crashes there only in a world whose nodes crash.
+    private func betweenWrites(_ goOn: @escaping () -> Void) {
+        let crashes = world.options.crashEvery > 0 && !world.options.hasWrongClockAlone
+        switch world.isHealing ? 99 : world.draw(0...99) {
+        case 0..<10 where crashes:
+            server.plan(after: 0) {
+                world.coverage[.crashDuringMerge] += 1
+                if world.chance(50) {
+                    world.killed(server.node)
+                } else {
+                    world.powerWent(server.node)
+                }
+            }
+        case 0..<20: reply(.failed(.outcomeUnknown))
+        case 20..<60: server.plan(after: world.draw(0...400_000), goOn)
+        default: goOn()
         }
-        server.plan(after: 0) { [world, node = server.node] in
-            world.coverage[.crashDuringMerge] += 1
-            if world.chance(50) { world.killed(node) } else { world.powerWent(node) }
-        }
-        return true
     }
 
     private func outcome(_ result: ShardResult) -> Outcome {

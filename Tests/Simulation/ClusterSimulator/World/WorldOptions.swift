@@ -100,8 +100,10 @@ package struct WorldOptions: Sendable {
     /// Whether clients also chat. No world that gives cases out does, because offers of chats would
     /// take capacity that `TimerCheck` does not count.
     var hasChats = false
-    /// Whether clients also merge cases. No world that gives cases out does, for the same reason.
-    var hasMerges = false
+    /// The percentage of operations on cases that are merged. It is 0 in a world that gives cases out,
+    /// for the same reason.
+    var mergePercent = 0
+    var hasMerges: Bool { mergePercent > 0 }
     /// Changes each step of a merge, given its case. Tests plant faults with it.
     var plantedFault: (@Sendable (CaseCommand, CaseRecord) -> CaseCommand)?
     /// Whether agents are offered cases, claim some themselves, and finish them.
@@ -217,7 +219,9 @@ package struct WorldOptions: Sendable {
         hasChats = [6, 20, 22, 50].contains(seed % 64) && !givesCasesOut
         sendsMail = sendsMail || hasChats
         // No regression seed is among these.
-        hasMerges = [9, 12, 16, 21, 32, 41, 42, 48].contains(seed % 64) && !givesCasesOut
+        if [9, 12, 16, 21, 32, 41, 42, 48].contains(seed % 64), !givesCasesOut {
+            mergePercent = 60
+        }
     }
 
     /// Makes some seeds focus on the rarest faults, so that a one-minute run hits them all. The
