@@ -125,7 +125,8 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
     folder, axe, faults, count = request.config.getoption("pictures"), Axe(), collections.defaultdict(list), 0
     visitor = browser.new_context(locale="el").new_page()
     mia, ann = (Screen(browser, node.link(name), locale="el").page for name in ("mia", "ann"))
-    for page, *starts in ((visitor, "/signin", "/my/signin", "/case", "/case/works", "/case/fails"), (mia, "/", "/find?q=7"), (ann, "/my")):
+    for page, *starts in ((visitor, "/signin", "/my/signin", "/case", "/case/works", "/case/fails"),
+                          (mia, "/", "/find?q=снова", "/desk/find.7"), (ann, "/my")):
         for path in pages(page, node, *starts):
             count += 1
             for text in filter(latin, page.evaluate(TEXTS)):

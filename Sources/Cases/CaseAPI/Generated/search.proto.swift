@@ -55,10 +55,14 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
     /// Up to five customers whose profile matches the words, without their notes. Only for agents and
     /// supervisors, and only on the first page.
     public var customers: [Customer] = []
+    /// The query's words outside quotes and filters, for `ListRequest.words`. Empty if they are too
+    /// long for it.
+    public var words: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.words)
         writer.repeated(9, self.customers)
         writer.repeated(8, self.unknownFilters)
         writer.plain(7, self.titlesOnly)
@@ -80,9 +84,10 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
         self.titlesOnly = try reader.plain(7)
         self.unknownFilters = try reader.repeated(8)
         self.customers = try reader.repeated(9)
+        self.words = try reader.plain(10)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters", 9: "customers"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters", 9: "customers", 10: "words"] }
 }
 
 /// A case that a search found.

@@ -12,6 +12,7 @@ struct SearchPage {
     let address: SearchAddress
     let found: SearchResponse
     let queues: [Queue]
+    let isFirstPage: Bool
 
     private var t: Language { session.t }
 
@@ -79,7 +80,9 @@ struct SearchPage {
 
     // MARK: Results
 
+    /// The number of cases, if this page has them all. The cluster does not count the others.
     private var count: String {
+        guard isFirstPage, found.nextPageToken.isEmpty else { return t("Newest first") }
         let count = found.hits.count
         return count == 0
             ? "" : t("\(count) case, newest first", "\(count) cases, newest first", count: count)
@@ -102,9 +105,9 @@ struct SearchPage {
         let record = hit.record
         let passages = hit.passages.map { passage -> HTML in
             let note: HTML? =
-                passage.staffOnly ? #" <span class="tag note">\#(t("Internal note"))</span>"# : nil
-            let author: HTML? = passage.author.isEmpty ? nil : "\(passage.author)\(note): "
-            return "<p>\(author)\(Self.marked(passage.text))</p>"
+                passage.staffOnly ? #"<span class="tag note">\#(t("Internal note"))</span> "# : nil
+            let author: HTML? = passage.author.isEmpty ? nil : "\(passage.author): "
+            return "<p>\(note)\(author)\(Self.marked(passage.text))</p>"
         }
         let customer: HTML? = passages.isEmpty ? "<p>\(t.customer(of: record))</p>" : nil
         return """
@@ -153,7 +156,7 @@ struct SearchPage {
     private var end: [HTML] {
         var parts: [HTML] = []
         let (hasMore, isShort) = (!found.nextPageToken.isEmpty, found.hits.count < Self.hitsMax)
-        if found.hits.isEmpty {
+        if found.hits.isEmpty, !address.words.isEmpty || !address.choices.isEmpty {
             parts.append("<p>\(hasMore ? t("Nothing found so far.") : t("No cases found."))</p>")
         }
         if hasMore, isShort {
@@ -165,10 +168,10 @@ struct SearchPage {
                 #"<p><a class="button" href="\#(address.path)&amp;from=\#(found.nextPageToken)" data-command>\#(t("Next page"))</a></p>"#
             )
         }
-        if found.partsLimited {
+        if found.partsLimited, !found.words.isEmpty {
             let link = t("Find parts of words in older subjects and names")
             parts.append(
-                #"<p><a class="link" href="\#(DeskView.find(address.words).path)">\#(link)</a></p>"#
+                #"<p><a class="link" href="\#(DeskView.find(found.words).path)">\#(link)</a></p>"#
             )
         }
         return parts

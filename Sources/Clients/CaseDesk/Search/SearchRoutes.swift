@@ -29,7 +29,8 @@ extension DeskRoutes {
                 session: withSidebar(session),
                 address: address,
                 found: found,
-                queues: queues
+                queues: queues,
+                isFirstPage: values["from"].isEmpty
             )
             return html(page.html)
         }

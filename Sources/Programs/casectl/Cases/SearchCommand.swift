@@ -9,7 +9,8 @@ struct SearchCommand: SessionCommand {
             Lists the cases that have all the words, newest first, archived ones too. Letter case \
             and accents are ignored, and the last word may be the beginning of a word. Each case \
             is followed by its passages, with the entry's number and the matches in [brackets]. \
-            Put -- before words that begin with a dash. JSON: one case per line, with "passages".
+            Put -- before words that begin with a dash. \
+            JSON: one case per line, with "passages".
 
             FILTERS
               from:CUSTOMER  queue:NAME  tag:TAG  status:STATUS  priority:PRIORITY

@@ -12,7 +12,7 @@ import Testing
         (#"from:"Ann Berg" ”smart quotes”"#, "from=<Ann Berg>|<smart quotes>"),
         (#"27" screen "unclosed one"#, #"27"|screen|<unclosed one>"#),
         ("Re: :) https://x.example 12:30", "Re:|:)|https=//x.example|12=30"),
-        (" \n\0", ""),
+        (" \n\t", ""),
     ])
     func anyTextSplitsIntoParts(query: String, expected: String) {
         let parts = SearchSyntax.parts(of: query).map {

@@ -93,6 +93,42 @@ import Testing
         }.get()
     }
 
+    /// An index may name a case that has lost its words, or that has moved to another team.
+    @Test func theStoreDecidesWhatASearchShows() throws {
+        let temporary = try TemporaryDirectory()
+        let machine = try machine(temporary.path)
+        let id = try id(in: machine)
+        let sam = Actor(id: PrincipalID("sam"), role: .supervisor)
+        func hits(_ text: String, for caller: Actor) -> ReadHits {
+            ReadHits(
+                caller: caller,
+                ids: [id],
+                terms: SearchTerm.terms(in: text),
+                words: CaseWords(text)
+            )
+        }
+        _ = try machine.read { shard throws(StoreError) in
+            Result {
+                #expect(try hits("lamp dark", for: sam).read(shard).map(\.passages.count) == [1])
+                #expect(try hits("lamp gone", for: sam).read(shard).isEmpty)
+                let outsider = Actor(id: PrincipalID("eva"), role: .agent)
+                #expect(try hits("lamp dark", for: outsider).read(shard).isEmpty)
+                try travels(hits("lamp dark", for: sam), shard)
+                let query = TextQuery(filter: CaseQuery(scope: sam))
+                try travels(SearchTexts(query), shard)
+                for textsMax in [0, 1] {
+                    let parts = SearchParts(
+                        query: query,
+                        words: CaseWords("amp"),
+                        textsMax: textsMax
+                    )
+                    #expect(try parts.read(shard).isLimited == (textsMax == 0))
+                    try travels(parts, shard)
+                }
+            }
+        }.get()
+    }
+
     @Test func refusalRoundTripsOverTheWire() throws {
         let temporary = try TemporaryDirectory()
         let machine = try machine(temporary.path)

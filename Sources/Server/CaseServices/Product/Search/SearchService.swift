@@ -45,6 +45,7 @@ struct SearchService: Sendable {
         query.limit = request.pageSize == 0 ? Self.pageDefault : Int(request.pageSize)
         query.below = try cursor(request.pageToken)
         var response = SearchResponse.with { $0.unknownFilters = plan.unknownFilters }
+        if plan.words.utf8.count <= ListService.wordsBytesMax { response.words = plan.words }
         let isFirst = query.below == nil && !plan.words.isEmpty
         async let customers =
             isFirst ? context.findProfiles(plan.words, for: actor, limit: Self.customersMax) : []
