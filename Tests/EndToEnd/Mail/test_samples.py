@@ -55,6 +55,6 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     mia("samples", "remove")
     assert ids("case", "list") == [real] and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
     assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(1, 0, 1)]
-    assert mia("customer", "show", real)[0]["company"] == "", "the profile goes with the samples"
+    assert mia("customer", "show", real)[0]["company"] is None, "the profile goes with the samples"
     again = ids("samples", "add")
     assert len(again) == 8 and not set(again) & set(added)

@@ -50,7 +50,7 @@ struct ProfilePage {
             """
             <header>\(Frame.face(name, isOurs: false, isLarge: true))<div><h1>\(title)</h1>\(company)</div>\(buttons)</header>\
             \(notice)\(forms.result(of: done)?.html)<div class="split"><section>\(cases)</section>\
-            <div class="beside">\(identities)\(notes)\(details)\(merges)\(others)</div></div>
+            <div class="beside">\(details)\(identities)\(notes)\(merges)\(others)</div></div>
             """
         )
     }
@@ -144,10 +144,12 @@ struct ProfilePage {
         )
     }
 
-    private var details: HTML {
-        let language =
-            customer.language.isEmpty ? t("Not known") : t.name(ofLanguage: customer.language)
-        return section(t("Language"), "<p>\(language)</p>\(forms.details("\(t("Edit profile"))"))")
+    private var details: HTML? {
+        let language: HTML? =
+            customer.language.isEmpty
+            ? nil : "<p>\(t("Language: \(t.name(ofLanguage: customer.language))"))</p>"
+        guard forms.mayEdit || language != nil else { return nil }
+        return section(t("Customer profile"), "\(language)\(forms.details("\(t("Edit profile"))"))")
     }
 
     private var merges: HTML? {
