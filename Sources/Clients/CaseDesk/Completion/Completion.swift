@@ -1,5 +1,6 @@
 import CaseClient
 import Hummingbird
+import Translations
 import WebPages
 
 extension Area {
@@ -24,7 +25,7 @@ enum Completion: String {
 
     /// Renders the options for the text that was typed: one for each address in a field of
     /// addresses, and otherwise one for each customer.
-    func options(_ customers: [Customer], typed: String) -> HTML {
+    func options(_ customers: [Customer], typed: String, _ t: Language) -> HTML {
         let typed = typed.lowercased()
         let choices = customers.flatMap { customer -> [(Customer, address: String)] in
             guard self == .address || self == .list else {
@@ -46,7 +47,8 @@ enum Completion: String {
                 <b class="cut">\(customer.name)</b> <small class="cut">\(details)</small></li>
                 """
         }
-        return "\(items)"
+        guard !items.isEmpty else { return .nothing }
+        return #"<ul id="known" role="listbox" aria-label="\#(t("Suggestions"))">\#(items)</ul>"#
     }
 }
 
@@ -62,7 +64,7 @@ extension DeskRoutes {
                 limit: UInt32(Completion.optionsMax),
                 options: CaseCallOptions(token: session.token)
             )
-            return html(field.options(found, typed: query["q"]))
+            return html(field.options(found, typed: query["q"], session.t))
         }
     }
 }

@@ -1,7 +1,6 @@
 // Offers known customers while the user types in a field with `data-complete`. See `Completion`.
 //
 // No option is chosen until the user goes to it, so Enter and Tab never replace a typed address with a similar one.
-import { make } from "../Components/strip.js";
 
 const waitMilliseconds = 150, lettersMin = 2;
 let timer, asking;
@@ -23,10 +22,10 @@ async function ask(field) {
   try {
     const { signal } = asking = new AbortController();
     const answer = await fetch(`/completions?${new URLSearchParams({ q, for: field.dataset.complete })}`, { signal });
-    const innerHTML = answer.ok && !answer.redirected ? await answer.text() : "";
+    const markup = answer.ok && !answer.redirected ? await answer.text() : "";
     close();
-    if (!innerHTML || field !== document.activeElement) return;
-    field.after(make("ul", { id: "known", role: "listbox", ariaLabel: field.labels[0].textContent, innerHTML }));
+    if (!markup || field !== document.activeElement) return;
+    field.insertAdjacentHTML("afterend", markup);
     field.setAttribute("aria-controls", "known");
   } catch {
     // The user has typed on, or no node responds. The field works without options.
