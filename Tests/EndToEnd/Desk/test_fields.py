@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from cluster import Refused
+from cluster import Refused, until
 from stage import Screen
 
 
@@ -57,6 +57,8 @@ def test_fields_are_defined_checked_and_changed_where_they_stand(node, browser, 
 
     with pytest.raises(Refused, match="due takes a day"):
         node.ctl("case", "update", case, "--field", "due=tomorrow", token=token)
+    until("the case is found by its fields", lambda: case in str(node.ctl("search", 'refund:1250.50 status-2:"returned, unopened"', token=token)))
+    assert case not in str(node.ctl("search", "status-2:sent", token=token))
     node.ctl("field", "remove", "refund")
     node.ctl("case", "update", case, "--field", "crm=any text", token=token)
     assert node.ctl("case", "show", case, token=token)[0]["fields"] == {"crm": "any text", "refund": "1250.50", "status-2": "Returned, unopened"}
