@@ -14,7 +14,7 @@ struct ProfileErasePage {
         let (name, count) = (t.name(of: customer), Int(found.caseCount))
         let identities = customer.identities.map { identity -> HTML in
             let (icon, text) = t.words(forIdentity: identity)
-            return #"<li>\#(icon.html())<span class="cut">\#(text)</span></li>"#
+            return #"<li>\#(icon.html())<span class="cut" translate="no">\#(text)</span></li>"#
         }
         let scope = t(
             "This erases the profile and \(count) case, with all messages and attachments. It can't be undone.",

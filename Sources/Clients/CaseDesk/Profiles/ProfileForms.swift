@@ -69,7 +69,7 @@ struct ProfileForms {
     /// An identity as a line of a list, which opens the button that removes it.
     func identity(_ identity: String, at index: Int) -> HTML {
         let (icon, text) = t.words(forIdentity: identity)
-        let value: HTML = #"\#(icon.html())<span class="cut">\#(text)</span>"#
+        let value: HTML = #"\#(icon.html())<span class="cut" translate="no">\#(text)</span>"#
         guard customer.identities.count > 1 else { return "<li>\(value)</li>" }
         let fields: HTML = """
             <small>\(t("Its cases stay, but no longer count as this customer's."))</small>\

@@ -50,7 +50,7 @@ struct ProfileMergePage {
         let details = [other.company] + other.identities.map { t.words(forIdentity: $0).text }
         return """
             <li class="row">\(Frame.face(name, isOurs: false))<p><a class="link" href="\(ProfilePage.path(other.id))">\(name)</a><br>\
-            <small>\(details.filter { !$0.isEmpty }.joined(separator: " · "))</small></p>\(forms.mergeButton(other))</li>
+            <small translate="no">\(details.filter { !$0.isEmpty }.joined(separator: " · "))</small></p>\(forms.mergeButton(other))</li>
             """
     }
 }
