@@ -12,18 +12,23 @@ struct RandomLog {
     private(set) var answers: [ShardResult?] = []
     private var random: SeededGenerator
     private let hasChats: Bool
+    private let hasMerges: Bool
     private var sent: [ShardCommand] = []
+    /// The merges and undos that have begun. Other commands come between their steps.
+    private var mergers: [CaseMerger] = []
 
     var entries: [Entry] { maker.entries }
 
     /// With `hasChats`, the log begins in the newest version and many of its cases are live chats.
+    /// With `hasMerges`, it does so too, and cases are merged and their merges undone.
     init(
         seed: UInt64,
         count: Int,
         retention: StoreRetention = StoreRetention(),
-        hasChats: Bool = false
+        hasChats: Bool = false,
+        hasMerges: Bool = false
     ) {
-        self.hasChats = hasChats
+        (self.hasChats, self.hasMerges) = (hasChats, hasMerges)
         random = SeededGenerator(seed: seed)
         let limits = NaiveShard.Limits(
             keyLifetime: retention.keyLifetime,
@@ -44,11 +49,47 @@ struct RandomLog {
             answers.append(nil)
             return
         }
-        let command = draw()
+        if hasMerges, naive.version == .newest, chance(of: 35), addMergeStep() { return }
+        add(draw())
+    }
+
+    @discardableResult
+    private mutating func add(_ command: ShardCommand) -> ShardResult? {
         sent.append(command)
         maker.add(command)
-        let index = UInt64(maker.entries.count)
-        answers.append(naive.apply(command, at: maker.now, index: index))
+        let answer = naive.apply(command, at: maker.now, index: UInt64(maker.entries.count))
+        answers.append(answer)
+        return answer
+    }
+
+    /// Adds the next command of a merge or an undo. Returns false if the chosen one has ended.
+    private mutating func addMergeStep() -> Bool {
+        if mergers.isEmpty || chance(of: 10) { beginMerge() }
+        guard !mergers.isEmpty else { return false }
+        var merger = mergers.remove(at: Int.random(in: mergers.indices, using: &random))
+        while case .read(let id) = merger.next { merger.read(naive.cases.first { $0.id == id }) }
+        guard case .propose(let command, let scope) = merger.next else { return false }
+        switch add(.onCase(command, scope)) {
+        case .accepted(let receipt): merger.applied(.success(receipt))
+        case .refused(let refusal): merger.applied(.failure(refusal))
+        default: preconditionFailure("a command on a case is accepted or refused")
+        }
+        mergers.append(merger)
+        return true
+    }
+
+    private mutating func beginMerge() {
+        let live = naive.cases.filter(\.status.isLive)
+        let merged = naive.cases.filter { $0.mergedInto != nil }
+        guard !live.isEmpty else { return }
+        let (action, source): (CaseAction, CaseRecord) =
+            !merged.isEmpty && chance(of: 35)
+            ? (.undoMerge(defaultQueue: People.queue), pick(merged))
+            : (.merge(MergeOrder(target: pick(live).id)), pick(live))
+        let first = command(pick([People.anna, People.boss]), action, on: source.id)
+        if let merger = CaseMerger(first, maker.scope(first, key: "merge \(sent.count)")) {
+            mergers.append(merger)
+        }
     }
 
     /// Usually advances the clock by some seconds. Sometimes moves it back, jumps up to about a day
@@ -72,7 +113,7 @@ struct RandomLog {
     }
 
     private mutating func draw() -> ShardCommand {
-        if hasChats, naive.version < .newest { return .raiseVersion(.newest) }
+        if hasChats || hasMerges, naive.version < .newest { return .raiseVersion(.newest) }
         if hasChats, chance(of: 35) { return drawChat() }
         if chance(of: 6), !sent.isEmpty { return pick(sent) }
         switch Int.random(in: 0..<100, using: &random) {

@@ -34,8 +34,12 @@ import Testing
             seed: seed,
             count: 400,
             retention: Self.retention,
-            hasChats: seed.isMultiple(of: 4)
+            hasChats: seed.isMultiple(of: 4),
+            hasMerges: seed % 4 == 2
         )
+        if seed % 4 == 2 {
+            #expect(log.naive.cases.contains { $0.merge != nil }, "SIM_SEED=\(seed)")
+        }
         if seed.isMultiple(of: 4) {
             let chats = log.naive.cases.compactMap(\.chat)
             #expect(chats.contains { $0.seenThrough + $0.emailedThrough > 0 }, "SIM_SEED=\(seed)")
@@ -111,7 +115,12 @@ import Testing
     @Test(arguments: Seeds.scaled(100...112))
     func replicasAgreeRegardlessOfBatchingAndRestarts(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
-        let log = RandomLog(seed: seed, count: 300, retention: Self.retention)
+        let log = RandomLog(
+            seed: seed,
+            count: 300,
+            retention: Self.retention,
+            hasMerges: seed % 4 == 2
+        )
         let first = try open(directory, "first")
         _ = try first.apply(log.entries)
         let expected = try first.replicaChecksum()
