@@ -6,7 +6,7 @@ import Primitives
 public struct SearchRequest: Hashable, Sendable, CallMessage {
     /// Words, "quoted phrases" and filters, all of which must match. Any text is valid; only its first
     /// 1,024 bytes count. Letter case and accents are ignored, and the last word may be the beginning
-    /// of a word.
+    /// of a word, as may one that ends in `*`. `-word` leaves out the cases that have the word.
     /// The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
     /// `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
     /// field. A value with spaces needs quotes.
@@ -58,10 +58,17 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
     /// The query's words outside quotes and filters, for `ListRequest.words`. Empty if they are too
     /// long for it.
     public var words: String = ""
+    /// Valid filters with the keys of `unknown_filters`, such as `status:open`. At most 32.
+    public var suggestedFilters: [String] = []
+    /// The parts of the query that look like syntax but are none, such as `OR`, `subject:lamp`, or a
+    /// `*` after fewer than four letters. They were searched as words.
+    public var unsupported: [String] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(12, self.unsupported)
+        writer.repeated(11, self.suggestedFilters)
         writer.plain(10, self.words)
         writer.repeated(9, self.customers)
         writer.repeated(8, self.unknownFilters)
@@ -85,9 +92,11 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
         self.unknownFilters = try reader.repeated(8)
         self.customers = try reader.repeated(9)
         self.words = try reader.plain(10)
+        self.suggestedFilters = try reader.repeated(11)
+        self.unsupported = try reader.repeated(12)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters", 9: "customers", 10: "words"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters", 9: "customers", 10: "words", 11: "suggested_filters", 12: "unsupported"] }
 }
 
 /// A case that a search found.
@@ -121,16 +130,19 @@ public struct SearchHit: Hashable, Sendable, CallMessage {
 public struct Passage: Hashable, Sendable, CallMessage {
     /// The number of the history entry. 0 for the case's details: customer, tags and custom fields.
     public var entry: UInt64 = 0
-    /// The display name of the entry's author.
+    /// The display name of the entry's author. Empty if the excerpt begins with it.
     public var author: String = ""
     /// True if the customer can't read the entry.
     public var staffOnly: Bool = false
     /// The excerpt, with "…" where it was cut.
     public var text: [TextRun] = []
+    /// True if staff wrote the entry for staff. An email from outside is no note, even if `staff_only`.
+    public var isNote: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.isNote)
         writer.repeated(4, self.text)
         writer.plain(3, self.staffOnly)
         writer.plain(2, self.author)
@@ -142,9 +154,10 @@ public struct Passage: Hashable, Sendable, CallMessage {
         self.author = try reader.plain(2)
         self.staffOnly = try reader.plain(3)
         self.text = try reader.repeated(4)
+        self.isNote = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "staff_only", 4: "text"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "staff_only", 4: "text", 5: "is_note"] }
 }
 
 /// A piece of a text. The pieces, joined, give the text.

@@ -1027,16 +1027,21 @@ package struct FieldTerm: Hashable, Sendable, ProtoMessage {
     /// The field's key, compared without regard to case and accents.
     package var key: String
     package var value: SearchTerm
+    /// If set, the value must equal this number, apart from zeros at the end of the decimals.
+    package var number: String
 
     package init(
         key: String = "",
-        value: SearchTerm
+        value: SearchTerm,
+        number: String = ""
     ) {
         self.key = key
         self.value = value
+        self.number = number
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.number)
         writer.plain(2, self.value)
         writer.plain(1, self.key)
     }
@@ -1044,11 +1049,13 @@ package struct FieldTerm: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.key = try reader.plain(1)
         self.value = try reader.plain(2)
+        self.number = try reader.plain(3)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.key.hasSameBytes(as: right.key) else { return false }
         guard left.value == right.value else { return false }
+        guard left.number.hasSameBytes(as: right.number) else { return false }
         return true
     }
 }
@@ -1072,6 +1079,12 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
     package var below: CaseID?
     /// The page size, clamped to 1...`StoreLimits.readPageMax`.
     package var limit: Int
+    /// The cases of these requesters need not have the terms of `customer`.
+    package var customerIdentities: [PrincipalID]
+    /// Terms that no text of the case may have. A shard leaves out only the cases that it can tell
+    /// cheaply, so the caller checks `ShardReader.texts(of:)`.
+    package var excluded: [SearchTerm]
+    package var isUnassigned: Bool
 
     package init(
         filter: CaseQuery,
@@ -1082,7 +1095,10 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         createdSince: Timestamp? = nil,
         createdBefore: Timestamp? = nil,
         below: CaseID? = nil,
-        limit: Int = 20
+        limit: Int = 20,
+        customerIdentities: [PrincipalID] = [],
+        excluded: [SearchTerm] = [],
+        isUnassigned: Bool = false
     ) {
         self.filter = filter
         self.terms = terms
@@ -1093,9 +1109,15 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         self.createdBefore = createdBefore
         self.below = below
         self.limit = limit
+        self.customerIdentities = customerIdentities
+        self.excluded = excluded
+        self.isUnassigned = isUnassigned
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(12, self.isUnassigned)
+        writer.repeated(11, self.excluded)
+        writer.repeated(10, self.customerIdentities)
         writer.plain(9, self.limit)
         writer.optional(8, self.below)
         writer.optional(7, self.createdBefore)
@@ -1117,6 +1139,9 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         self.createdBefore = try reader.optional(7)
         self.below = try reader.optional(8)
         self.limit = try reader.plain(9)
+        self.customerIdentities = try reader.repeated(10)
+        self.excluded = try reader.repeated(11)
+        self.isUnassigned = try reader.plain(12)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1129,6 +1154,9 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         guard left.createdBefore == right.createdBefore else { return false }
         guard left.below == right.below else { return false }
         guard left.limit == right.limit else { return false }
+        guard left.customerIdentities == right.customerIdentities else { return false }
+        guard left.excluded == right.excluded else { return false }
+        guard left.isUnassigned == right.isUnassigned else { return false }
         return true
     }
 

@@ -363,16 +363,21 @@ package struct ReadProfile: Hashable, Sendable, ProtoMessage {
 package struct FindProfiles: Hashable, Sendable, ProtoMessage {
     package var words: String
     package var limit: Int
+    /// True to look for whole words in the notes instead.
+    package var inNotes: Bool
 
     package init(
         words: String = "",
-        limit: Int
+        limit: Int,
+        inNotes: Bool = false
     ) {
         self.words = words
         self.limit = limit
+        self.inNotes = inNotes
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.inNotes)
         writer.plain(2, self.limit)
         writer.plain(1, self.words)
     }
@@ -380,11 +385,13 @@ package struct FindProfiles: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.words = try reader.plain(1)
         self.limit = try reader.plain(2)
+        self.inNotes = try reader.plain(3)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.words.hasSameBytes(as: right.words) else { return false }
         guard left.limit == right.limit else { return false }
+        guard left.inNotes == right.inNotes else { return false }
         return true
     }
 
@@ -495,20 +502,25 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
     package var ids: [CaseID]
     package var terms: [SearchTerm]
     package var words: CaseWords?
+    /// A case with one of these terms is left out too.
+    package var excluded: [SearchTerm]
 
     package init(
         caller: Actor,
         ids: [CaseID] = [],
         terms: [SearchTerm] = [],
-        words: CaseWords? = nil
+        words: CaseWords? = nil,
+        excluded: [SearchTerm] = []
     ) {
         self.caller = caller
         self.ids = ids
         self.terms = terms
         self.words = words
+        self.excluded = excluded
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(5, self.excluded)
         writer.optional(4, self.words)
         writer.repeated(3, self.terms)
         writer.repeated(2, self.ids)
@@ -520,6 +532,7 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
         self.ids = try reader.repeated(2)
         self.terms = try reader.repeated(3)
         self.words = try reader.optional(4)
+        self.excluded = try reader.repeated(5)
     }
 
     package var versionNeeded: ClusterVersion {
