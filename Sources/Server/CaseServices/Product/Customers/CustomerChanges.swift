@@ -149,6 +149,10 @@ extension CustomerService {
         guard let holder = try await context.profiles(of: [identity]).first,
             holder.id != known.profile?.id
         else { return }
+        // A simultaneous call has written this customer's first profile since `known` was read.
+        if known.profile == nil, holder.identities.contains(where: known.requesters.contains) {
+            return
+        }
         throw WireError(
             code: WireError.Code.alreadyExists,
             kind: .otherCustomer,
@@ -181,11 +185,7 @@ extension CustomerService {
     ) async throws -> CustomerReceipt {
         try requirePerson(actor)
         let scope = try context.scope(actor, method, request)
-        let result =
-            if let earlier = try await earlierResult(scope) { earlier } else {
-                try await propose(try await decide(), scope)
-            }
-        switch result {
+        switch try await result(scope, decide) {
         case .success(let receipt):
             return .with {
                 ($0.id, $0.version) = (KnownCustomer.id(of: receipt.id), receipt.version)
@@ -197,6 +197,23 @@ extension CustomerService {
             throw WireError(code: error.code, message: message, detail: error.detail)
         case .failure(let refusal): throw WireError(refusal)
         }
+    }
+
+    private func result(
+        _ scope: IdempotencyScope,
+        _ decide: () async throws -> ProfileCommand
+    ) async throws -> Result<ProfileReceipt, CaseRefusal> {
+        if let earlier = try await earlierResult(scope) { return earlier }
+        let command: ProfileCommand
+        do {
+            command = try await decide()
+        } catch {
+            // A client repeats a slow call while its first attempt still runs. If that attempt has
+            // ended since the look above, `decide` took its effect for an obstacle.
+            guard let earlier = try await earlierResult(scope) else { throw error }
+            return earlier
+        }
+        return try await propose(command, scope)
     }
 
     /// Looks for a stored result in all shards. The first attempt may have changed which profile,
