@@ -89,9 +89,12 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     eva.see("Ann Lind is calling, 2 open cases", "#rings")
     expect(rings.get_by_role("link", name="Customer profile")).to_have_attribute("href", re.compile("^/customers/"))
     pictures(eva, "call-rings")
+    rings.get_by_role("button", name="Hide").click()
+    expect(rings.locator(".ring")).to_be_hidden()
     report(line.url, "answer", "c1", answeringNumber="401")
     first = line.case("c1", "answered")["id"]
     page.wait_for_url(f"**/desk/mine/{first}")
+    expect(rings.locator(".ring")).to_be_visible()
     eva.see("Answered by Eva Lind")
     eva.see("To write to this caller", "#unreached")
     expect(page.locator("#log")).not_to_contain_text("Unknown sender")

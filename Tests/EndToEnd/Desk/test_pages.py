@@ -122,13 +122,13 @@ def pages(page, node, *starts):
     pytest.param(list(itertools.product((390, 1024, 1440), ("light", "dark"))), True, id="all", marks=pytest.mark.release),
 ])
 def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, company, looks, runs_axe, request):
-    folder, axe, faults, count = request.config.getoption("pictures"), Axe(), collections.defaultdict(list), 0
+    folder, axe, faults, paths = request.config.getoption("pictures"), Axe(), collections.defaultdict(list), []
     visitor = browser.new_context(locale="el").new_page()
     mia, ann = (Screen(browser, node.link(name), locale="el").page for name in ("mia", "ann"))
     for page, *starts in ((visitor, "/signin", "/my/signin", "/case", "/case/works", "/case/fails"),
                           (mia, "/", "/find?q=снова", "/desk/find.7"), (ann, "/my")):
         for path in pages(page, node, *starts):
-            count += 1
+            paths.append(path)
             for text in filter(latin, page.evaluate(TEXTS)):
                 faults[f"not translated: {text.strip()}"].append(path)
             for width, scheme in looks:
@@ -141,9 +141,11 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
                         faults[f"{fault['id']} at {width}, {scheme}: {fault['nodes'][0]['html'][:120]}"].append(path)
                 if folder:
                     page.screenshot(path=folder / f"{re.sub('[^A-Za-z0-9]+', '-', path).strip('-')}-{width}-{scheme}.png")
-    assert not faults, "\n".join(f"{fault} ({paths[0]}, {len(paths)} times)" for fault, paths in faults.items())
+    assert not faults, "\n".join(f"{fault} ({places[0]}, {len(places)} times)" for fault, places in faults.items())
     assert visitor.goto(f"{node.address}/no/such/page").status == 404 and visitor.locator("h1").is_visible()
-    assert count > 35, "links are missing"
+    assert len(paths) > 35, "links are missing"
+    for kind in ("/customers/[^/]+$", "/customers/.+/merge", "/customers/.+/erase", "/merge/.+with=", "/redact/", "/find", "/settings/fields/."):
+        assert any(re.match(kind, path) for path in paths), f"no link leads to {kind}: {paths}"
 
 
 @pytest.mark.long

@@ -23,19 +23,35 @@ def fill_in(page, opener, **values):
     return form
 
 
-def edit_beside_the_case(eva, pictures):
-    page = eva.page
+def edit_beside_the_case(floor, case, pictures):
+    eva, page = floor.eva, floor.eva.page
     fill_in(page, "Edit profile", company="Storgatan Bakery")
     eva.see("Storgatan Bakery", "#customer .who")
-    fill_in(page, "Add a customer note", remark="Call after <ten>.")
+    # Outside a field, these letters would be shortcuts, and Ctrl Enter would email the rest.
+    page.locator("summary", has_text="Add a customer note").click()
+    page.keyboard.type("Call after ")
+    floor.node.ctl("case", "note", case, "Meanwhile.", token=floor.tokens["sam"])
+    eva.see("Meanwhile.")
+    page.keyboard.type("<ten>.")
+    page.keyboard.press("Control+Enter")
     eva.see("Call after <ten>.", "#customer .remark")
-    form = fill_in(page, "Add an address or number", identity="kim.kund.example")
+    expect(page.locator("#log")).not_to_contain_text("<ten>")
+    page.locator("summary", has_text="Add an address or number").press("Enter")
+    page.keyboard.type("kim.kund.example")
+    page.keyboard.press("Control+Enter")
+    form = page.locator(".value[open] form")
+    expect(form.locator("[name=identity]")).to_have_value("kim.kund.example")
     expect(form.get_by_role("alert")).to_contain_text("Enter the customer's email address")
     form.locator("[name=identity]").fill("+46 70 174 06 12")
     form.locator(".primary").click()
     eva.see(NUMBER, "#customer .ways")
     eva.see("Slow in the evening", "#customer .others")
     pictures(eva, "profile-column")
+    page.locator("#customer .others a", has_text="Slow in the evening").click()
+    page.get_by_role("button", name="Reply to kim@kund.example").wait_for()
+    pictures(eva, "profile-offers-address")
+    page.get_by_role("button", name="Reply to kim@kund.example").click()
+    eva.see("To: kim@kund.example", "#composer")
 
 
 def merge_a_visitor_and_undo(node, eva, pictures):
@@ -121,7 +137,7 @@ def test_a_customer_is_one_person_over_all_channels(node, browser, floor, pictur
     node.ctl("settings", "set", "mail-relay", "smtp://127.0.0.1:9")
     node.ctl("case", "create", "Slow in the evening", "--requester-phone", NUMBER, token=floor.tokens["sam"])
     case, _ = floor.open("No light")
-    edit_beside_the_case(floor.eva, pictures)
+    edit_beside_the_case(floor, case, pictures)
     merge_a_visitor_and_undo(node, floor.eva, pictures)
     merge_two_profiles(node, floor, pictures)
     complete_addresses(node, floor.eva, case, pictures)

@@ -41,7 +41,7 @@ struct Composer: Component {
         )
         // Tab leads from the text straight to "Send", so the tools come last in the markup.
         return """
-            \(recipients.missing)\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
+            \(recipients.missing(known: opened.customer?.addresses ?? []))\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
             novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>

@@ -20,6 +20,8 @@ struct Recipients {
     /// The name prefix of the hidden fields that list the case's Cc recipients as they were shown.
     /// The field `shown` itself says that the form has this list.
     static let shown = "shown"
+    /// The most addresses of a profile that a case without one offers.
+    private static let offersMax = 5
 
     /// Renders the customer and the Cc recipients. The agent can click a Cc recipient to include or
     /// exclude them. Each checkbox starts unchecked and reverses that recipient's default, so a
@@ -66,9 +68,9 @@ struct Recipients {
         return last.from
     }
 
-    /// The notice shown when no reply can reach the customer. It offers to call them or to add an
-    /// address.
-    var missing: HTML {
+    /// The notice shown when no reply can reach the customer. It offers to call them, or to give
+    /// the case an address: one of the `known` ones from their profile, or a typed one.
+    func missing(known: [String]) -> HTML {
         guard record.noWay else { return #"<div id="unreached" hidden></div>"# }
         let call: HTML =
             record.requester.phone.isEmpty
@@ -76,13 +78,23 @@ struct Recipients {
             : """
             <a class="button" href="tel:\(record.requester.phone)">\(Icon.call.html())\(t("Call back \(record.requester.phone)"))</a>
             """
+        let lack =
+            known.isEmpty
+            ? t("A reply can't reach this customer: they have no email address.")
+            : t("This case has no email address yet. Choose where replies go.")
         // A caller who was answered may need nothing more.
         let words: HTML =
             record.call != nil && !record.needsCallBack
             ? "<span>\(t("To write to this caller, add their email address."))</span>"
-            : "<b>\(t("A reply can't reach this customer: they have no email address."))</b>\(call)"
+            : "<b>\(lack)</b>\(call)"
+        let offers = known.prefix(Self.offersMax).map { address -> HTML in
+            """
+            <form method="post" action="/cases/\(record.id)/add-address?known" data-live>\(ActionForms.frame(record, view, client))\
+            \(Frame.hidden("address", address))<button>\(Icon.mail.html())<span class="cut">\(t("Reply to \(address)"))</span></button></form>
+            """
+        }
         return """
-            <div id="unreached"><div class="unreached" id="people">\(words)
+            <div id="unreached"><div class="unreached" id="people">\(words)\(offers)
             <form class="row" method="post" action="/cases/\(record.id)/add-address" data-live>
             \(ActionForms.frame(record, view, client))<input name="address" type="email" required aria-label="\(t("Email address"))"
             placeholder="\(t("Email address"))"><button>\(t("Add email address"))</button></form></div></div>

@@ -56,7 +56,7 @@ struct LiveRings {
         let shown = Array(rings.values.sorted { $0.order < $1.order }.prefix(Self.shownMax))
         guard shown != sent, session.ownsCases else { return nil }
         sent = shown
-        return ServerEvent("rings", "\(shown.map { $0.html(client) })")
+        return ServerEvent("rings", "\(shown.map { $0.html(client, session.t) })")
     }
 }
 

@@ -4,7 +4,8 @@ import Foundation
 import Translations
 import WebPages
 
-/// A strip that stays on every page of the desk for as long as a customer waits on the line.
+/// A strip that stays on every page of the desk for as long as a customer waits on the line, unless
+/// the user hides it.
 ///
 /// `LiveRings` sends a user's rings, and `rings.js` shows them.
 struct Ring: Equatable, Sendable {
@@ -85,14 +86,21 @@ struct Ring: Equatable, Sendable {
         )
     }
 
-    func html(_ client: CaseClient) -> HTML {
+    func html(_ client: CaseClient, _ t: Language) -> HTML {
         let opens = opensOnce.map { #" data-opens-once="\#($0)""# as HTML }
         let controls = buttons.enumerated().map { html(of: $1, isFirst: $0 == 0, client) }
         let line = lineAtMs.map { #" data-line="\#($0)""# as HTML }
+        // A hidden strip returns with the visitor's next line, or with the call's next state.
+        let news =
+            lineAtMs.map { "\($0)" } ?? record.call.map { "\($0.id) \($0.state == .ringing)" }
+        let hide: HTML? =
+            sounds
+            ? nil
+            : #"<button class="icon bare" data-hides="\#(record.id) \#(news ?? "") hidden" aria-label="\#(t("Hide"))" title="\#(t("Hide"))">\#(Icon.close.html())</button>"#
         return """
             <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")\(line)\(opens)>\
             \(Icon.of(record.call == nil ? record.channel : .call).html())<span><b>\(title)</b><span class="cut">\(detail)</span></span>\
-            <div>\(controls)</div></div>
+            <div>\(controls)\(hide)</div></div>
             """
     }
 

@@ -23,22 +23,28 @@ export function showRings(text) {
   ring();
 }
 
-// The strip of an accepted chat shrinks once its line has been in sight. The browser remembers the latest such lines for
-// all its tabs.
+// The strip of an accepted chat shrinks once its line has been in sight. The browser remembers the latest such lines, and
+// the strips that the user has hidden, for all its tabs.
 const readMax = 50, readName = `read lines ${document.documentElement.dataset.reader}`;
-function markRead() {
+function markRead(hidden) {
   const read = JSON.parse(localStorage.getItem(readName) ?? "[]");
+  const remember = name => read.push(name) && localStorage.setItem(readName, JSON.stringify(read.slice(-readMax)));
+  if (hidden) remember(hidden);
   for (const strip of document.querySelectorAll("#rings [data-line]")) {
     const { case: id, line } = strip.dataset, name = `${id} ${line}`;
     const isOpen = opened(document).case === id;
-    if (line !== "0" && !read.includes(name) && !document.hidden && isOpen) {
-      read.push(name);
-      localStorage.setItem(readName, JSON.stringify(read.slice(-readMax)));
-    }
+    if (line !== "0" && !read.includes(name) && !document.hidden && isOpen) remember(name);
     const link = strip.querySelector("a"), isRead = strip.classList.toggle("read", line === "0" || read.includes(name));
     link.ariaCurrent = isOpen ? "true" : null;
     if (isRead) for (const name of ["data-key", "title"]) link.removeAttribute(name);
   }
+  for (const strip of document.querySelectorAll(".ring:has([data-hides])")) {
+    strip.hidden = !strip.matches(".read") && read.includes(strip.querySelector("[data-hides]").dataset.hides);
+  }
 }
-for (const kind of ["case:shown", "visibilitychange"]) document.addEventListener(kind, markRead);
+for (const kind of ["case:shown", "visibilitychange"]) document.addEventListener(kind, () => markRead());
+document.addEventListener("click", ({ target }) => {
+  const button = target.closest("[data-hides]");
+  if (button) markRead(button.dataset.hides);
+});
 addEventListener("storage", ({ key }) => key === readName && markRead());

@@ -46,9 +46,21 @@ export function run(element) {
     isLeaving = isFollowed && element.matches("a[href]:not([href^='#'], [target], [download])");
   }
   if (element.dataset.focus) document.querySelector(element.dataset.focus)?.focus();
-  else if (isSummary && own.open) {
-    const first = selector => [...own.querySelectorAll(selector)].find(part => part.checkVisibility());
-    (first("[autofocus]") ?? first(fields) ?? first("input, button, a[href], :scope details > summary") ?? element).focus();
-  }
+  else if (isSummary && own.open) (fieldIn(own) ?? first(own, "input, button, a[href], :scope details > summary") ?? element).focus();
   return isLeaving;
 }
+
+const first = (root, selector) => [...root.querySelectorAll(selector)].find(part => part.checkVisibility());
+const fieldIn = root => first(root, "[autofocus]") ?? first(root, fields);
+
+// A disclosure puts the cursor in its field, or else the user's typing would act as shortcuts. The event `toggle` would
+// come too late for the first key.
+document.addEventListener("click", event => {
+  const details = event.target.closest("summary")?.parentElement;
+  if (!details || details.open || !details.querySelector(fields)) return;
+  event.preventDefault();
+  details.open = true;
+  const field = fieldIn(details);
+  field?.focus();
+  if (field?.selectionEnd === 0) field.selectionStart = field.value.length;
+});

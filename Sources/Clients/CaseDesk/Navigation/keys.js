@@ -73,7 +73,9 @@ addEventListener("keydown", event => {
   if (!isOurs || isTyping || document.querySelector("dialog:modal") && !held.length) return;
   event.preventDefault();
   event.stopImmediatePropagation();
-  if (event.repeat || held.length >= heldMax) return;
+  // A second Ctrl Enter in a small form would be played in the composer, and send the reply.
+  const isSecond = key === "Enter" && !held.length && event.target.matches(fields) && event.target.closest(".move [data-under-way]");
+  if (event.repeat || isSecond || held.length >= heldMax) return;
   held.push({ key, ctrlKey, metaKey, altKey, shiftKey, at: Date.now(), path: location.pathname });
   play();
 }, true);

@@ -27,7 +27,7 @@ struct ProfileErasePage {
             """
             <p>\(scope)</p><ul class="ways">\(identities)</ul><form class="form" method="post" action="\(path)/erase" novalidate>\
             \(form.field("sure", t("Erase this customer for good"), .checkbox))\
-            <footer><button class="primary">\(t("Erase this customer"))</button><a class="button" href="\(path)">\(t("Cancel"))</a></footer></form>
+            <footer><button class="danger">\(t("Erase this customer"))</button><a class="button" href="\(path)">\(t("Cancel"))</a></footer></form>
             """
         )
     }
