@@ -63,8 +63,10 @@ def test_replies_reach_the_target_and_customers_see_only_their_own(node, relay):
 
     [chat] = node.ctl("chat", "begin", "shop", "CHAT1", "--address", "ann@kund.example", token="none")
     case("merge", chat["id"], "--into", target)
-    node.ctl("chat", "send", "CHAT2", token=chat["token"])
+    # The visitor goes on in a follow-up, which can show them an answer.
+    [onward] = node.ctl("chat", "send", "CHAT2", token=chat["token"])
     assert last(target)["text"] == "CHAT2"
+    assert case("history", onward["id"], token=onward["token"])[0]["text"] == "CHAT2"
 
     url = f"{node.address}/calls/{pbx}"
     for event in ("newCall", "hangup"):
@@ -89,7 +91,26 @@ def test_replies_reach_the_target_and_customers_see_only_their_own(node, relay):
     assert case("undo-merge", bens)[0]["status"] == "open"
     assert (case("show", bens)[0]["queue"], case("show", twin)[0]["links"]) == ("help", [{"kind": "merged-into", "id": target}])
     assert receive(letter("Re: Sofa", "BEN4", "ben", answers=bens_mail)) == bens
-    # A reply is not lost with an erased target.
+
+    def status(id):
+        return case("show", id)[0]["status"]
+
+    # No open question goes with a deleted target, or with an erased customer at the end of a chain.
+    first, second = (receive(letter("Lamp", words, "cia")) for words in ("CIA1", "CIA2"))
+    case("merge", bens, "--into", first)
+    with pytest.raises(Refused):
+        case("delete", first, token=bens_link)
+    assert status(bens) == "closed"
+    case("delete", first)
+    assert status(bens) == "open"
+    case("restore", first)
+    case("merge", bens, "--into", first)
+    case("merge", first, "--into", second)
+    node.ctl("customer", "erase", "cia@kund.example", "--yes", token=sam)
+    assert status(bens) == "open"
+
+    # A matter that has ended stays so, and a reply is not lost with its erased target.
+    case("close", target, "--notes", "Done")
     case("erase", target, "--yes")
     follow_up = receive(letter("Re: Sofa", "ANN6", answers=twins_mail))
     assert case("show", follow_up)[0]["links"] == [{"kind": "follow-up-of", "id": twin}]

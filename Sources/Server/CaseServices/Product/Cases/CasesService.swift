@@ -165,6 +165,9 @@ struct CasesService: Sendable {
             }
         }
         if let merger = CaseMerger(command, scope) { return context.run(merger, reply: answer) }
+        if [.delete, .erase].contains(command.action.name) {
+            return context.remove(command, scope, in: shard, reply: answer)
+        }
         assignments.propose(command, scope: scope, to: shard) { result in
             guard case .failure(let error) = result, command.actor.role == .requester,
                 error.detail.kind == ErrorKind.wrongStatus.rawValue

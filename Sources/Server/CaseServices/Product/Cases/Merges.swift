@@ -39,6 +39,86 @@ extension ServiceContext {
         return targets
     }
 
+    /// Undoes the merges into a case that `removal` is about to delete or erase, so that no open
+    /// question goes with it. Does nothing if the matter has ended, or the shard will not run `removal`.
+    ///
+    /// The case keeps its links, which then have no effect, and so the version that `removal` expects.
+    /// - Parameter erased: customers whose cases stay merged, because they are erased too.
+    func undoMerges(
+        before removal: CaseCommand,
+        _ scope: IdempotencyScope,
+        except erased: [PrincipalID] = []
+    ) async throws {
+        let actor = removal.actor
+        guard clusterVersion >= 5, let id = removal.target, let home = shard(of: id),
+            let record = try await caseRecord(id), !record.mergeSources.isEmpty,
+            CaseMachine.actions(openTo: actor, on: record).contains(removal.action.name),
+            removal.expectedVersion ?? record.version == record.version,
+            case .unknown = try await query(ReadKey(scope), of: home)
+        else { return }
+        let last = try await mergeTargets(of: record).last ?? record
+        guard last.status.isLive || last.status == .resolved else { return }
+        let sources = try await mergeSources(of: record, through: erased)
+        guard
+            sources.allSatisfy({ CaseMachine.actions(openTo: actor, on: $0).contains(.undoMerge) })
+        else {
+            let needs = "a supervisor: another team's case is merged into this one"
+            throw WireError.forbidden(actor.role, needs: needs)
+        }
+        for source in sources {
+            guard let shard = shard(of: source.id) else { throw WireError.notFound }
+            let undo = command(
+                actor,
+                target: source.id,
+                action: .undoMerge(defaultQueue: QueueFacts(id: last.queue, team: last.team)),
+                expectedVersion: source.version
+            )
+            var step = scope
+            step.method += " undo \(source.id) \(source.version)"
+            switch try await propose(.onCase(undo, step), to: shard) {
+            case .success: break
+            // The caller's retry reads the case again.
+            case .failure(.staleVersion): throw WireError(ReplicaFailure.outcomeUnknown)
+            case .failure(let refusal): throw WireError(refusal)
+            }
+        }
+    }
+
+    /// Returns the cases that are merged into `record`. A case of one of `customers` is replaced by
+    /// those that are merged into it.
+    private func mergeSources(
+        of record: CaseRecord,
+        through customers: [PrincipalID]
+    ) async throws -> [CaseRecord] {
+        var (targets, sources) = ([record], [CaseRecord]())
+        while let target = targets.popLast() {
+            for link in target.mergeSources {
+                guard let source = try await caseRecord(link.id), source.mergedInto == target.id,
+                    source.status != .deleted
+                else { continue }
+                if customers.contains(source.requester.principal) {
+                    targets.append(source)
+                } else {
+                    sources.append(source)
+                }
+            }
+        }
+        return sources
+    }
+
+    /// Deletes or erases a case, after `undoMerges`.
+    func remove(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        in shard: GroupRoute<ShardMachine>,
+        reply: @escaping ReceiptReply
+    ) {
+        detached(reply) { [self] in
+            try await undoMerges(before: command, scope)
+            return try await propose(.onCase(command, scope), to: shard).refusalAsError.get()
+        }
+    }
+
     /// Replies with the result of `passOn`, or with the case's refusal if no target takes the comment.
     func passOn(
         _ command: CaseCommand,

@@ -36,7 +36,7 @@ extension CustomerService {
         query.requesters = known.requesters
         report.customer = identity.rawValue
         for record in ListService.merge(known.pages, query.sort, limit: query.limit).records {
-            if try await erase(record, reason, by: actor) { report.erased += 1 }
+            if try await erase(record, of: known, reason, by: actor) { report.erased += 1 }
         }
         report.remaining = try await count(query)
         guard report.remaining == 0 else { return report }
@@ -58,7 +58,7 @@ extension CustomerService {
 
     /// Erases a case unless it has changed since it was read, because it may have another customer
     /// by now. The next call reads it again.
-    private func erase(_ record: CaseRecord, _ reason: String, by actor: Actor) async throws -> Bool
+    private func erase(_ record: CaseRecord, of known: KnownCustomer, _ reason: String, by actor: Actor) async throws -> Bool
     {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
         // Shards below version 5 demand a reason.
@@ -69,7 +69,11 @@ extension CustomerService {
             action: .erase(reason: reason),
             expectedVersion: record.version
         )
-        switch try await context.propose(.onCase(command, Self.newScope(actor)), to: shard) {
+        let scope = Self.newScope(actor)
+        if !record.mergeSources.isEmpty {
+            try await context.undoMerges(before: command, scope, except: known.requesters)
+        }
+        switch try await context.propose(.onCase(command, scope), to: shard) {
         case .success: return true
         case .failure(.staleVersion): return false
         case .failure(let refusal): throw WireError(refusal)

@@ -40,9 +40,11 @@ extension VisitorService {
                 in: shard,
                 readsFirst: isRepeat || step > 0
             )
-            if version == nil { version = try await context.passOn(command, scope)?.version }
             if version == nil {
                 let next = try await followUp(id, with: command, line, access, in: shard)
+                // A merge's target gets the line too. The visitor can't read that case, so only the
+                // follow-up can show them their line and its answer.
+                _ = try await context.passOn(command, scope)
                 id = next.id
                 access = try await self.access(to: id, for: access.visitor, in: access.widget)
                 (command.actor, command.target) = (access.actor, id)
