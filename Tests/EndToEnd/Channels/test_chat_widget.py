@@ -187,6 +187,17 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
     ann.see("Thank you for your rating.")
     assert sam.do("show", case)[0]["survey"]["rating"] == 5
 
+    # The visitor of a merged chat keeps their lines, and can still be answered.
+    ann.say("One more thing")
+    target = sam.do("create", "--message", "Not for Ann", "--requester-address", "bob@example.com")[0]["id"]
+    sam.do("merge", sam.case("One more thing"), "--into", target)
+    ann.see("We handle this together with another case.")
+    ann.say("Is anybody there")
+    expect(ann.frame.locator("#sent")).to_be_visible()
+    sam.do("comment", sam.case("Is anybody there"), "Yes")
+    ann.has(*lines, "Is it plugged in?", "Plug it in.", "One more thing", "Is anybody there", "Yes")
+    assert sam.read(target)[-1] == "Is anybody there"
+
 
 @pytest.mark.long
 def test_attachments_typing_an_address_and_limits_work_without_storage(node, browser, shop, sam, protocol):

@@ -41,6 +41,7 @@ def test_merge_shows_one_conversation_and_can_be_undone(node, browser, floor, ou
     expect(page.locator(".outcome:visible")).to_contain_text("(kofi@example.com) gets none of these replies")
     page.get_by_role("button", name="Merge cases").click()
     eva.see("Your replies here don't reach Kofi Mensah.")
+    eva.see("They also get the earlier messages.")
 
     kofi = Screen(browser, re.search(r"\S+/case#ccl_\S+", text(mail))[0])
     kofi.see("We handle this together with another case.", "#answer")
@@ -51,3 +52,29 @@ def test_merge_shows_one_conversation_and_can_be_undone(node, browser, floor, ou
     page.reload()
     eva.see("Any news?")
     pictures(eva, "merged")
+
+    # After an undo, the Cc recipient can be removed, and their message split off.
+    page.get_by_role("button", name="Add kofi@example.com as Cc").first.click()
+    eva.see("Added as Cc")
+    node.ctl("case", "undo-merge", kofis, token=sam)
+    page.reload()
+    expect(page.get_by_role("button", name="Split into a new case")).to_be_visible()
+    pictures(eva, "merge-undone")
+    page.get_by_role("button", name="Remove from Cc").click()
+    until("Kofi gets no copies", lambda: not node.ctl("case", "show", first, token=sam)[0]["copies"])
+
+    # A case of the same profile leaves nobody out, and lends its address.
+    call = node.ctl("case", "create", "--message", "Called", "--requester-phone", "+46705551234", token=sam)[0]["id"]
+    node.ctl("customer", "merge", call, "--with", kofis, token=sam)
+    node.ctl("case", "merge", kofis, "--into", call, token=sam)
+    page.goto(f"{node.address}/desk/mine/{call}")
+    page.get_by_role("button", name="Send replies to kofi@example.com").click()
+    until("the call has an address", lambda: node.ctl("case", "show", call, token=sam)[0]["requester"]["address"] == "kofi@example.com")
+
+    # A live chat is suggested as the case that goes on, although it is the newer one.
+    node.ctl("widget", "add", "shop")
+    [chat] = node.ctl("chat", "begin", "shop", "Where is my sofa?", token="none")
+    page.goto(f"{node.address}/merge/{first}?with={chat['id']}")
+    expect(page.locator(f"[name=keep][value='{chat['id']}']")).to_be_checked()
+    page.locator(f"[name=keep][value='{first}']").check()
+    expect(page.locator(".outcome:visible")).to_contain_text("sees none of these replies in the chat")

@@ -47,6 +47,7 @@ struct ChatFrame: Component {
             "what-is-wrong": t("Sorry about that. What is still wrong?"),
             "thanks": t("Thank you for your rating."),
             "closed": t("This conversation is closed. Write again if you need more help."),
+            "merged": t("We handle this together with another case. Write here to keep chatting."),
             "over": t("This chat has ended here, or continues by email. Write to start a new one."),
             "sample-question": t("Can I still change my order?"),
             "sample-reply": t("Of course! What would you like to change?"),

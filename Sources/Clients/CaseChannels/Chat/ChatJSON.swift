@@ -60,12 +60,14 @@ struct ChatLineEvent: ChatEvent {
 struct ChatStateEvent: ChatEvent {
     let type = "state"
     let hasEnded: Bool
+    let isMerged: Bool
     let hasAddress: Bool
     /// The visitor's possible actions, by their casectl names.
     let actions: [String]
 
     init(_ record: Case) {
         hasEnded = record.status == .closed || record.status == .archived
+        isMerged = record.isMerged
         hasAddress = !record.requester.address.isEmpty
         actions = record.actions
     }

@@ -70,6 +70,7 @@ struct CasePane {
             log: log,
             entries: opened.entries,
             merged: opened.merged,
+            customer: opened.customer,
             reader: session.me.name,
             view: content.view,
             client: client

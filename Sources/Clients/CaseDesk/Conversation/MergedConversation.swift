@@ -41,6 +41,8 @@ struct MergedConversation: Component {
     let log: ConversationLog
     let entries: [CaseEntry]
     let merged: MergedCases
+    /// The customer of the open case. Nil for an AI agent.
+    let customer: Customer?
     /// The principal whose first unread message is marked.
     let reader: String
     let view: DeskView
@@ -50,7 +52,7 @@ struct MergedConversation: Component {
 
     var html: HTML {
         guard !merged.shown.isEmpty || !merged.unread.isEmpty else {
-            return "\(log.entries(entries, for: reader))"
+            return "\(log.entries(entries, for: reader))\(leftCopies)"
         }
         let unread = merged.unread.map { id -> HTML in
             let words = t.markup(
@@ -58,7 +60,43 @@ struct MergedConversation: Component {
             )
             return #"<li class="entry event"><span>\#(words)</span></li>"#
         }
-        return "\(log.linksBefore)\(unread)\(runs.map(html))\(log.linksAfter)"
+        return
+            "\(log.linksBefore)\(unread)\(runs.map(html))\(followUps)\(log.linksAfter)\(leftCopies)"
+    }
+
+    /// The links to the chats that the visitors of merged chats have begun since.
+    private var followUps: [HTML] {
+        merged.shown.flatMap { record, _ in
+            record.links.filter { $0.kind == .followedUpBy }.map { link -> HTML in
+                let words = t.markup(
+                    "“\(record.title)” continues in case \(Frame.link(to: link.caseID))"
+                )
+                return #"<li class="entry event"><span>\#(words)</span></li>"#
+            }
+        }
+    }
+
+    /// Offers to remove the Cc recipients who were added during a merge that has been undone. The
+    /// offer stays until staff reply.
+    private var leftCopies: [HTML] {
+        let (record, link) = (log.record, LinkKind.mergedFrom.label)
+        guard record.actions.contains("mark-sender") else { return [] }
+        let repliedAt = entries.last { $0.kind == .comment && $0.isByStaff }?.number ?? 0
+        let undos = entries.filter { $0.field == link && $0.to.isEmpty && $0.number > repliedAt }
+        let marked = undos.flatMap { undo -> [String] in
+            let before = entries.prefix { $0.number < undo.number }
+            let mergedAt = before.last { $0.field == link && $0.to == undo.from }?.number ?? 0
+            return before.filter { $0.field == "sender" && $0.number > mergedAt }.map(\.from)
+        }
+        return record.senders.filter { $0.kind == .participant && marked.contains($0.address) }.map
+        {
+            """
+            <li class="entry event"><form class="row sender" method="post" action="/cases/\(record.id)/mark-sender?left" data-live>\
+            \(ActionForms.frame(record, view, client, hasVersion: false))\(Frame.hidden("address", $0.address))\
+            <span class="soon">\(t("The merge is undone, but \($0.address) still gets your replies."))</span>\
+            <button name="as" value="\(SenderKind.other.label)">\(t("Remove from Cc"))</button></form></li>
+            """
+        }
     }
 
     /// Consecutive entries of one case. Part 0 is the open case, and part 1 the first merged one.
@@ -121,6 +159,7 @@ struct MergedConversation: Component {
     /// never automatic, because a new Cc recipient gets the earlier messages.
     private func copyButton(_ source: Case) -> HTML? {
         let target = log.record
+        guard !source.belongs(to: customer) else { return addressButton(source) }
         guard target.actions.contains("mark-sender"), source.isLeftOut(of: target) else {
             return nil
         }
@@ -130,7 +169,19 @@ struct MergedConversation: Component {
         return """
             <form class="row sender" method="post" action="/cases/\(target.id)/mark-sender?\(source.id)" data-live>\
             \(ActionForms.frame(target, view, client, hasVersion: false))\(Frame.hidden("address", address))<span class="soon">\(words)</span>\
-            <button name="as" value="participant" title="\(t("They also get the earlier messages."))">\(t("Add \(address) as Cc"))</button></form>
+            <button name="as" value="participant">\(t("Add \(address) as Cc"))</button>\
+            <span class="soon">\(t("They also get the earlier messages."))</span></form>
+            """
+    }
+
+    /// Offers the address of the customer's merged case, if the open case has no way to them.
+    private func addressButton(_ source: Case) -> HTML? {
+        let (target, address) = (log.record, source.replyAddress)
+        guard target.noWay, target.actions.contains("update"), !address.isEmpty else { return nil }
+        return """
+            <form class="row sender" method="post" action="/cases/\(target.id)/add-address?\(source.id)" data-live>\
+            \(ActionForms.frame(target, view, client, hasVersion: false))\(Frame.hidden("address", address))\
+            <button>\(t("Send replies to \(address)"))</button></form>
             """
     }
 }
@@ -170,6 +221,11 @@ extension Case {
     var takesMerge: Bool { !hasEnded && status != .deleted }
 
     var replyAddress: String { answersTo.isEmpty ? requester.address : answersTo }
+
+    /// Whether the case names one of the customer's identities. An address that was only typed is none.
+    func belongs(to customer: Customer?) -> Bool {
+        customer?.identities.contains(requester.principal.rawValue) == true
+    }
 
     /// Whether this case's customer gets none of the replies that are written on `target`.
     func isLeftOut(of target: Case) -> Bool {

@@ -24,6 +24,11 @@ struct SenderButtons {
         }
         let (address, customer) = (entry.from, t.customer(of: record))
         let isInProfile = profile?.addresses.contains(address.lowercased()) == true
+        let split: [HTML] =
+            record.actions.contains("split")
+            ? [
+                #"<button formaction="/cases/\#(record.id)/split">\#(t("Split into a new case"))</button>"#
+            ] : []
         let choices: HTML
         if let sender = record.senders.first(where: {
             $0.address.lowercased() == address.lowercased()
@@ -36,13 +41,9 @@ struct SenderButtons {
                 }
             let added: HTML? =
                 sender.kind == .customer && isInProfile ? Frame.hidden("in-profile", "on") : nil
-            choices = "<small>\(role)</small>\(added)\(mark(.other, t("Undo")))"
+            choices =
+                "<small>\(role)</small>\(added)\(mark(.other, t("Undo")))\(sender.kind == .participant ? split : [])"
         } else {
-            let split: [HTML] =
-                record.actions.contains("split")
-                ? [
-                    #"<button formaction="/cases/\#(record.id)/split">\#(t("Split into a new case"))</button>"#
-                ] : []
             let mayAdd = profile?.mayHaveProfile == true
             let own =
                 mayAdd

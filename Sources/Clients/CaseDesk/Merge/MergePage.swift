@@ -19,6 +19,8 @@ struct MergePage {
     let key: String
     /// The two cases, older first. Empty until the user has chosen the second.
     var pair: [(record: Case, entries: [CaseEntry])] = []
+    /// The customer of `record`.
+    var customer: Customer?
     var candidates: [Case] = []
     var refusal = ""
 
@@ -75,7 +77,8 @@ struct MergePage {
     private var comparison: HTML {
         let (older, newer) = (pair[0].record, pair[1].record)
         let other = older.id == record.id ? newer : older
-        let kept = CaseID(values["keep"]) == newer.id ? newer : older
+        let suggested = Self.reach(of: newer) > Self.reach(of: older) ? newer : older
+        let kept = [older, newer].first { $0.id == CaseID(values["keep"]) } ?? suggested
         let mayMerge = pair.allSatisfy { $0.record.actions.contains("merge") }
         let obstacle =
             pair.allSatisfy(\.record.takesMerge)
@@ -94,6 +97,14 @@ struct MergePage {
             \(outcome(older, from: newer))\(outcome(newer, from: older))</section>
             <footer class="row"><a class="button" href="\(back)">\(t("Keep them separate"))</a>\(button)</footer></form>
             """
+    }
+
+    /// Ranks a case by how well it reaches its customer: 2 while they chat or are on the phone, 1 if
+    /// a reply can reach them, and otherwise 0.
+    private static func reach(of record: Case) -> Int {
+        let isChatting = record.chat.map { $0.isLive && !$0.hasLeft } ?? false
+        let isCalling = record.call?.state == .ringing || record.call?.state == .answered
+        return isChatting || isCalling ? 2 : record.noWay ? 0 : 1
     }
 
     private func card(_ record: Case, isKept: Bool) -> HTML {
@@ -142,7 +153,8 @@ struct MergePage {
     private func outcome(_ target: Case, from source: Case) -> HTML {
         let (kept, other) = (t.customer(of: target), t.customer(of: source))
         var warnings: [String] = []
-        if source.isLeftOut(of: target) {
+        let isOnePerson = pair.allSatisfy { $0.record.belongs(to: customer) }
+        if !isOnePerson, source.isLeftOut(of: target) {
             let address = source.replyAddress.isEmpty ? other : "\(other) (\(source.replyAddress))"
             warnings.append(
                 t(
@@ -150,7 +162,13 @@ struct MergePage {
                 )
             )
         }
-        if source.chat?.isLive == true { warnings.append(t("The chat with \(other) ends.")) }
+        if source.chat?.isLive == true {
+            warnings.append(
+                t(
+                    "\(other) sees none of these replies in the chat. If they write there again, a new chat begins."
+                )
+            )
+        }
         if target.noWay { warnings.append(t.words(for: .noWay)) }
         if source.team != target.team {
             warnings.append(

@@ -61,6 +61,7 @@ extension DeskRoutes {
             values: values,
             key: client.makeKey()
         )
+        page.customer = found.customer
         let words = values["q"].trimmingCharacters(in: .whitespacesAndNewlines)
         if let otherID = CaseID(values["with"]) ?? CaseID(words), otherID != id,
             let other = try await desk.visible(otherID)

@@ -133,7 +133,7 @@ export class Chat {
         if (this.#state && this.#stream.isReading && !this.#isVisible) this.ring();
       }
     } else if (event.type === "state") {
-      if (event.hasEnded && !this.#state?.hasEnded) appendNote(texts.closed);
+      if (event.hasEnded && !this.#state?.hasEnded) appendNote(event.isMerged ? texts.merged : texts.closed);
       this.#state = event;
     } else return;
     this.#show();

@@ -58,8 +58,12 @@ extension CustomerService {
 
     /// Erases a case unless it has changed since it was read, because it may have another customer
     /// by now. The next call reads it again.
-    private func erase(_ record: CaseRecord, of known: KnownCustomer, _ reason: String, by actor: Actor) async throws -> Bool
-    {
+    private func erase(
+        _ record: CaseRecord,
+        of known: KnownCustomer,
+        _ reason: String,
+        by actor: Actor
+    ) async throws -> Bool {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
         // Shards below version 5 demand a reason.
         let reason = reason.isEmpty && context.clusterVersion < 5 ? "Customer erased." : reason
