@@ -43,7 +43,7 @@ extension ServiceContext {
     /// question goes with it. Does nothing if the matter has ended, or the shard will not run `removal`.
     ///
     /// The case keeps its links, which then have no effect, and so the version that `removal` expects.
-    /// - Parameter erased: customers whose cases stay merged, because they are erased too.
+    /// The cases of the customers `erased` stay merged, because they are erased too.
     func undoMerges(
         before removal: CaseCommand,
         _ scope: IdempotencyScope,
