@@ -149,6 +149,9 @@ class Archive:
 @pytest.mark.short
 def test_any_word_is_found_by_those_who_may_read_it(node, samples):
     archive = Archive(node)
+    node.ctl("field", "add", "amount", "--type", "number")
+    archive.sam("case", "update", archive.cases["sofa"], "--field", "amount=1250.50")
+    archive.sam("customer", "set", "ida@kund.example", "--name", "Ida Strand", "--company", "Garden", "--add", "+46701740612", "--note", "A parrot.")
     for query, *names in [
         ("soren", "soren"), ("strasse", "soren"), ("ab12345", "soren"), ("請求書", "tokyo"), ("070-174 06 12", "call"),
         ("orange zeppelin", "sofa"), ("zepp", "sofa"), ("orange", "other", "sofa"), ('"spare leg"', "sofa"), ('"leg spare"',),
@@ -156,6 +159,11 @@ def test_any_word_is_found_by_those_who_may_read_it(node, samples):
         ("from:ida", "sofa"), ("from:ida strasse",), ("tag:outage", "sofa"), ("product:sofa", "sofa"), ("product:orange",),
         ("orange queue:billing", "other"), ("orange kö:support", "sofa"), ("channel:call", "call"), ("orange status:closed",),
         ("orange after:2020-01-01", "other", "sofa"), ("orange before:2020-01-01",), ("orange after:9999-12-31",),
+        ("orange -zeppelin", "other"), ('orange -"spare leg"', "other"), ('orange -"leg spare"', "other", "sofa"), ("turaadr -moved",),
+        ("zepp* AND orange", "sofa"), ("requester:ida", "sofa"), ("orange assignee:none", "other", "sofa"), ("orange ansvarig:mig",),
+        ("amount:1250.5", "sofa"), ("amount:1250.05",), ("amount:50",),
+        ("from:garden", "call", "sofa"), ('from:"Ida Strand"', "call", "sofa"), ("from:070-1740612", "call", "sofa"), ("from:garden orange", "sofa"),
+        ("from:id@kund.example",), ("from:parrot",),
         ("",), ('" * ( NEAR/2 ^ AND -x: \'',),
     ]:
         archive.finds(query, *names)
@@ -174,7 +182,7 @@ def test_a_result_opens_its_case_at_the_message(node, browser, samples, pictures
     archive = Archive(node)
     archive.sam("case", "note", archive.cases["sofa"], "A long note.\n\n" * 40)
     archive.sam("case", "note", archive.cases["sofa"], "The last note.")
-    archive.sam("customer", "set", "ida@kund.example", "--company", "Orange Garden")
+    archive.sam("customer", "set", "ida@kund.example", "--company", "Orange Garden", "--note", "She keeps a parrot.")
     archive.finds("orange zeppelin", "sofa")
     archive.finds("orange", "other", "sofa")
     sam = Screen(browser, samples[1])
@@ -190,6 +198,14 @@ def test_a_result_opens_its_case_at_the_message(node, browser, samples, pictures
     expect(page.locator("#hits b")).to_have_text(["An orange bill"])
     page.goto(f"{node.address}/find?q=orange+queue:nowhere")
     sam.see("“queue:nowhere” has an unknown value", "main")
+    sam.see("queue:billing", ".warning >> nth=1")
+    page.goto(f"{node.address}/find?q=lam*+OR+subject:sofa+status:solved")
+    expect(page.locator(".warning")).to_contain_text(["“lam*” is too short", "“OR” is not supported", "“subject:sofa” is not supported"])
+    expect(page.locator("main")).not_to_contain_text("unknown value")
+    page.goto(f"{node.address}/find?q=parrot")
+    sam.see("Orange Garden", "#customers")
+    page.goto(f"{node.address}/find?q=turaadr")
+    expect(page.locator("#hits b mark")).to_have_text("turaadr")
     page.goto(f"{node.address}/find?q=zeppelin")
     page.keyboard.press("j")
     page.keyboard.press("Enter")
@@ -197,7 +213,18 @@ def test_a_result_opens_its_case_at_the_message(node, browser, samples, pictures
     expect(page.locator("#log > :target")).to_be_in_viewport()
     expect(page.get_by_text("The last note.").last).not_to_be_in_viewport()
     pictures(sam, "search-opened")
+    a_merged_case_opens_in_its_conversation(node, archive, sam)
     a_deleted_index_is_reported_and_comes_back(node, archive, sam, pictures)
+
+
+def a_merged_case_opens_in_its_conversation(node, archive, sam):
+    archive.sam("case", "merge", archive.cases["soren"], "--into", archive.cases["tokyo"])
+    archive.finds("strasse status:closed", "soren")
+    sam.page.goto(f"{node.address}/find?q=strasse")
+    expect(sam.page.locator("#hits .tag")).to_have_text("Merged")
+    sam.page.locator("#hits a").click()
+    sam.page.wait_for_url(f"**/{archive.cases['tokyo']}#*")
+    sam.see("We moved to", "#log > :target")
 
 
 def a_deleted_index_is_reported_and_comes_back(node, archive, sam, pictures):

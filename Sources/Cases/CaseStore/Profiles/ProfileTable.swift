@@ -26,7 +26,8 @@ struct ProfileTable {
     }
 
     func save(_ profile: ProfileRecord, over old: ProfileRecord?) throws(StoreError) {
-        if let old { try removeKeys(of: old) }
+        let (before, words) = (old.map(ProfileWords.rows) ?? [], ProfileWords.rows(of: profile))
+        if let old { try removeKeys(of: old, words: before.subtracting(words)) }
         let id = profile.id
         try sql.run("INSERT OR REPLACE INTO profiles VALUES (?, NULL, ?)", id, profile.encodedBytes)
         for identity in profile.identities {
@@ -36,13 +37,13 @@ struct ProfileTable {
                 id
             )
         }
-        for word in ProfileWords.words(of: profile) {
+        for word in words.subtracting(before).sorted(by: { $0.lexicographicallyPrecedes($1) }) {
             try sql.run("INSERT INTO profile_words VALUES (?, ?)", word, id)
         }
     }
 
     func erase(_ profile: ProfileRecord, at time: Timestamp) throws(StoreError) {
-        try removeKeys(of: profile)
+        try removeKeys(of: profile, words: ProfileWords.rows(of: profile))
         try sql.run(
             "UPDATE profiles SET erased_at = ?, record = NULL WHERE id = ?",
             time,
@@ -50,12 +51,12 @@ struct ProfileTable {
         )
     }
 
-    private func removeKeys(of profile: ProfileRecord) throws(StoreError) {
+    private func removeKeys(of profile: ProfileRecord, words: Set<[UInt8]>) throws(StoreError) {
         for identity in profile.identities {
             let delete = "DELETE FROM profile_identities WHERE identity = ? AND profile = ?"
             try sql.run(delete, identity.rawValue, profile.id)
         }
-        for word in ProfileWords.words(of: profile) {
+        for word in words.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
             try sql.run(
                 "DELETE FROM profile_words WHERE word = ? AND profile = ?",
                 word,

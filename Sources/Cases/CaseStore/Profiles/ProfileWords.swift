@@ -9,6 +9,22 @@ import Primitives
 enum ProfileWords {
     /// The number of bytes that a word keeps. A longer word is found by its beginning.
     static let wordBytesMax = 32
+    /// The number of distinct words by which a profile's notes are found, from the latest note on.
+    static let noteWordsMax = 1_000
+
+    /// Returns the words of the profile's rows in `profile_words`.
+    static func rows(of profile: ProfileRecord) -> Set<[UInt8]> {
+        var noted: Set<[UInt8]> = []
+        for note in profile.notes.reversed() where noted.count < noteWordsMax {
+            for word in noteWords(in: note.text) where noted.count < noteWordsMax {
+                noted.insert(word)
+            }
+        }
+        return noted.union(words(of: profile))
+    }
+
+    /// Returns the words of a note. Each begins with a space, which keeps them apart from names.
+    static func noteWords(in text: String) -> [[UInt8]] { words(in: text).map { [0x20] + $0 } }
 
     /// Returns the distinct words of the name, the company, the addresses and the numbers, sorted.
     static func words(of profile: ProfileRecord) -> [[UInt8]] {

@@ -33,18 +33,10 @@ extension ShardReader {
     package func profiles(matching text: String, limit: Int) throws(StoreError) -> [ProfileRecord] {
         let terms = ProfileWords.words(in: text)
         guard try version() >= 5 else { return [] }
-        var rarest: [CaseID]?
-        for term in terms.prefix(Self.countedWordsMax) {
-            let select = "SELECT profile FROM profile_words WHERE word >= ? AND word < ? LIMIT ?"
-            // No UTF-8 text has the byte 0xFF.
-            let ids = try sql.all(select, term, term + [0xFF], rarest?.count ?? Self.candidatesMax)
-            {
-                try $0.caseID(0)
-            }
-            if ids.count < rarest?.count ?? .max { rarest = ids }
-        }
+        // No UTF-8 text has the byte 0xFF.
+        let rarest = try rarest(of: terms, upTo: 0xFF)
         var (found, seen) = ([ProfileRecord](), Set<CaseID>())
-        for id in rarest ?? [] where found.count < limit && seen.insert(id).inserted {
+        for id in rarest where found.count < limit && seen.insert(id).inserted {
             guard let profile = try table.load(id) else { continue }
             let words = ProfileWords.words(of: profile)
             if terms.allSatisfy({ term in words.contains { $0.starts(with: term) } }) {
@@ -52,6 +44,36 @@ extension ShardReader {
             }
         }
         return found
+    }
+
+    /// Returns up to `limit` profiles whose notes have all the words of `text`, as whole words.
+    package func profiles(noting text: String, limit: Int) throws(StoreError) -> [ProfileRecord] {
+        let terms = ProfileWords.noteWords(in: text)
+        guard try version() >= 5 else { return [] }
+        let select = "SELECT 1 FROM profile_words WHERE word = ? AND profile = ?"
+        var found: [ProfileRecord] = []
+        candidates: for id in try rarest(of: terms, upTo: 0) where found.count < limit {
+            for term in Set(terms) {
+                let row = try sql.first(select, term, id) { $0.integer(0) }
+                if row == nil { continue candidates }
+            }
+            if let profile = try table.load(id) { found.append(profile) }
+        }
+        return found
+    }
+
+    /// Returns the profiles of the term with the fewest rows. A term's rows are those from itself
+    /// to itself followed by the byte `end`.
+    private func rarest(of terms: [[UInt8]], upTo end: UInt8) throws(StoreError) -> [CaseID] {
+        var rarest: [CaseID]?
+        for term in terms.prefix(Self.countedWordsMax) {
+            let select = "SELECT profile FROM profile_words WHERE word >= ? AND word < ? LIMIT ?"
+            let ids = try sql.all(select, term, term + [end], rarest?.count ?? Self.candidatesMax) {
+                try $0.caseID(0)
+            }
+            if ids.count < rarest?.count ?? .max { rarest = ids }
+        }
+        return rarest ?? []
     }
 
     /// Returns the profiles that were erased in `period`.

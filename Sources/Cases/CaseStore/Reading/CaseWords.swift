@@ -58,6 +58,23 @@ package struct CaseWords: Hashable, Sendable {
         return parts.allSatisfy { folded.hasPart($0) } || !number.isEmpty && hasNumber(text)
     }
 
+    /// Returns the places of the terms in a short text, as ranges of its UTF-8 bytes. Beside other
+    /// terms, one of a single byte has none, because it would stand everywhere.
+    package func ranges(in text: String) -> [Range<Int>] {
+        var (folded, sources): ([UInt8], [Range<Int>]) = ([], [])
+        var offset = 0
+        for scalar in text.unicodeScalars {
+            let (letters, end) = (TextFold.fold(Array(scalar.utf8)), offset + UTF8.width(scalar))
+            folded += letters
+            sources += letters.map { _ in offset..<end }
+            offset = end
+        }
+        return parts.filter { $0.count > (parts.count > 1 ? 1 : 0) }.flatMap { part in
+            folded.indices.filter { folded[$0...].starts(with: part) }
+                .map { sources[$0].lowerBound..<sources[$0 + part.count - 1].upperBound }
+        }
+    }
+
     private func hasNumber(_ text: [UInt8]) -> Bool {
         let phone = text[((text.lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1)...]
         let digits = Array(phone.filter(Self.isDigit).drop { $0 == UInt8(ascii: "0") })

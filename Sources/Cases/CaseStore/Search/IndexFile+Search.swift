@@ -13,9 +13,8 @@ extension IndexFile {
         func anyOf(_ words: [String]) -> String {
             "(\(words.map(Self.quoted).joined(separator: " OR ")))"
         }
-        var parts = query.labels.map { anyOf($0.map(\.word)) }
-        for term in query.allTerms {
-            guard let last = term.words.last else { continue }
+        func part(_ term: SearchTerm) throws(StoreError) -> String? {
+            guard let last = term.words.last else { return nil }
             let end =
                 if term.endsInCharacter {
                     Self.quoted(last) + "*"
@@ -23,9 +22,23 @@ extension IndexFile {
                     anyOf(term.endsInPrefix ? try expansions(of: last) : [last])
                 }
             let all = (term.words.dropLast().map(Self.quoted) + [end]).joined(separator: " AND ")
-            parts.append(term.number.isEmpty ? all : "(\(all) OR \(Self.quoted(term.number)))")
+            return term.number.isEmpty ? all : "(\(all) OR \(Self.quoted(term.number)))"
         }
-        return parts.joined(separator: " AND ")
+        var parts = query.labels.map { anyOf($0.map(\.word)) }
+        for term in query.requiredTerms {
+            if let part = try part(term) { parts.append(part) }
+        }
+        if !query.customerIdentities.isEmpty {
+            let known = anyOf(query.customerIdentities.map { IndexLabel.requester($0).word })
+            for term in query.customer.prefix(TextQuery.termsMax) {
+                if let part = try part(term) { parts.append("(\(part) OR \(known))") }
+            }
+        }
+        let all = parts.joined(separator: " AND ")
+        // The index knows no order of words, so it can't exclude a phrase.
+        let excluded = query.excluded.prefix(TextQuery.termsMax).filter { $0.words.count == 1 }
+        guard !all.isEmpty, !excluded.isEmpty else { return all }
+        return "(\(all)) NOT \(anyOf(excluded.flatMap(\.words)))"
     }
 
     /// Keeps only the bytes that the tokenizer takes for one word, so no text can be syntax.

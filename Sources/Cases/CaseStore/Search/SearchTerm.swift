@@ -52,7 +52,7 @@ extension SearchTerm {
     }
 
     /// True if the last word also matches the longer words that begin with it.
-    var endsInPrefix: Bool {
+    package var endsInPrefix: Bool {
         endsInCharacter
             || isPrefix && words.last?.unicodeScalars.count ?? 0 >= Self.prefixLettersMin
     }

@@ -6,9 +6,10 @@ extension TextQuery {
     /// The maximum number of terms of each kind.
     package static let termsMax = 16
 
-    /// All terms that the index looks for.
-    var allTerms: [SearchTerm] {
-        [terms, customer, fields.map(\.value)].flatMap { $0.prefix(Self.termsMax) }
+    /// The terms that every match has.
+    var requiredTerms: [SearchTerm] {
+        [terms, customerIdentities.isEmpty ? customer : [], fields.map(\.value)]
+            .flatMap { $0.prefix(Self.termsMax) }
     }
 
     /// The index's rows that the dates and the cursor leave. An id tells when its case was created.
@@ -25,21 +26,35 @@ extension TextQuery {
         return first..<max(first, min(cursor ?? .max, createdBefore.map(row) ?? .max))
     }
 
-    /// Checks the dates, tags, customer and fields; neither `filter` nor `terms`.
+    /// Checks what the record tells, except for `filter` and `terms`.
     package func admits(_ record: CaseRecord) -> Bool {
         func same(_ one: String, _ other: String) -> Bool {
             TextFold.fold(Array(one.utf8)) == TextFold.fold(Array(other.utf8))
         }
+        func has(_ term: SearchTerm, _ texts: [String]) -> Bool {
+            texts.contains { term.occurs(in: SearchWords($0)) }
+        }
         return rows(in: record.id.shard, below: nil).contains(record.id.indexRow)
             && tags.allSatisfy { tag in record.tags.contains { same($0, tag) } }
-            && customer.allSatisfy { term in
-                record.customerTexts.contains { term.occurs(in: SearchWords($0)) }
-            }
+            && (!isUnassigned || record.owner == nil)
+            && (customerIdentities.contains(record.requester.principal)
+                || customer.allSatisfy { has($0, record.customerTexts) })
+            && !excluded.contains { has($0, [record.title] + record.customerTexts) }
             && fields.allSatisfy { field in
-                record.fields.contains {
-                    same($0.name, field.key) && field.value.occurs(in: SearchWords($0.value))
-                }
+                record.fields.contains { same($0.name, field.key) && field.admits($0.value) }
             }
+    }
+}
+
+extension FieldTerm {
+    fileprivate func admits(_ text: String) -> Bool {
+        func shortest(_ number: String) -> [Substring] {
+            var parts = number.split(separator: ".")
+            while parts.count == 2, parts[1].last == "0" { parts[1].removeLast() }
+            return parts.filter { !$0.isEmpty }
+        }
+        return number.isEmpty
+            ? value.occurs(in: SearchWords(text)) : shortest(text) == shortest(number)
     }
 }
 
@@ -102,7 +117,7 @@ extension ShardReader {
         let expression = try index.read { file throws(StoreError) in try file.expression(for: query)
         }
         guard let expression else { return page }
-        let (limit, terms) = (Self.page(query.limit), query.allTerms)
+        let (limit, terms) = (Self.page(query.limit), query.requiredTerms)
         while true {
             let count = min(max(2 * limit, 4 * examined), Self.candidatesMax - examined)
             let candidates = try index.read { file throws(StoreError) in

@@ -48,11 +48,13 @@ struct ConversationLog {
     }
 
     /// The ID of a message's element. A search result links to it.
-    static func anchor(_ entry: UInt64) -> String { "entry-\(entry)" }
-
     /// The entries of merged cases have the same numbers, so their IDs also name the case.
+    static func anchor(_ entry: UInt64, ofMerged id: CaseID?) -> String {
+        "entry-\(entry)" + (id.map { "-\($0)" } ?? "")
+    }
+
     func id(of entry: CaseEntry) -> String {
-        Self.anchor(entry.number) + (isOfMergedCase ? "-\(record.id)" : "")
+        Self.anchor(entry.number, ofMerged: isOfMergedCase ? record.id : nil)
     }
 
     /// Renders the list items. The first message that `reader` has not read gets `data-unread`.

@@ -12,6 +12,8 @@ struct SearchPage {
     let address: SearchAddress
     let found: SearchResponse
     let queues: [Queue]
+    /// The cases into which hits are merged, and which the user may open.
+    let targets: Set<CaseID>
     let isFirstPage: Bool
 
     private var t: Language { session.t }
@@ -105,24 +107,29 @@ struct SearchPage {
         let record = hit.record
         let passages = hit.passages.map { passage -> HTML in
             let note: HTML? =
-                passage.staffOnly ? #"<span class="tag note">\#(t("Internal note"))</span> "# : nil
+                passage.isNote ? #"<span class="tag note">\#(t("Internal note"))</span> "# : nil
             let author: HTML? = passage.author.isEmpty ? nil : "\(passage.author): "
             return "<p>\(note)\(author)\(Self.marked(passage.text))</p>"
         }
         let customer: HTML? = passages.isEmpty ? "<p>\(t.customer(of: record))</p>" : nil
+        let status =
+            record.isMerged ? t("Merged", context: "status") : t.word(for: record.status)
         return """
-            <li><a href="\(Self.path(to: hit))">\(Icon.of(record.channel).html(t.word(for: record.channel)))\
-            <b class="cut">\(Self.marked(hit.title))</b><span class="tag">\(t.word(for: record.status))</span>\
+            <li><a href="\(path(to: hit))">\(Icon.of(record.channel).html(t.word(for: record.channel)))\
+            <b class="cut">\(Self.marked(hit.title))</b><span class="tag">\(status)</span>\
             \(Frame.time(record.createdAtMs, .short))\(passages)\(customer)</a></li>
             """
     }
 
-    /// The address that opens a case at its first passage.
-    private static func path(to hit: SearchHit) -> String {
-        let path = "\(DeskView.mine.path)/\(hit.record.id)"
+    /// The address that opens a case at its first passage. A merged case opens within the
+    /// conversation that goes on.
+    private func path(to hit: SearchHit) -> String {
+        let target = hit.record.mergedInto.flatMap { targets.contains($0) ? $0 : nil }
+        let path = "\(DeskView.mine.path)/\(target ?? hit.record.id)"
         guard let entry = hit.passages.map(\.entry).first(where: { $0 > 0 }) else { return path }
         let isEarlier = entry + Desk.entriesShown <= hit.record.entryCount
-        return "\(path)\(isEarlier ? "?all" : "")#\(ConversationLog.anchor(entry))"
+        let anchor = ConversationLog.anchor(entry, ofMerged: target == nil ? nil : hit.record.id)
+        return "\(path)\(isEarlier ? "?all" : "")#\(anchor)"
     }
 
     private static func marked(_ runs: [TextRun]) -> [HTML] {
@@ -133,6 +140,15 @@ struct SearchPage {
     private var warnings: [HTML] {
         var lines = found.unknownFilters.map { filter -> HTML in
             "\(t("“\(filter)” has an unknown value, so it was searched as words."))"
+        }
+        if !found.suggestedFilters.isEmpty {
+            let filters = found.suggestedFilters.joined(separator: ", ")
+            lines.append("\(t("You can type: \(filters)"))")
+        }
+        lines += found.unsupported.map { part -> HTML in
+            part.hasSuffix("*")
+                ? "\(t("“\(part)” is too short. The beginning of a word needs four letters."))"
+                : "\(t("“\(part)” is not supported, so it was searched as words."))"
         }
         if found.titlesOnly {
             lines.append(
@@ -180,6 +196,7 @@ struct SearchPage {
     private var tips: HTML {
         let tips = [
             (t("\"orange lamp\""), t("these words together")),
+            (t("-lamp"), t("without this word")),
             (t("from:ann"), t("the customer")),
             (t("tag:outage"), t("a tag")),
             (t("queue:billing"), t("a queue")),

@@ -30,10 +30,23 @@ extension DeskRoutes {
                 address: address,
                 found: found,
                 queues: queues,
+                targets: readableTargets(of: found.hits, options),
                 isFirstPage: values["from"].isEmpty
             )
             return html(page.html)
         }
+    }
+
+    /// Returns the cases into which hits are merged, if the user may open them.
+    private func readableTargets(
+        of hits: [SearchHit],
+        _ options: CaseCallOptions
+    ) async throws -> Set<CaseID> {
+        var readable = Set(hits.map(\.record.id))
+        for id in Set(hits.compactMap(\.record.mergedInto)).subtracting(readable) {
+            if try await readableCase("\(id)", options) != nil { readable.insert(id) }
+        }
+        return readable.intersection(hits.compactMap(\.record.mergedInto))
     }
 
     /// Returns the case whose ID is `words`, if the user may open it.

@@ -9,7 +9,7 @@ struct SearchCommand: SessionCommand {
             Lists the cases that have all the words, newest first, archived ones too. Letter case \
             and accents are ignored, and the last word may be the beginning of a word. Each case \
             is followed by its passages, with the entry's number and the matches in [brackets]. \
-            Put -- before words that begin with a dash. \
+            -WORD leaves out the cases with that word; put -- before it. \
             JSON: one case per line, with "passages".
 
             FILTERS
@@ -20,6 +20,7 @@ struct SearchCommand: SessionCommand {
             EXAMPLES
               casectl search orange lamp
               casectl search '"orange lamp"' status:open
+              casectl search -- lamp -orange
               casectl search 070-174 06 12
               casectl search refund from:ann after:2026-03-31
             """
@@ -71,12 +72,13 @@ struct SearchCommand: SessionCommand {
         let record = hit.record
         let head = [
             record.idText, String(Times.text(record.createdAtMs).prefix(10)),
-            session.label(record.statusIfKnown), marked(hit.title),
+            record.mergedInto.map { "merged into \($0)" } ?? session.label(record.statusIfKnown),
+            marked(hit.title),
         ]
         let passages = hit.passages.map { passage in
-            let author = passage.author + (passage.staffOnly ? " (internal note)" : "")
-            return "    \(passage.entry == 0 ? "" : "#\(passage.entry) \(author): ")"
-                + marked(passage.text)
+            let author = passage.author + (passage.isNote ? " (internal note)" : "")
+            return "    " + (passage.entry == 0 ? "" : "#\(passage.entry) ")
+                + (author.isEmpty ? "" : "\(author): ") + marked(passage.text)
         }
         return ([head.joined(separator: "  ")] + passages)
             .map { printable($0, keepLines: false) }.joined(separator: "\n") + "\n"
@@ -96,6 +98,14 @@ extension SearchResponse {
     /// The reasons why cases may be missing.
     fileprivate var warnings: [String] {
         var lines = unknownFilters.map { "\($0) has an unknown value, and was searched as words" }
+        if !suggestedFilters.isEmpty {
+            lines.append("you can type: \(suggestedFilters.joined(separator: ", "))")
+        }
+        lines += unsupported.map { part in
+            part.hasSuffix("*")
+                ? "\(part) is too short: the beginning of a word needs four letters"
+                : "\(part) is not supported, and was searched as words"
+        }
         if titlesOnly {
             lines.append("only titles and customers were searched: casectl cluster upgrade")
         }

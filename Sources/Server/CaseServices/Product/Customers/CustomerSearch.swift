@@ -59,25 +59,70 @@ extension CustomerService {
 
 extension ServiceContext {
     /// Returns up to `limit` customers whose profile matches the text, without their notes. The
-    /// holder of an address or number comes first. Only agents and supervisors find any.
-    func findProfiles(_ text: String, for actor: Actor, limit: Int) async throws -> [Customer] {
+    /// holder of an address or number comes first, and with `inNotes` those whose notes have the
+    /// words come last. Only agents and supervisors find any.
+    func findProfiles(
+        _ text: String,
+        for actor: Actor,
+        limit: Int,
+        inNotes: Bool = false
+    ) async throws -> [Customer] {
+        try await matches(text, for: actor, limit: limit, inNotes: inNotes).map {
+            listed($0.profile, $0.identities, latestName: "")
+        }
+    }
+
+    /// Returns the requesters of up to `limit` profiles whose name, company, address or number has
+    /// the term that was typed as `text`.
+    func requesters(
+        withProfile text: String,
+        _ term: SearchTerm,
+        for actor: Actor,
+        limit: Int
+    ) async throws -> [PrincipalID] {
+        let typed = identity(typed: text)
+        let found = try await matches(text, for: actor, limit: limit, inNotes: false)
+        // The beginnings of words are too wide here: ann@example.com is not anna@example.com.
+        let named = found.filter { profile, identities in
+            let contacts = identities.filter { !$0.isVisitor }
+                .map { String($0.rawValue.drop { $0 != ":" }) }
+            return identities.contains { $0 == typed }
+                || ([profile.details.name, profile.details.company] + contacts)
+                    .contains { term.occurs(in: SearchWords($0)) }
+        }
+        return requesters(of: named.flatMap(\.identities))
+    }
+
+    private func matches(
+        _ text: String,
+        for actor: Actor,
+        limit: Int,
+        inNotes: Bool
+    ) async throws -> [(profile: ProfileRecord, identities: [PrincipalID])] {
         guard actor.role.isPerson, clusterVersion >= 5, limit > 0,
             text.utf8.count <= ListService.wordsBytesMax
         else { return [] }
         async let holders = profiles(of: identity(typed: text).map { [$0] } ?? [])
-        let matches = try await queryAll(FindProfiles(words: text, limit: limit)).joined()
+        async let inTheirNotes =
+            inNotes ? queryAll(FindProfiles(words: text, limit: limit, inNotes: true)) : []
+        let named = try await queryAll(FindProfiles(words: text, limit: limit)).joined()
             .sorted { ($0.details.name, $0.id) < ($1.details.name, $1.id) }
-        let candidates = Array((try await holders.prefix(1) + matches).prefix(2 * limit))
+        let direct = Array(try await holders.prefix(1)) + named
+        let noted = try await inTheirNotes.joined().sorted { $0.id > $1.id }
+        let candidates = Array((direct + noted).prefix(2 * limit))
         let others = try await profiles(of: candidates.flatMap(\.identities))
-        var found: [Customer] = []
-        for candidate in candidates where found.count < limit {
-            // A profile that was merged away is found as the one that took it in.
+        var found: [(profile: ProfileRecord, identities: [PrincipalID])] = []
+        for (index, candidate) in candidates.enumerated() where found.count < limit {
+            // A profile that was merged away is found as the one that took it in, but not by its
+            // notes: that one has copies, unless staff have deleted them.
+            let isMerged = candidate.ownIdentities(among: others).isEmpty
+            if isMerged, index >= direct.count { continue }
             let profile =
-                candidate.ownIdentities(among: others).isEmpty
+                isMerged
                 ? others.first { $0.identities.contains(candidate.identities[0]) } ?? candidate
                 : candidate
-            let customer = listed(profile, profile.ownIdentities(among: others), latestName: "")
-            if !found.contains(where: { $0.id == customer.id }) { found.append(customer) }
+            guard !found.contains(where: { $0.profile.id == profile.id }) else { continue }
+            found.append((profile, profile.ownIdentities(among: others)))
         }
         return found
     }

@@ -16,7 +16,11 @@ extension ReadProfile: ShardQuery {
 
 extension FindProfiles: ShardQuery {
     func read(_ shard: ShardReader) throws -> [ProfileRecord] {
-        try shard.profiles(matching: words, limit: limit).map(\.withoutNotes)
+        let found =
+            inNotes
+            ? try shard.profiles(noting: words, limit: limit)
+            : try shard.profiles(matching: words, limit: limit)
+        return found.map(\.withoutNotes)
     }
 }
 

@@ -30,6 +30,7 @@ struct Passages {
     }
 
     var hasAllTerms: Bool { Set(matches.flatMap(\.places.keys)).count == termCount }
+    var hasAnyTerm: Bool { !matches.isEmpty }
 
     /// Returns the fewest passages that show the terms, in the order of their entries. A term in
     /// the title needs none, but one message is shown if any matches.
@@ -61,10 +62,17 @@ struct Passages {
         return chosen.sorted { $0.entry < $1.entry }
     }
 
-    /// Returns a whole text, such as a title, with the terms marked.
-    static func marking(_ terms: [SearchTerm], in text: String) -> [TextRun] {
+    /// Returns a whole text, such as a title, with the terms and the parts of words marked.
+    static func marking(_ terms: [SearchTerm], _ parts: CaseWords?, in text: String) -> [TextRun] {
         let (words, bytes) = (SearchWords(text), Array(text.utf8))
-        return runs(bytes, bytes.indices, terms.flatMap { $0.ranges(in: words) })
+        let marks = terms.flatMap { $0.ranges(in: words) } + (parts?.ranges(in: text) ?? [])
+        return runs(bytes, bytes.indices, marks)
+    }
+
+    /// Returns a passage without marks from the start of a text.
+    static func beginning(of text: String) -> [TextRun] {
+        let bytes = Array(text.utf8)
+        return runs(bytes, window(around: 0, in: bytes), [])
     }
 
     /// Returns the bytes to show around `offset`. They begin and end between words, or between

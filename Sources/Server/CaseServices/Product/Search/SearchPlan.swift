@@ -30,10 +30,23 @@ struct SearchPlan {
         }
     }
 
+    /// The words that people know from Zendesk and from `casectl case list`.
+    private static let otherFilters: [String: Filter] = [
+        "requester": .from, "group": .queue, "tags": .tag, "via": .channel, "owner": .assignee,
+    ]
+    private static let otherStatuses: [String: CaseStatus] = [
+        "solved": .resolved, "hold": .parked, "on-hold": .parked,
+    ]
+    private static let suggestionsMax = 32
+
     private(set) var query: TextQuery
+    /// The values of `from:` as typed, in the order of `query.customer`.
+    private(set) var customers: [String] = []
     /// The words outside quotes and filters, as typed.
     private(set) var words = ""
     private(set) var unknownFilters: [String] = []
+    private(set) var suggestedFilters: [String] = []
+    private(set) var unsupported: [String] = []
     private var hasPhrase = false
 
     private let caller: Actor
@@ -42,11 +55,26 @@ struct SearchPlan {
     init(_ text: String, for caller: Actor, in state: SystemState) {
         (self.caller, self.state) = (caller, state)
         query = TextQuery(filter: CaseQuery(scope: caller))
-        var loose: [String] = []
-        for part in SearchSyntax.parts(of: text) {
-            if let key = part.key, addFilter(key, part) { continue }
+        var (loose, beginnings): ([String], [[String]]) = ([], [])
+        for part in SearchSyntax.parts(of: text) where part != .init(value: "AND") {
+            if part.isNegated, part.key == nil {
+                query.excluded += [SearchTerm(phrase: part.value)].compactMap { $0 }
+                continue
+            }
+            if !part.isNegated, let key = part.key, addFilter(key, part) { continue }
+            if part.isNegated || part.looksLikeSyntax && !unknownFilters.contains(part.text) {
+                unsupported.append((part.isNegated ? "-" : "") + part.text)
+            }
             guard part.isQuoted else {
-                loose.append(part.key.map { "\($0):\(part.value)" } ?? part.value)
+                if part.text.hasSuffix("*"), part.text.dropLast().last?.isLetter == true,
+                    let term = SearchTerm(phrase: part.text, isPrefix: true)
+                {
+                    beginnings.append(term.words)
+                    if !term.endsInPrefix { unsupported.append(part.text) }
+                    loose.append(String(part.text.dropLast()))
+                } else {
+                    loose.append(part.text)
+                }
                 continue
             }
             if let key = part.key { loose.append(key) }
@@ -55,8 +83,16 @@ struct SearchPlan {
             hasPhrase = true
         }
         words = loose.joined(separator: " ")
-        query.terms += SearchTerm.terms(in: words, endsInPrefix: true)
+        for var term in SearchTerm.terms(in: words, endsInPrefix: true) {
+            if beginnings.contains(term.words) { term.isPrefix = true }
+            query.terms.append(term)
+        }
         query.terms = Array(query.terms.prefix(TextQuery.termsMax))
+        query.excluded = Array(query.excluded.prefix(TextQuery.termsMax))
+        // The index finds the cases that wait for an owner by their status.
+        if query.isUnassigned, query.filter.statuses.isEmpty {
+            query.filter.statuses = [.new, .escalated]
+        }
     }
 
     /// False if the query has nothing that an index knows, such as only punctuation.
@@ -71,27 +107,48 @@ struct SearchPlan {
     /// Returns false if the pair is no filter.
     private mutating func addFilter(_ key: String, _ part: SearchSyntax.Part) -> Bool {
         let fields = state.all(CustomFieldRecord.self)
-        // `casectl case list` calls the assignee the owner.
         let filter =
-            key == "owner"
-            ? .assignee
-            : Self.find(key, in: Filter.allCases) { filter in
-                Language.all.map(filter.name)
-            }
+            Self.otherFilters[key.lowercased()]
+            ?? Self.find(key, in: Filter.allCases) { filter in Language.all.map(filter.name) }
         // A field's own name comes first, because a new language must not take it away.
         let named = Self.find(key, in: fields) { [$0.name] }
         let isAdded: Bool
+        var valid: [String] = []
         if let field = named ?? (filter == nil ? Self.find(key, in: fields) { [$0.title] } : nil) {
-            let term = SearchTerm(phrase: field.definition.value(from: part.value) ?? part.value)
-            if let term { query.fields.append(FieldTerm(key: field.name, value: term)) }
+            let value = field.definition.value(from: part.value)
+            let number = field.definition.kind == .number ? value ?? "" : ""
+            // The index is asked for a number's whole part, because its decimals may end in zeros.
+            let text = number.isEmpty ? value ?? part.value : String(number.prefix { $0 != "." })
+            let term = SearchTerm(phrase: text)
+            if let term {
+                query.fields.append(FieldTerm(key: field.name, value: term, number: number))
+            }
             isAdded = term != nil
         } else if let filter {
             isAdded = add(filter, part.value)
+            if !isAdded { valid = values(of: filter) }
         } else {
             return false
         }
-        if !isAdded { unknownFilters.append("\(key):\(part.value)") }
+        if !isAdded { unknownFilters.append(part.text) }
+        for pair in valid.map({ "\(key):\($0)" })
+        where suggestedFilters.count < Self.suggestionsMax && !suggestedFilters.contains(pair) {
+            suggestedFilters.append(pair)
+        }
         return isAdded
+    }
+
+    /// Returns the values that a filter takes, or examples of them.
+    private func values(of filter: Filter) -> [String] {
+        switch filter {
+        case .from, .tag: []
+        case .queue: state.queues.map(\.id.rawValue)
+        case .status: CaseStatus.allCases.filter { $0 != .deleted }.map(\.label)
+        case .priority: Priority.allCases.map(\.label)
+        case .channel: CaseChannel.allCases.map(\.label)
+        case .assignee: ["me", "none", caller.id.rawValue]
+        case .after, .before, .on: ["2026-03-31"]
+        }
     }
 
     /// Returns false if the value is unknown. Several statuses or priorities are alternatives; of
@@ -107,7 +164,10 @@ struct SearchPlan {
         }
         switch filter {
         case .from:
-            return take(SearchTerm(phrase: value, isPrefix: true)) { query.customer.append($0) }
+            return take(SearchTerm(phrase: value, isPrefix: true)) { term in
+                query.customer.append(term)
+                customers.append(value)
+            }
         case .tag: return take(value.isEmpty ? nil : value) { query.tags.append($0) }
         case .queue:
             let queue =
@@ -116,14 +176,23 @@ struct SearchPlan {
             return take(queue) { query.filter.queue = $0.id }
         case .status:
             let status: CaseStatus? = labelled { $0.word(for: $1 as CaseStatus) }
-            return take(status) { query.filter.statuses.append($0) }
+            return take(status ?? Self.otherStatuses[value.lowercased()]) {
+                query.filter.statuses.append($0)
+            }
         case .priority:
             let priority: Priority? = labelled { $0.word(for: $1 as Priority) }
             return take(priority) { query.filter.priorities.append($0) }
         case .channel:
             let channel: CaseChannel? = labelled { $0.word(for: $1 as CaseChannel) }
             return take(channel) { query.filter.channel = $0 }
-        case .assignee: return take(assignee(value)) { query.filter.owner = $0 }
+        case .assignee:
+            let owner = assignee(value)
+            let isNone = Self.find(value, in: Language.all) { t in
+                [t("none", context: "search filter")]
+            }
+            guard owner != nil || isNone != nil else { return false }
+            (query.filter.owner, query.isUnassigned) = (owner, owner == nil)
+            return true
         case .after, .before, .on:
             guard let day = CivilDay(value) else { return false }
             let times = (ZoneFiles.rules(named: state.settings.zone) ?? .utc).times(of: day)
@@ -141,7 +210,7 @@ struct SearchPlan {
 
     private func assignee(_ name: String) -> PrincipalID? {
         let me = Self.find(name, in: [caller.id]) { _ in
-            Language.all.map { $0("me", context: "search filter") }
+            Language.all.map { t in t("me", context: "search filter") }
         }
         if let me { return me }
         if state.hasKnown(PrincipalID(name)) { return PrincipalID(name) }

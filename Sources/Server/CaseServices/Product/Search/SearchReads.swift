@@ -39,13 +39,16 @@ extension ReadHits: ShardQuery {
                 CaseMachine.maySee(caller, record)
             else { return nil }
             let latest = try shard.texts(of: record, bytesMax: Self.firstBytes)
-            var passages = Passages(of: terms, in: latest)
+            var (texts, passages) = (latest, Passages(of: terms, in: latest))
             let isCut = latest.reduce(0) { $0 + $1.text.utf8.count } >= Self.firstBytes
-            if isCut, !passages.hasAllTerms {
-                passages = Passages(of: terms, in: try shard.texts(of: record))
+            if isCut, !passages.hasAllTerms || !excluded.isEmpty {
+                texts = try shard.texts(of: record)
+                if !passages.hasAllTerms { passages = Passages(of: terms, in: texts) }
             }
-            guard passages.hasAllTerms || words?.fit(record) == true else { return nil }
-            var hit = SearchHit(record, terms)
+            guard passages.hasAllTerms || words?.fit(record) == true,
+                !Passages(of: excluded, in: texts).hasAnyTerm
+            else { return nil }
+            var hit = SearchHit(record, terms, words)
             hit.passages = try passages.best(title: record.title).map { number, runs in
                 try passage(runs, entry: number, of: record, in: shard)
             }
@@ -77,14 +80,21 @@ extension ReadHits: ShardQuery {
             && ["", customer.address, customer.principal.rawValue].contains(sender)
         let name = [customer.name, customer.address, customer.phone].first { !$0.isEmpty }
         passage.author = isCustomer ? name ?? "" : isOutside ? sender : entry.actor
+        passage.isNote = entry.staffOnly && !isOutside
+        // If the match is the sender's address, the message's beginning tells more than it does.
+        if runs.map(\.text).joined() == passage.author {
+            passage.author = ""
+            if !entry.text.isEmpty { passage.text += Passages.beginning(of: ": " + entry.text) }
+        }
         return passage
     }
 }
 
 extension SearchHit {
-    init(_ record: CaseRecord, _ terms: [SearchTerm]) {
+    init(_ record: CaseRecord, _ terms: [SearchTerm], _ words: CaseWords?) {
         self.init()
         self.record = Case(record, forStaff: true)
-        title = Passages.marking(terms, in: self.record.title)
+        let parts = words?.fit(record) == true ? words : nil
+        title = Passages.marking(terms, parts, in: self.record.title)
     }
 }

@@ -16,6 +16,8 @@ struct SearchService: Sendable {
     static let (pageDefault, pageMax) = (20, 100)
     /// The maximum number of profiles above the cases.
     static let customersMax = 5
+    /// The maximum number of profiles that `from:` stands for, and of `from:` filters that do.
+    static let (profilesMax, profileFiltersMax) = (20, 2)
     /// The number of cases, over all shards, that are scanned for parts of words (about 15 ms).
     static let partsMax = 32_000
     /// A call asks the shards again for this long to fill a page that has hits. For an empty page
@@ -44,11 +46,17 @@ struct SearchService: Sendable {
         var query = plan.query
         query.limit = request.pageSize == 0 ? Self.pageDefault : Int(request.pageSize)
         query.below = try cursor(request.pageToken)
-        var response = SearchResponse.with { $0.unknownFilters = plan.unknownFilters }
+        query.customerIdentities = try await requesters(namedBy: plan, actor)
+        var response = SearchResponse.with {
+            ($0.unknownFilters, $0.suggestedFilters) = (plan.unknownFilters, plan.suggestedFilters)
+            $0.unsupported = plan.unsupported
+        }
         if plan.words.utf8.count <= ListService.wordsBytesMax { response.words = plan.words }
         let isFirst = query.below == nil && !plan.words.isEmpty
         async let customers =
-            isFirst ? context.findProfiles(plan.words, for: actor, limit: Self.customersMax) : []
+            isFirst
+            ? context.findProfiles(plan.words, for: actor, limit: Self.customersMax, inNotes: true)
+            : []
         let next =
             state.clusterVersion >= 5
             ? try await fill(&response, query, plan, actor)
@@ -63,6 +71,23 @@ struct SearchService: Sendable {
             response.searchedSinceMs = (next.madeAt.rawValue / hour + 1) * hour
         }
         return response
+    }
+
+    /// Returns the requesters of the profiles that every `from:` names.
+    private func requesters(namedBy plan: SearchPlan, _ actor: Actor) async throws -> [PrincipalID]
+    {
+        guard plan.customers.count <= Self.profileFiltersMax else { return [] }
+        var common: [PrincipalID]?
+        for (text, term) in zip(plan.customers, plan.query.customer) {
+            let named = try await context.requesters(
+                withProfile: text,
+                term,
+                for: actor,
+                limit: Self.profilesMax
+            )
+            common = common?.filter(named.contains) ?? named
+        }
+        return common ?? []
     }
 
     private func cursor(_ token: String) throws(WireError) -> CaseID? {
@@ -143,7 +168,8 @@ struct SearchService: Sendable {
                     caller: actor,
                     ids: ids,
                     terms: plan.query.terms,
-                    words: plan.parts
+                    words: plan.parts,
+                    excluded: plan.query.excluded
                 )
                 group.addTask {
                     try await context.query(read, of: context.shards[Int(shard.rawValue)])
@@ -175,7 +201,7 @@ struct SearchService: Sendable {
         }
         let budget = PageBudget(itemsMax: query.limit)
         let (taken, next) = Self.merge(pages, below: query.below, within: budget)
-        response.hits = taken.map { SearchHit($0, query.terms) }
+        response.hits = taken.map { SearchHit($0, query.terms, plan.parts) }
         return next
     }
 }

@@ -9,6 +9,22 @@ enum SearchSyntax {
         var key: String?
         var value: String
         var isQuoted = false
+        /// True if a dash stood before it, and before a letter or quotation mark.
+        var isNegated = false
+
+        /// The part without its dash and quotation marks.
+        var text: String { key.map { "\($0):\(value)" } ?? value }
+
+        /// True for the operators and comparisons of other products, and for a pair that is no
+        /// link or time of day.
+        var looksLikeSyntax: Bool {
+            guard let key else {
+                let rest = value.drop(while: \.isLetter)
+                let compares = value.first?.isLetter == true && ["<", ">"].contains(rest.first)
+                return !isQuoted && (compares || ["OR", "NOT"].contains(value))
+            }
+            return key.allSatisfy { $0.isLetter || "-_".contains($0) } && !value.hasPrefix("/")
+        }
     }
 
     /// Keyboards and phones of different countries type different quotation marks.
@@ -31,6 +47,11 @@ enum SearchSyntax {
         var parts: [Part] = []
         while true {
             _ = take(while: isSpace)
+            let isNegated =
+                rest.first == "-"
+                && rest.dropFirst().first.map { $0.properties.isAlphabetic || quotes.contains($0) }
+                    == true
+            if isNegated { rest.removeFirst() }
             guard let first = rest.first else { return parts }
             var part = Part(value: "")
             if !quotes.contains(first) { part.value = take { !isSpace($0) && $0 != ":" } }
@@ -46,6 +67,7 @@ enum SearchSyntax {
             } else {
                 part.value += take { !isSpace($0) }
             }
+            part.isNegated = isNegated
             parts.append(part)
         }
     }
