@@ -8,6 +8,8 @@ import Mail
 
     static func main() throws {
         var slowest = 0.0
+        var centre = MailCentre()
+        centre.masksCardNumbers = true
         for (number, kind) in HostileMails.kinds.enumerated() {
             if let folder = CommandLine.arguments.dropFirst().first {
                 let seed = Data(HostileMails.mail(kind, bytes: 600))
@@ -16,7 +18,7 @@ import Mail
             }
             let mail = HostileMails.mail(kind, bytes: 2_000_000)
             let start = clock()
-            let contact = try MailParser.parse(mail)
+            let contact = try MailParser.parse(mail, centre: centre)
             let seconds = Double(clock() - start) / Double(CLOCKS_PER_SEC)
             let isRead = !contact.details.contains { $0.name == "structure" }
             let line =

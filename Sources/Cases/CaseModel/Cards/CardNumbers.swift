@@ -21,23 +21,17 @@ package enum CardNumbers {
         bytes.withUnsafeMutableBufferPointer { mask($0, isHTML: isHTML) }
     }
 
-    /// Returns a request with the card numbers in all its texts masked.
-    package static func masked<Request: ProtoMessage>(
+    /// Returns a request with the card numbers in all its texts masked, except its identities.
+    package static func masked<Request: MaskedRequest>(
         request: Request
     ) throws(ProtoDecodingError) -> Request {
         let bytes = ProtoWriter.bytes(of: request) { text in
-            text.count >= digitsMin && !isIdentity(text) && mask(text, isHTML: false)
+            text.count >= digitsMin && mask(text, isHTML: false)
         }
         guard let bytes else { return request }
-        return try Request(decoding: bytes, from: .request)
-    }
-
-    /// Two customers must never become one because their IDs end alike.
-    private static func isIdentity(_ text: UnsafeMutableBufferPointer<UInt8>) -> Bool {
-        let isURI =
-            text.starts(with: "visitor:".utf8) || text.starts(with: "mailto:".utf8)
-            || text.starts(with: "tel:+".utf8)
-        return isURI && !text.contains { $0 <= 32 }
+        var masked = try Request(decoding: bytes, from: .request)
+        masked.restoreIdentities(from: request)
+        return masked
     }
 
     private static func mask(_ bytes: UnsafeMutableBufferPointer<UInt8>, isHTML: Bool) -> Bool {
@@ -77,7 +71,8 @@ package enum CardNumbers {
         }
         reader = start
         var read = 0
-        return CardScan(text: text, count: length).hiddenDigits().sorted().map { index in
+        var scan = CardScan(text: text, count: length)
+        return scan.hiddenDigits().sorted().map { index in
             while read <= index, reader.next() != nil { read &+= 1 }
             return reader.position - 1
         }
@@ -86,17 +81,18 @@ package enum CardNumbers {
 
 /// Reads bytes as a person sees them, one byte for each character: letters in lower case, one kind
 /// of dash, a run of white space as one space or line break, and `other` for the rest of Unicode.
+/// It skips every character that is later cleaned out of a text, since that joins the digits.
 private struct VisibleText {
     private static let other: UInt8 = 0x80
     private static let invisible: UInt8 = 0
     private static let referenceBytesMax = 10
-    private static let inlineTags: Set = [
+    private static let inlineTags: ShortWords = [
         "a", "b", "em", "font", "i", "span", "strong", "u", "wbr",
     ]
-    private static let references: [String: UInt8] = [
-        "nbsp": 32, "ensp": 32, "emsp": 32, "thinsp": 32, "ndash": 45, "mdash": 45, "minus": 45,
-        "hyphen": 45, "shy": invisible, "zwj": invisible, "zwnj": invisible, "gt": 62,
-    ]
+    private static let spaces: ShortWords = ["nbsp", "ensp", "emsp", "thinsp"]
+    private static let dashes: ShortWords = ["ndash", "mdash", "minus", "hyphen"]
+    private static let joiners: ShortWords = ["shy", "zwj", "zwnj"]
+    private static let quoteMark: ShortWords = ["gt"]
 
     let bytes: UnsafePointer<UInt8>
     let count: Int
@@ -109,11 +105,11 @@ private struct VisibleText {
         while position < count {
             let start = position
             let character = read()
-            if character == 10 || character == 13 {
+            if character == 10 || character == 12 || character == 13 {
                 gap = 10
             } else if character == 32 || character == 9 {
                 if gap == 0 { gap = 32 }
-            } else if character != 0, character != 62 || gap != 10 {
+            } else if character > 32, character != 127, character != 62 || gap != 10 {
                 // A quote mark at the beginning of a line has been skipped.
                 guard gap != 0 else { return character }
                 position = start
@@ -130,7 +126,16 @@ private struct VisibleText {
         if byte &- 65 < 26 { return byte | 32 }
         if readsTags, byte == 60 { return tag() }
         if readsTags, byte == 38 { return reference() }
-        return byte
+        return byte == 37 ? percentEscape() : byte
+    }
+
+    /// Reads the `%20` of a URL. `%30` to `%79` stay, because a card may begin with those digits.
+    private mutating func percentEscape() -> UInt8 {
+        guard position + 1 < count, let high = Hex.nibble(bytes[position]),
+            let low = Hex.nibble(bytes[position + 1]), high &- 3 >= 5 || low > 9
+        else { return 37 }
+        position &+= 2
+        return high < 8 ? high << 4 | low : Self.other
     }
 
     /// Decodes UTF-8 of two or three bytes. Any other byte counts as Windows-1252.
@@ -138,7 +143,7 @@ private struct VisibleText {
         let more = first & 0xE0 == 0xC0 ? 1 : first & 0xF0 == 0xE0 ? 2 : 0
         guard more > 0, position + more <= count, bytes[position] & 0xC0 == 0x80,
             bytes[position + more - 1] & 0xC0 == 0x80
-        else { return UInt32(first) }
+        else { return first == 0x96 ? 0x2013 : first < 0xA0 ? 0xFFFD : UInt32(first) }
         var value = UInt32(first & 0x1F) << 6 | UInt32(bytes[position] & 0x3F)
         if more == 2 { value = value << 6 | UInt32(bytes[position + 1] & 0x3F) }
         position += more
@@ -147,15 +152,16 @@ private struct VisibleText {
 
     private static func character(_ scalar: UInt32) -> UInt8 {
         if scalar &- 0xFF10 < 10 { return UInt8(scalar - 0xFF10) + 48 }
-        if scalar == 0xA0 || scalar == 0x3000 || scalar == 0x202F || scalar &- 0x2000 < 11 {
+        if scalar == 0xA0 || scalar == 0x1680 || scalar &- 0x2000 < 11 || scalar == 0x202F
+            || scalar == 0x205F || scalar == 0x3000
+        {
             return 32
         }
-        if scalar &- 0x2010 < 6 || scalar == 0x96 || scalar == 0x2212 || scalar == 0xFF0D {
-            return 45
-        }
+        if scalar &- 0x2028 < 2 { return 10 }
+        if scalar &- 0x2010 < 6 || scalar == 0x2212 || scalar == 0xFF0D { return 45 }
         let isInvisible =
-            scalar == 0xAD || scalar &- 0x200B < 5 || scalar &- 0x202A < 5 || scalar == 0x2060
-            || scalar == 0xFEFF
+            scalar &- 0x80 < 32 || scalar == 0xAD || scalar &- 0x200B < 5 || scalar &- 0x202A < 5
+            || scalar &- 0x2060 < 16 || scalar == 0xFEFF
         return isInvisible ? invisible : other
     }
 
@@ -176,21 +182,38 @@ private struct VisibleText {
         var end = position
         while end < limit, bytes[end] != 59 { end &+= 1 }
         guard end < limit else { return 38 }
-        let name = word(position..<end)
-        var character = Self.references[name]
-        if name.hasPrefix("#") {
-            let isHex = name.hasPrefix("#x")
-            character = UInt32(name.dropFirst(isHex ? 2 : 1), radix: isHex ? 16 : 10).map {
-                $0 == 32 || $0 == 45 ? UInt8($0) : Self.character($0)
-            }
-        }
         // A digit that is spelled as a reference can't be overwritten in one byte.
-        guard let character, character &- 48 >= 10 else { return 38 }
+        guard let character = referred(by: position..<end), character &- 48 >= 10 else { return 38 }
         position = end + 1
         return character
     }
 
-    private func word(_ range: Range<Int>) -> String {
-        String(decoding: range.map { bytes[$0] | 32 }, as: UTF8.self)
+    private func referred(by range: Range<Int>) -> UInt8? {
+        guard range.count > 1 else { return nil }
+        guard bytes[range.lowerBound] == 35 else {
+            let name = word(range)
+            if Self.spaces.contains(name) { return 32 }
+            if Self.dashes.contains(name) { return 45 }
+            if Self.quoteMark.contains(name) { return 62 }
+            return Self.joiners.contains(name) ? Self.invisible : nil
+        }
+        let isHex = bytes[range.lowerBound + 1] | 32 == 120
+        var (index, scalar) = (range.lowerBound + (isHex ? 2 : 1), UInt32(0))
+        while index < range.upperBound {
+            guard let digit = Hex.nibble(bytes[index]), isHex || digit < 10 else { return nil }
+            (index, scalar) = (index + 1, scalar &* (isHex ? 16 : 10) &+ UInt32(digit))
+        }
+        // In HTML, 150 is the dash of Windows-1252.
+        if scalar == 150 { return 45 }
+        return scalar <= 32 || scalar == 45 ? UInt8(scalar) : Self.character(scalar)
+    }
+
+    /// The bytes in lower case, packed as in `ShortWords`.
+    private func word(_ range: Range<Int>) -> UInt64 {
+        var (index, word) = (range.lowerBound, UInt64(0))
+        while index < range.upperBound {
+            (index, word) = (index &+ 1, word &<< 8 | UInt64(bytes[index] | 32))
+        }
+        return word
     }
 }

@@ -15,21 +15,34 @@ struct CardScan {
     private static let ibanGroupsMax = 5
 
     /// Parts of the words for a card, in the languages of our emails.
-    private static let cardWords = [
+    private static let cardWords: ShortWords = [
         "card", "kort", "kart", "cart", "kaart", "tarjeta", "visa", "amex", "maestro",
     ]
-    private static let codeLabels = ["cvv", "cvc", "cvn", "ccv", "csc", "cid", "cv", "security"]
+    private static let codeLabels: ShortWords = [
+        "cvv", "cvc", "cvn", "ccv", "csc", "cid", "cv", "security",
+    ]
     /// Endings of words that also label other numbers. They count only before a code of the card's
     /// own length.
-    private static let looseLabels = ["code", "kod", "kode", "koodi", "digo", "back", "fnummer"]
-    private static let expiryWords: Set = ["exp", "expiry", "expires", "date", "valid", "thru"]
-    private static let currencies: Set = ["kr", "sek", "nok", "dkk", "eur", "euro", "usd", "gbp"]
+    private static let looseLabels: ShortWords = [
+        "code", "kod", "kode", "koodi", "digo", "back", "fnummer",
+    ]
+    private static let expiryWords: ShortWords = [
+        "exp", "expiry", "expires", "date", "valid", "thru",
+    ]
+    private static let currencies: ShortWords = [
+        "kr", "sek", "nok", "dkk", "eur", "euro", "usd", "gbp",
+    ]
 
     let text: UnsafePointer<UInt8>
     let count: Int
+    /// The search for words for a card only moves forward, so that it reads no character twice.
+    private var searched = 0
+    private var cardWordEnd = Int.min
+
+    init(text: UnsafePointer<UInt8>, count: Int) { (self.text, self.count) = (text, count) }
 
     /// Returns the indexes of the digits to hide, in no particular order and perhaps twice.
-    func hiddenDigits() -> [Int] {
+    mutating func hiddenDigits() -> [Int] {
         var (hidden, digits): ([Int], [Int]) = ([], [])
         var (index, lastEnd) = (0, 0)
         while index < count {
@@ -55,7 +68,7 @@ struct CardScan {
 
     /// Returns the end of the card number at `start`, and leaves the indexes of its digits in
     /// `digits`. `floor` is the end of the previous card.
-    private func card(at start: Int, _ digits: inout [Int], after floor: Int) -> Int? {
+    private mutating func card(at start: Int, _ digits: inout [Int], after floor: Int) -> Int? {
         var end = endOfDigits(at: start)
         let first = end - start
         let beginsRun = start == floor || !isDigit(skippingGap(from: start - 1, by: -1))
@@ -114,10 +127,13 @@ struct CardScan {
     }
 
     /// False if the digits are part of an address, a phone number, a fraction or a longer code.
-    private func standsAlone(_ range: Range<Int>, _ digits: Int, after floor: Int) -> Bool {
+    private mutating func standsAlone(_ range: Range<Int>, _ digits: Int, after floor: Int) -> Bool
+    {
         let (start, end) = (range.lowerBound, range.upperBound)
         if self[end] == 64 || self[start - 1] == 43 && digits <= 15 { return false }
-        if self[start - 1] == 46, isDigit(start - 2), start - 1 > floor { return false }
+        if self[start - 1] == 46, isDigit(start - 2), start - 1 > floor, range.count == digits {
+            guard isListItem(start) || followsCardWord(start) else { return false }
+        }
         if isLetter(start - 1) || isLetter(end) {
             let isLabelled = has("exp", at: end) || has("cv", at: end) || followsCardWord(start)
             guard isLabelled else { return false }
@@ -135,10 +151,25 @@ struct CardScan {
         return true
     }
 
-    private func followsCardWord(_ start: Int) -> Bool {
-        (max(0, start - Self.beforeMax)..<start).contains { index in
-            isLetter(index) && Self.cardWords.contains { has($0, at: index) }
+    /// Whether the digits and the dot before `start` begin a line, as "1." to "99." do in a list.
+    private func isListItem(_ start: Int) -> Bool {
+        let number = isDigit(start - 3) ? start - 3 : start - 2
+        let before = self[number - 1] == 32 && number == 1 ? 0 : self[number - 1]
+        return self[number] != 48 && (before == 0 || before == 10)
+    }
+
+    private mutating func followsCardWord(_ start: Int) -> Bool {
+        // No word is split here, because every search ends at a digit.
+        var letters: UInt64 = 0
+        searched = max(searched, start - Self.beforeMax)
+        while searched < start {
+            letters = letters &<< 8 | UInt64(text[searched])
+            searched &+= 1
+            if isLetter(searched - 1), Self.cardWords.containsEnding(of: letters) {
+                cardWordEnd = searched
+            }
         }
+        return cardWordEnd > start - Self.beforeMax
     }
 
     // MARK: Security codes
@@ -152,12 +183,12 @@ struct CardScan {
         var hasExpiry = false
         while index < range.upperBound {
             if isLetter(index) {
-                let word = word(at: index)
-                index += word.utf8.count
+                let (word, end) = word(at: index)
+                index = end
                 isAdjacent = isAdjacent && Self.expiryWords.contains(word)
                 if Self.codeLabels.contains(word) {
                     label = (index, false)
-                } else if Self.looseLabels.contains(where: word.hasSuffix) {
+                } else if Self.looseLabels.containsEnding(of: word) {
                     label = (index, label.map(\.isLoose) ?? true)
                 }
             } else if let end = endOfExpiry(at: index) {
@@ -172,14 +203,15 @@ struct CardScan {
                     code.lowerBound - $0.end <= Self.labelDistanceMax
                         && ($0.isLoose ? code.count == length : code.count == 3 || code.count == 4)
                 }
-                let next = self[index] == 32 ? word(at: index + 1) : ""
+                let next = self[index] == 32 ? word(at: index + 1).packed : 0
                 let isAmount =
-                    Self.currencies.contains(next) || isNewClause && !hasExpiry && !next.isEmpty
+                    Self.currencies.contains(next) || isNewClause && !hasExpiry && next != 0
                     || (self[index] == 44 || self[index] == 46) && isDigit(index + 1)
                 if isLabelled == true || isAdjacent && code.count == length && !isAmount {
                     found += code
                 }
-                (isAdjacent, label) = (false, nil)
+                isAdjacent = isAdjacent && !hasExpiry && isBareExpiry(code)
+                (hasExpiry, label) = (hasExpiry || isAdjacent, nil)
             } else {
                 // A currency sign, a number sign, or a comma or full stop.
                 if self[index] == 36 || self[index] == 35 || self[index] >= 0x80 {
@@ -202,6 +234,15 @@ struct CardScan {
         return end == year + 2 || end == year + 4 && has("20", at: year) ? end : nil
     }
 
+    /// Whether the digits may be a date such as 1227 or 122027. Four may also be a security code.
+    private func isBareExpiry(_ digits: Range<Int>) -> Bool {
+        let start = digits.lowerBound
+        guard digits.count == 4 || digits.count == 6 && has("20", at: start + 2) else {
+            return false
+        }
+        return (1...12).contains((text[start] - 48) * 10 + (text[start + 1] - 48))
+    }
+
     // MARK: Characters
 
     /// The character at `index`, or 0 outside the text.
@@ -211,19 +252,21 @@ struct CardScan {
 
     private func isLetter(_ index: Int) -> Bool { self[index] &- 97 < 26 }
 
-    private func has(_ word: String, at start: Int) -> Bool {
-        zip(start..., word.utf8).allSatisfy { self[$0] == $1 }
+    private func has(_ word: StaticString, at start: Int) -> Bool {
+        var index = 0
+        while index < word.utf8CodeUnitCount, self[start + index] == word.utf8Start[index] {
+            index &+= 1
+        }
+        return index == word.utf8CodeUnitCount
     }
 
-    /// The letters at `start`, at most `labelDistanceMax`.
-    private func word(at start: Int) -> String {
-        var end = start
-        while end < start + Self.labelDistanceMax, isLetter(end) { end &+= 1 }
-        guard end > start else { return "" }
-        return String(
-            decoding: UnsafeBufferPointer(start: text + start, count: end - start),
-            as: UTF8.self
-        )
+    /// The letters at `start`, at most `labelDistanceMax`, packed as in `ShortWords`.
+    private func word(at start: Int) -> (packed: UInt64, end: Int) {
+        var (packed, end) = (UInt64(0), start)
+        while end < start + Self.labelDistanceMax, isLetter(end) {
+            (packed, end) = (packed &<< 8 | UInt64(text[end]), end &+ 1)
+        }
+        return (packed, end)
     }
 
     private func endOfDigits(at start: Int, limit: Int = .max) -> Int {

@@ -29,35 +29,46 @@ package enum MailParser {
         guard bytes.count <= IntakeLimits.mailBytesMax else {
             throw .tooLarge(bytes: bytes.count, limit: IntakeLimits.mailBytesMax)
         }
-        let bytes = centre.masksCardNumbers ? MailCards.masked(bytes) : bytes
-        let (blanked, digest) = (LinkSecrets.overwritten(bytes), SHA256Digest(hashing: bytes))
         let units = IntakeLimits.workMax + IntakeLimits.workPerByte * bytes.count
-        var (contact, isSpent) = WorkBudget.limiting(to: units) {
-            (
-                Self.contact(of: blanked, digest: digest, centre: centre, readsBody: true),
-                WorkBudget.isSpent
-            )
+        var (mail, contact, isSpent) = WorkBudget.limiting(to: units) {
+            let mail = PreparedMail(bytes, masksCardNumbers: centre.masksCardNumbers)
+            let contact = mail.isMasked ? Self.contact(of: mail, centre, readsBody: true) : nil
+            return (mail, contact, WorkBudget.isSpent || !mail.isMasked)
         }
         let fileBytes = contact?.files.values.reduce(0) { $0 + $1.count } ?? 0
         if isSpent || fileBytes > IntakeLimits.fileBytesMax(ofMail: bytes.count) {
             contact = WorkBudget.limiting(to: IntakeLimits.workMax / 8) {
-                Self.contact(of: blanked, digest: digest, centre: centre, readsBody: false)
+                Self.contact(of: mail, centre, readsBody: false)
             }
         }
         guard let contact else { throw .noSender }
-        return (contact, contact.hasCardInRaw ? [] : blanked)
+        return (contact, contact.hasCardInRaw ? [] : mail.bytes)
+    }
+
+    /// A mail with its card numbers masked and our tokens overwritten.
+    private struct PreparedMail {
+        let bytes: [UInt8]
+        let digest: SHA256Digest
+        /// False if masking was given up. Then only the sender, the subject and the IDs are kept.
+        let isMasked: Bool
+
+        init(_ given: [UInt8], masksCardNumbers: Bool) {
+            let (masked, isComplete) = masksCardNumbers ? MailCards.masked(given) : (given, true)
+            (bytes, digest) = (LinkSecrets.overwritten(masked), SHA256Digest(hashing: masked))
+            isMasked = isComplete
+        }
     }
 
     /// Returns nil if the mail has no sender. Without `readsBody`, the raw text becomes an
     /// attachment. Any step may have been skipped once the budget is spent.
     private static func contact(
-        of bytes: [UInt8],
-        digest: SHA256Digest,
-        centre: MailCentre,
+        of mail: PreparedMail,
+        _ centre: MailCentre,
         readsBody: Bool
     ) -> IncomingContact? {
+        let bytes = mail.bytes
         let headers = HeaderBlock(parsing: bytes)
-        let content = bytes[headers.bodyStart...]
+        let content = mail.isMasked ? bytes[headers.bodyStart...] : []
         let charset = charset(headers, content)
         let sender = SenderReader(headers, charset: charset, centre: centre)
         var structure =
@@ -69,7 +80,7 @@ package enum MailParser {
         }
         let recipients = recipients(in: headers)
         let returned = recipients.compactMap { SentMail.messageID(in: $0.value) }
-        if structure.isOpaque { structure.root = unread(bytes, body: content) }
+        if structure.isOpaque { structure.root = unread(mail, body: content) }
         // An unread mail has little to read, and must be shown even if its header spent the budget.
         var body =
             structure.isOpaque
@@ -89,7 +100,7 @@ package enum MailParser {
             report == nil ? AutomaticMail.kind(of: headers, body: structure.root) : .bounce
 
         // `MailCards` reads the usual encodings. This catches the rest, such as `winmail.dat`.
-        var hasCardInRaw = false
+        var hasCardInRaw = !mail.isMasked
         func masked(_ text: String, isHTML: Bool = false) -> String {
             guard centre.masksCardNumbers else { return text }
             let masked = CardNumbers.masked(text, isHTML: isHTML)
@@ -104,9 +115,17 @@ package enum MailParser {
             bytesMax: IntakeLimits.titleBytesMax
         )
         let (fullText, attachedText) = (maskedText(body.text), maskedText(body.attachedText))
-        var digest = digest
+        var author = from.sender
+        if author.displayName != author.address.value {
+            author.displayName = masked(author.displayName)
+        }
+        var attachments = body.attachments
+        for index in attachments.indices {
+            attachments[index].fileName = masked(attachments[index].fileName)
+        }
+        var digest = mail.digest
         if hasCardInRaw {
-            let envelope = ["from", "date"].flatMap { headers.first($0) ?? [] }
+            let envelope = author.address.value.utf8 + (headers.first("date") ?? [])
             digest = SHA256Digest(hashing: envelope + (title + fullText + attachedText).utf8)
         }
         let ownID = headers.all("message-id").compactMap(MailThreading.messageID).first
@@ -136,7 +155,7 @@ package enum MailParser {
         var contact = IncomingContact(
             channel: .email,
             externalKey: key,
-            sender: from.sender,
+            sender: author,
             origin: from.origin,
             recipients: recipients,
             copies: MailCopies.addresses(
@@ -147,7 +166,7 @@ package enum MailParser {
             title: IncomingContact.title(
                 title,
                 text: reply,
-                name: body.attachments.first?.fileName ?? from.sender.displayName
+                name: attachments.first?.fileName ?? author.displayName
             ),
             text: shown.isEmpty ? IncomingContact.defaultText : shown,
             fullText: withAttachedMails(fullText),
@@ -159,7 +178,7 @@ package enum MailParser {
             automatic: automatic,
             report: report,
             allowsAutomaticAnswer: automatic == .none && AutomaticMail.isAnswerable(headers),
-            attachments: body.attachments,
+            attachments: attachments,
             language: language(headers, text: reply),
             details: details(headers, structure),
             rawByteCount: bytes.count,
@@ -175,9 +194,13 @@ package enum MailParser {
 
     /// Returns what is shown of a mail that is too expensive to read: a notice, the beginning of its
     /// body, and all of it as a file.
-    private static func unread(_ mail: [UInt8], body: ArraySlice<UInt8>) -> MIMENode {
+    private static func unread(_ mail: PreparedMail, body: ArraySlice<UInt8>) -> MIMENode {
+        guard mail.isMasked else {
+            let notice = "[This email is too complex to check for card numbers, and was not kept.]"
+            return .leaf(.plain(Array(notice.utf8)))
+        }
         let notice = "[This email is too complex to show. Its raw text is attached.]\n\n"
-        var file = MIMELeaf.plain(Array(mail.prefix(CaseLimits.fileBytesMax)))
+        var file = MIMELeaf.plain(Array(mail.bytes.prefix(CaseLimits.fileBytesMax)))
         (file.fileName, file.disposition) = ("original-email.txt", "attachment")
         let text = MIMELeaf.plain(Array(notice.utf8) + body.prefix(IntakeLimits.unreadTextBytesMax))
         return .multipart(subtype: "mixed", reportType: nil, [.leaf(text), .leaf(file)])

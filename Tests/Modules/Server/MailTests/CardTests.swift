@@ -14,7 +14,9 @@ struct CardTests {
     private func parse(_ mail: String) throws -> (contact: IncomingContact, kept: [UInt8]) {
         var centre = MailCentre()
         centre.masksCardNumbers = true
-        let bytes = Array("From: ann@example.net\r\n\(mail)".utf8)
+        let bytes = Array(
+            (mail.hasPrefix("From:") ? mail : "From: ann@example.net\r\n\(mail)").utf8
+        )
         return try MailParser.parse(bytes, centre: centre, keptBytesMax: CaseLimits.rawBytesMax)
     }
 
@@ -24,6 +26,8 @@ struct CardTests {
 
     private static func mail(_ kind: String, _ card: String) -> String {
         let encoded = "Content-Transfer-Encoding: base64\r\n\r\n"
+        let mixed = "Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n"
+        let attached = "Content-Type: message/rfc822\r\n"
         let (head, tail) = (String(card.prefix(7)), String(card.dropFirst(7)))
         return switch kind {
         case "plain":
@@ -39,6 +43,18 @@ struct CardTests {
                 + base64("Card \(card)", .utf16)
         case "html": "Content-Type: text/html\r\n\r\n<p><b>\(head)</b>\(tail)</p>"
         case "references": "Content-Type: text/html\r\n\r\n<p>&#52;\(card.dropFirst())</p>"
+        case "control characters": "Subject: \(head)\u{1}\u{2066}\(tail)\r\n\r\nHi"
+        case "name": "From: =?utf-8?Q?\(card.replacing(" ", with: "_"))?= <a@example.net>\r\n\r\nHi"
+        case "file name": mixed + "Content-Type: a/b; name=\"\(card).pdf\"\r\n\r\na"
+        case "base64 mail": mixed + attached + encoded + base64("Subject: a\r\n\r\nCard \(card)")
+        case "quoted mail":
+            mixed + attached + "Content-Transfer-Encoding: quoted-printable\r\n\r\n"
+                + "Subject: a\r\n\r\n\(head)=\r\n\(tail)"
+        case "late part": mixed + String(repeating: "\r\n--b\r\n", count: 260) + "\r\n\(card)"
+        case "status":
+            mixed + "Content-Type: message/delivery-status\r\n\r\nDiagnostic-Code: \(card)"
+        case "no empty line": "Message-ID: <a@example.net>\r\nMy card is \(card)\r\n"
+        case "too deep": String(repeating: attached + "\r\n", count: 40) + "\r\n\(card)"
         default:
             "Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nSee below\r\n--b\r\n"
                 + "Content-Type: message/rfc822\r\n\r\nFrom: b@example.net\r\nSubject: \(card)\r\n"
@@ -58,10 +74,22 @@ struct CardTests {
         #expect(parsed[0].kept.isEmpty == (kind == "references"))
     }
 
+    @Test(arguments: [
+        "control characters", "name", "file name", "base64 mail", "quoted mail", "late part",
+        "status", "no empty line", "too deep",
+    ])
+    func noCardHidesOutsideTheText(kind: String) throws {
+        let parsed = try Self.cards.map { try parse(Self.mail(kind, $0)) }
+        #expect(parsed[0].contact == parsed[1].contact && parsed[0].kept == parsed[1].kept)
+        #expect(parsed[0].kept.isEmpty == (kind == "too deep"))
+    }
+
     @Test func attachmentsBoundariesAndIDsStay() throws {
         let number = "4111111111111111"
         let mail =
-            "Message-ID: <\(number).a@example.net>\r\nDKIM-Signature: b=x\r\n"
+            "From: \(number).a@example.net\r\nCc: <\"\(number) b\"@example.net>, c@\(number).example\r\n"
+            + "References: <\(number)>\r\nIn-Reply-To: <\(number).b@example.net>\r\n"
+            + "Message-ID: <\(number).a@example.net>\r\nDKIM-Signature: b=x\r\n"
             + "Content-Type: multipart/mixed; boundary=\(number)\r\n\r\n--\(number)\r\n\r\nHi\r\n"
             + "--\(number)\r\nContent-Disposition: attachment; filename=a.txt\r\n\r\n\(number)\r\n"
             + "--\(number)--\r\n"

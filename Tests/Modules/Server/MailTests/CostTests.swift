@@ -20,10 +20,12 @@ struct CostTests {
     /// GMime rescans malformed fields. Only the budget limits those, as the next test shows.
     @Test(arguments: HostileMails.kinds.filter { !$0.contains("commas") })
     func mailCostGrowsWithItsSize(kind: String) {
+        var centre = MailCentre()
+        centre.masksCardNumbers = true
         expectLinear {
             HostileMails.mail(kind, bytes: $0)
         } _: { mail in
-            #expect(throws: Never.self) { try MailParser.parse(mail) }
+            #expect(throws: Never.self) { try MailParser.parse(mail, centre: centre) }
         }
     }
 
@@ -38,6 +40,15 @@ struct CostTests {
         #expect(contact.text.hasPrefix("[This email is too complex to show."))
         #expect(contact.attachments.map(\.fileName) == ["original-email.txt"])
         #expect(Array(contact.files.values) == [mail])
+    }
+
+    /// The larger budget would not pay for a charset converter for each encoded word.
+    @Test(arguments: HostileMails.kinds.filter { $0.hasPrefix("cards:") })
+    func maskingKeepsTheSizeAndObeysTheBudget(kind: String) {
+        let mail = HostileMails.mail(kind, bytes: 3_000)
+        let masked = WorkBudget.limiting(to: 1_000 * mail.count) { MailCards.masked(mail) }
+        #expect(masked.isComplete && masked.mail.count == mail.count)
+        #expect(!WorkBudget.limiting(to: 20 * mail.count) { MailCards.masked(mail) }.isComplete)
     }
 
     @Test(arguments: ["http://", "[a](", "**a", "[", "- \n"])

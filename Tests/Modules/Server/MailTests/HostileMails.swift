@@ -173,6 +173,23 @@ enum HostileMails {
                 100_000,
                 "\n"
             ),
+            "cards: charsets": runs("", "Comments: ", charsets, 50_000, "\n"),
+            "cards: growing field": runs(
+                "",
+                "Comments: =?utf-8?Q?4111111111111111?= ",
+                "€",
+                49_000,
+                "\n"
+            ),
+            "cards: no word for a card": run("\n", fill("a", 59) + " 41 11111111111111\n"),
+            "cards: words after each": run("\n", "4111 1111 1111 1111 ab ab ab ab "),
+            "cards: addresses": run("To: 4111111111111111 ", "\"a\"@"),
+            "cards: encoded mails": {
+                fill(
+                    "Content-Type: message/rfc822\nContent-Transfer-Encoding: quoted-printable\n\n",
+                    600
+                ) + fill("4111111111111111\n", $0)
+            },
             "secrets: prefixes": run("\n", "ccl_ "),
             "secrets: gaps": run("\n", "c<br c?=&#"),
             "secrets: one long": run("\n", "ccl_aB"),

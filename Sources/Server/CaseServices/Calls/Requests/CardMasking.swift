@@ -8,9 +8,12 @@ extension SystemState {
     /// digests for a retry.
     var masksCardNumbers: Bool { clusterVersion >= 5 && settings.masksCardNumbers }
 
+    /// Returns the text with its card numbers masked, if the setting asks for that.
+    func masked(text: String) -> String { masksCardNumbers ? CardNumbers.masked(text) : text }
+
     /// Returns the request with the card numbers in its texts masked, if the setting asks for that.
     /// Call it before `ServiceContext.scope`, because the digits could be guessed from a digest.
-    func masked<Request: CallMessage>(_ request: Request) throws(WireError) -> Request {
+    func masked<Request: MaskedRequest>(_ request: Request) throws(WireError) -> Request {
         guard masksCardNumbers else { return request }
         do {
             return try CardNumbers.masked(request: request)
@@ -22,7 +25,9 @@ extension SystemState {
 
 extension ServiceContext {
     /// See `SystemState.masked`. The idempotency key stays, because two keys must not become one.
-    func masked<Request: KeyedRequest>(_ request: Request) throws(WireError) -> Request {
+    func masked<Request: KeyedRequest & MaskedRequest>(
+        _ request: Request
+    ) throws(WireError) -> Request {
         var plain = request
         plain.idempotencyKey = ""
         var masked = try system.machine.state.masked(plain)

@@ -20,7 +20,7 @@ extension CustomerService {
         guard request.reason.utf8.count <= CaseLimits.titleBytesMax else {
             throw WireError.invalid("reason", "has more than \(CaseLimits.titleBytesMax) bytes")
         }
-        let reason = try context.system.machine.state.masked(request).reason
+        let reason = context.system.machine.state.masked(text: request.reason)
         var report = CustomerErasure()
         if try await isErased(request.customer) {
             (report.customer, report.done) = (request.customer, true)

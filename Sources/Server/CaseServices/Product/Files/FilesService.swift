@@ -71,7 +71,8 @@ struct FilesService: Sendable {
                 "too many files in a short time: try again in \(wait / 60_000 + 1) min"
             )
         }
-        let file = MailFile(name: request.fileName, content: [UInt8](request.content))
+        let name = context.system.machine.state.masked(text: FileName.safe(request.fileName))
+        let file = MailFile(name: name, content: [UInt8](request.content))
         guard !file.name.isEmpty else { throw WireError.invalid("file_name", "is required") }
         let stored = Attachment(
             fileName: file.name,

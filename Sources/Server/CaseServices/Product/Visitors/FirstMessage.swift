@@ -18,8 +18,7 @@ struct FirstMessage {
     private let state: SystemState
 
     init(_ given: BeginRequest, _ state: SystemState) throws(WireError) {
-        var request = try state.masked(given)
-        (request.key, request.identity) = (given.key, given.identity)
+        let request = try state.masked(given)
         widget = try state.requiredWidget(request.widget)
         guard Self.keyBytes.contains(request.key.utf8.count),
             request.key.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
@@ -63,7 +62,7 @@ struct FirstMessage {
         var requester = Requester(
             principal: visitor,
             name: TextHygiene.line(
-                identity?.name ?? request.name,
+                identity.map { state.masked(text: $0.name) } ?? request.name,
                 bytesMax: CaseLimits.nameBytesMax
             ),
             address: identity?.email ?? request.address

@@ -1,9 +1,9 @@
 /// Chooses the name under which an attachment is shown and saved.
-enum FileName {
+package enum FileName {
     /// Returns the last path component of `name`, without anything that could disguise its
     /// extension: invisible characters, runs of blanks, and trailing dots, which Windows drops. A
     /// long name loses its middle, not its extension. The result may be empty.
-    static func safe(_ name: String) -> String {
+    package static func safe(_ name: String) -> String {
         let last =
             name.unicodeScalars.split { $0 == "/" || $0 == "\\" }.last ?? "".unicodeScalars[...]
         var scalars = String.UnicodeScalarView()

@@ -66,9 +66,43 @@ enum EncodedWords {
         return runs
     }
 
+    /// Lets `change` overwrite the bytes that `value` spells, in their own charsets, and writes
+    /// them back in place. Returns whether `change` did so.
+    static func rewrite(_ value: inout [UInt8], _ change: (inout [UInt8]) -> Bool) -> Bool {
+        var pieces: [(source: Range<Int>, encoding: TransferEncoding, decoded: Range<Int>)] = []
+        var decoded: [UInt8] = []
+        func add(_ source: Range<Int>, _ encoding: TransferEncoding, from value: [UInt8]) {
+            let start = decoded.count
+            decoded += encoding.decode(value[source])
+            pieces.append((source, encoding, start..<decoded.count))
+        }
+        var (index, plainStart, terminator) = (0, 0, 0)
+        while let start = value[index...].firstIndex(of: UInt8(ascii: "=")) {
+            index = start + 1
+            guard let word = word(in: value[...], at: start, terminator: &terminator) else {
+                continue
+            }
+            guard WorkBudget.pay(.tag, times: 2) else { return false }
+            if !value[plainStart..<start].allSatisfy(ASCII.isBlank) {
+                add(plainStart..<start, .plain, from: value)
+            }
+            add(word.textStart..<word.end - 2, word.encoding, from: value)
+            (index, plainStart) = (word.end, word.end)
+        }
+        add(plainStart..<value.count, .plain, from: value)
+        let before = decoded
+        guard change(&decoded) else { return false }
+        for (source, encoding, range) in pieces where decoded[range] != before[range] {
+            encoding.write(Array(decoded[range]), over: source, in: &value)
+        }
+        return true
+    }
+
     private struct Word {
         var charset: String
         var bytes: [UInt8]
+        var encoding: TransferEncoding
+        var textStart: Int
         var end: Int
     }
 
@@ -100,14 +134,19 @@ enum EncodedWords {
         let name = window[(start + 2)..<afterCharset].prefix { $0 != UInt8(ascii: "*") }
         guard !name.isEmpty, name.allSatisfy({ (33...126).contains($0) }) else { return nil }
         let text = window[textStart..<end]
-        let decoded: [UInt8]
+        let (decoded, encoding): ([UInt8], TransferEncoding)
         switch ASCII.lowercased(window[afterCharset + 1]) {
-        case UInt8(ascii: "b"): decoded = base64(text)
-        case UInt8(ascii: "q"): decoded = quotedPrintable(text)
+        case UInt8(ascii: "b"): (decoded, encoding) = (base64(text), .base64)
+        case UInt8(ascii: "q"): (decoded, encoding) = (quotedPrintable(text), .quotedWord)
         default: return nil
         }
-        let charset = String(decoding: name.map(ASCII.lowercased), as: UTF8.self)
-        return Word(charset: charset, bytes: decoded, end: end + 2)
+        return Word(
+            charset: String(decoding: name.map(ASCII.lowercased), as: UTF8.self),
+            bytes: decoded,
+            encoding: encoding,
+            textStart: textStart,
+            end: end + 2
+        )
     }
 
     private static func base64(_ text: ArraySlice<UInt8>) -> [UInt8] {

@@ -1,188 +1,202 @@
 import CaseModel
 import Primitives
 
-/// Masks card numbers in a raw mail's subjects and text parts, through their encodings.
-/// Attachments, addresses, Message-IDs and boundaries stay as they are.
+/// Masks card numbers in a raw mail's fields and text parts, through their encodings. The contents
+/// of attachments, addresses, Message-IDs and boundaries stay as they are.
 ///
-/// The cost is linear: each byte is read once for each level of nesting, which is bounded.
+/// Bytes are only overwritten, so the mail keeps its size. No charset is converted, and each step
+/// pays into the `WorkBudget`.
 struct MailCards {
-    /// A mail inside a mail inside a mail is the deepest that is masked.
-    private static let depthMax = 6
     /// A signature holds a digest of the original text, from which the digits could be guessed.
     private static let digestFields = ["-signature", "arc-seal", "content-md5"]
-    private static let textFields = ["subject", "thread-topic", "comments", "content-description"]
-    /// Fits an encoded word into the 75 characters that RFC 2047 allows.
-    private static let wordBytesMax = 20
+    /// The endings of the fields that identify a mail, a part or a server.
+    private static let identifierFields = [
+        "-id", "references", "in-reply-to", "content-location", "received",
+        "authentication-results",
+    ]
 
-    private let mail: [UInt8]
-    private var edits: [(range: Range<Int>, bytes: [UInt8])] = []
+    private var mail: [UInt8]
     private var digests: [Range<Int>] = []
-    private var partCount = 0
+    private var isChanged = false
+    private var isTooDeep = false
 
-    /// Returns the masked mail. A mail without card numbers is returned unchanged.
-    static func masked(_ mail: [UInt8]) -> [UInt8] {
-        var cards = MailCards(mail: mail)
-        cards.maskMail(in: mail.indices, depth: 0)
-        guard !cards.edits.isEmpty else { return mail }
-        var (output, position): ([UInt8], Int) = ([], 0)
-        output.reserveCapacity(mail.count)
-        let edits = cards.edits + cards.digests.map { (range: $0, bytes: []) }
-        for edit in edits.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
-            output += mail[position..<edit.range.lowerBound]
-            output += edit.bytes
-            position = edit.range.upperBound
+    /// Returns the masked mail. If that was too much work, `isComplete` is false, and any part of
+    /// the mail may still hold a card number.
+    static func masked(_ mail: [UInt8]) -> (mail: [UInt8], isComplete: Bool) {
+        let cards = MailCards(masking: mail, depth: 0)
+        return (cards.mail, !cards.isTooDeep && !WorkBudget.isSpent)
+    }
+
+    private init(masking given: [UInt8], depth: Int) {
+        mail = given
+        maskMail(in: mail.indices, depth: depth)
+        guard isChanged else { return }
+        for index in digests.joined() where !ASCII.isBlank(mail[index]) {
+            mail[index] = UInt8(ascii: "X")
         }
-        output += mail[position...]
-        return output
     }
 
     private mutating func maskMail(in range: Range<Int>, depth: Int) {
-        let headers = HeaderBlock(parsing: depth == 0 ? mail : Array(mail[range]))
+        guard WorkBudget.pay(.copiedByte, times: range.count) else { return }
+        let headers = HeaderBlock(parsing: range == mail.indices ? mail : Array(mail[range]))
         let start = range.lowerBound + headers.bodyStart
         maskFields(in: range.lowerBound..<start)
         maskBody(in: start..<range.upperBound, headers, depth: depth)
     }
 
     private mutating func maskBody(in range: Range<Int>, _ headers: HeaderBlock, depth: Int) {
+        guard depth <= IntakeLimits.mimeDepthMax else { return isTooDeep = true }
         let type = headers.keyword("content-type") ?? ""
-        let encoding = headers.keyword("content-transfer-encoding") ?? ""
+        let encoding = TransferEncoding(of: headers)
         if type.hasPrefix("multipart/") {
-            guard depth < Self.depthMax else { return }
             guard let boundary = Boundary.inForce(headers, mail[range]) else {
-                return maskText(in: range, encoding: encoding, isHTML: true)
+                return maskText(in: range, encoding, isHTML: true)
             }
             maskParts(in: range, boundary: boundary, depth: depth + 1)
+        } else if type.hasPrefix("message/delivery-status"), encoding == .plain {
+            maskFields(in: range)
         } else if type.hasPrefix("message/") || type.hasPrefix("text/rfc822-headers") {
-            if depth < Self.depthMax { maskMail(in: range, depth: depth + 1) }
+            maskAttachedMail(in: range, encoding, depth: depth + 1)
         } else if type.hasPrefix("text") || !type.utf8.contains(UInt8(ascii: "/")) {
             guard headers.keyword("content-disposition")?.hasPrefix("attachment") != true else {
                 return
             }
-            maskText(in: range, encoding: encoding, isHTML: !type.hasPrefix("text/plain"))
+            maskText(in: range, encoding, isHTML: !type.hasPrefix("text/plain"))
         }
+    }
+
+    private mutating func maskAttachedMail(
+        in range: Range<Int>,
+        _ encoding: TransferEncoding,
+        depth: Int
+    ) {
+        // Some parts claim to be base64, and are not.
+        if encoding == .plain
+            || encoding == .base64 && HeaderBlock.endOfName(in: mail[range]) != nil
+        {
+            return maskMail(in: range, depth: depth)
+        }
+        guard WorkBudget.pay(.scannedByte, times: range.count / 2) else { return }
+        let inner = MailCards(masking: encoding.decode(mail[range]), depth: depth)
+        if inner.isChanged { encoding.write(inner.mail, over: range, in: &mail) }
+        (isChanged, isTooDeep) = (isChanged || inner.isChanged, isTooDeep || inner.isTooDeep)
     }
 
     private mutating func maskParts(in range: Range<Int>, boundary: [UInt8], depth: Int) {
+        guard WorkBudget.pay(.copiedByte, times: range.count) else { return }
+        // The parts are masked afterwards, because a write would copy the mail that `PartLines` holds.
+        var parts: [(fields: Range<Int>, content: Range<Int>)] = []
         var (fields, content) = (range.lowerBound, range.lowerBound)
         for (line, kind) in PartLines(mail[range], boundary: boundary) {
+            // A line of dashes is compared with every boundary.
+            let isCheap = kind == .content && line.first != UInt8(ascii: "-")
+            guard WorkBudget.pay(.scannedByte, times: isCheap ? 2 : line.count) else { return }
             if kind == .boundary {
-                maskPart(fields..<content, content..<line.startIndex, depth: depth)
+                guard WorkBudget.pay(.headerLine) else { return }
+                parts.append((fields..<content, content..<line.startIndex))
                 fields = line.endIndex
-                guard partCount <= IntakeLimits.partsMax else { return }
             }
             if kind != .content { content = line.endIndex }
         }
-        maskPart(fields..<content, content..<range.upperBound, depth: depth)
+        parts.append((fields..<content, content..<range.upperBound))
+        for part in parts where !WorkBudget.isSpent {
+            maskFields(in: part.fields)
+            maskBody(in: part.content, HeaderBlock(parsing: Array(mail[part.fields])), depth: depth)
+        }
     }
 
-    private mutating func maskPart(_ fields: Range<Int>, _ content: Range<Int>, depth: Int) {
-        partCount += 1
-        maskFields(in: fields)
-        maskBody(in: content, HeaderBlock(parsing: Array(mail[fields])), depth: depth)
+    private mutating func maskText(in range: Range<Int>, _ given: TransferEncoding, isHTML: Bool) {
+        // Some parts claim to be base64, and are not.
+        for encoding in given == .base64 ? [.base64, .plain] : [given] {
+            // Real base64 has no numbers to examine, so its second reading is cheap.
+            let price: WorkBudget.Price = encoding == given ? .scannedByte : .copiedByte
+            guard WorkBudget.pay(price, times: range.count) else { return }
+            var text = encoding.decode(mail[range])
+            guard CardNumbers.mask(&text, isHTML: isHTML) else { continue }
+            encoding.write(text, over: range, in: &mail)
+            isChanged = true
+        }
     }
 
     // MARK: Fields
 
+    /// Also masks the lines that are no fields, such as a text without an empty line before it.
     private mutating func maskFields(in range: Range<Int>) {
         var start = range.lowerBound
         while start < range.upperBound {
-            var end = start
-            repeat {
-                end =
-                    mail[end..<range.upperBound].firstIndex(of: 10).map { $0 + 1 }
-                    ?? range.upperBound
-            } while end < range.upperBound && (mail[end] == 32 || mail[end] == 9)
-            defer { start = end }
-            guard let colon = HeaderBlock.endOfName(in: mail[start..<end]) else { continue }
-            let name = String(decoding: mail[start..<colon].map(ASCII.lowercased), as: UTF8.self)
-            if Self.digestFields.contains(where: name.hasSuffix) {
-                digests.append(start..<end)
-            } else if Self.textFields.contains(where: name.hasSuffix) {
-                maskValue(in: colon + 1..<end)
+            var end = endOfLine(at: start, in: range)
+            let colon = HeaderBlock.endOfName(in: mail[start..<end])
+            while end < range.upperBound, WorkBudget.pay(.splitByte) {
+                let next = endOfLine(at: end, in: range)
+                let isText = colon == nil && HeaderBlock.endOfName(in: mail[end..<next]) == nil
+                guard isText || mail[end] == 32 || mail[end] == 9 else { break }
+                end = next
             }
+            guard WorkBudget.pay(.tag), WorkBudget.pay(.scannedByte, times: 3 * (end - start))
+            else { return }
+            let value = (colon.map { $0 + 1 } ?? start)..<end
+            let written = mail[start..<(colon ?? start)].prefix { !ASCII.isBlank($0) }
+                .map(ASCII.lowercased)
+            let name = String(decoding: written, as: UTF8.self)
+            if Self.digestFields.contains(where: name.hasSuffix) {
+                digests.append(value)
+            } else if value.count >= CardNumbers.digitsMin,
+                !Self.identifierFields.contains(where: name.hasSuffix)
+            {
+                maskValue(in: value)
+            }
+            start = end
         }
+    }
+
+    private func endOfLine(at start: Int, in range: Range<Int>) -> Int {
+        mail[start..<range.upperBound].firstIndex(of: 10).map { $0 + 1 } ?? range.upperBound
     }
 
     private mutating func maskValue(in range: Range<Int>) {
         var value = Array(mail[range])
-        let runs = EncodedWords.runs(of: value)
-        guard runs.contains(where: { if case .encoded = $0 { true } else { false } }) else {
-            if CardNumbers.mask(&value) { edits.append((range, value)) }
-            return
-        }
-        // A number may be spread over several words, so the field is written anew.
-        let ending: [UInt8] = value.suffix(2) == [13, 10] ? [13, 10] : [10]
-        let text = EncodedWords.decode(value.filter { $0 != 10 && $0 != 13 })
-        let masked = CardNumbers.masked(text)
-        guard !masked.hasSameBytes(as: text) else { return }
-        value = []
-        var rest = Array(masked.utf8).drop(while: ASCII.isBlank)
-        while !rest.isEmpty {
-            var end = min(rest.endIndex, rest.startIndex + Self.wordBytesMax)
-            while end < rest.endIndex, rest[end] & 0xC0 == 0x80 { end -= 1 }
-            value += " =?utf-8?Q?".utf8
-            for byte in rest[..<end] {
-                let isPlain = ASCII.isLetter(byte) || ASCII.isDigit(byte)
-                value += isPlain ? [byte] : byte == 32 ? [95] : Self.escape(byte)
-            }
-            value += Array("?=".utf8) + ending
-            rest = rest[end...]
-        }
-        edits.append((range, value))
+        guard EncodedWords.rewrite(&value, Self.maskBesideIdentifiers) else { return }
+        mail.replaceSubrange(range, with: value)
+        isChanged = true
     }
 
-    // MARK: Texts
-
-    private mutating func maskText(in range: Range<Int>, encoding: String, isHTML: Bool) {
-        var text = Array(mail[range])
-        var isChanged = false
-        if encoding.hasPrefix("base64") {
-            let before = Base64Runs.decode(text[...])
-            var decoded = before
-            isChanged = CardNumbers.mask(&decoded, isHTML: isHTML)
-            if isChanged {
-                Base64Runs.encode(decoded, replacing: before, over: text.indices, in: &text)
-            }
-        } else if encoding.hasPrefix("quoted") {
-            var decoded: [UInt8] = []
-            decoded.reserveCapacity(text.count)
-            Self.readQuoted(text) { byte, _ in decoded.append(byte) }
-            guard CardNumbers.mask(&decoded, isHTML: isHTML) else { return }
-            var index = 0
-            Self.readQuoted(text) { byte, source in
-                defer { index += 1 }
-                guard decoded[index] != byte else { return }
-                let new = decoded[index]
-                text.replaceSubrange(source, with: source.count == 1 ? [new] : Self.escape(new))
-            }
-            return edits.append((range, text))
-        }
-        // Some parts claim to be base64, and are not.
-        if CardNumbers.mask(&text, isHTML: isHTML) || isChanged { edits.append((range, text)) }
+    private static func maskBesideIdentifiers(_ text: inout [UInt8]) -> Bool {
+        let before = text
+        guard CardNumbers.mask(&text) else { return false }
+        for range in identifiers(in: before) { text.replaceSubrange(range, with: before[range]) }
+        return text != before
     }
 
-    /// Visits each byte of quoted-printable with the range that spells it.
-    private static func readQuoted(_ text: [UInt8], _ visit: (UInt8, Range<Int>) -> Void) {
-        var index = 0
-        while index < text.count {
-            var (byte, end): (UInt8?, Int) = (text[index], index + 1)
-            if byte == UInt8(ascii: "="), end < text.count {
-                if text[end] == 10 {
-                    (byte, end) = (nil, end + 1)
-                } else if end + 1 < text.count, text[end] == 13, text[end + 1] == 10 {
-                    (byte, end) = (nil, end + 2)
-                } else if end + 1 < text.count, let high = Hex.nibble(text[end]),
-                    let low = Hex.nibble(text[end + 1])
-                {
-                    (byte, end) = (high << 4 | low, end + 2)
+    /// Returns the addresses and the boundary in a field's value.
+    private static func identifiers(in text: [UInt8]) -> [Range<Int>] {
+        var found: [Range<Int>] = []
+        var (start, index, quoteStart, isQuoted, isAddress) = (0, 0, 0, false, false)
+        while index <= text.count {
+            let byte = index < text.count ? text[index] : 32
+            if byte == UInt8(ascii: "\"") {
+                if !isQuoted { quoteStart = index }
+                isQuoted.toggle()
+            } else if byte == UInt8(ascii: "@"), !isAddress {
+                // The part before the @ may be quoted, and hold spaces.
+                if index > 0, text[index - 1] == UInt8(ascii: "\"") {
+                    start = min(start, quoteStart)
                 }
+                (isAddress, quoteStart) = (true, index)
+            } else if index == start + boundary.count,
+                text[start..<index].map(ASCII.lowercased) == boundary, "=*".utf8.contains(byte)
+            {
+                index = text[index...].firstIndex(of: UInt8(ascii: ";")) ?? text.count
+                found.append(start..<index)
+                start = index + 1
+            } else if byte <= 32 || separators.contains(byte) {
+                if isAddress { found.append(start..<index) }
+                (start, isAddress) = (index + 1, false)
             }
-            if let byte { visit(byte, index..<end) }
-            index = end
+            index += 1
         }
+        return found
     }
 
-    private static func escape(_ byte: UInt8) -> [UInt8] {
-        Array("=\(Hex.encode([byte]).uppercased())".utf8)
-    }
+    private static let boundary = Array("boundary".utf8)
+    private static let separators = Array("<>(),;".utf8)
 }

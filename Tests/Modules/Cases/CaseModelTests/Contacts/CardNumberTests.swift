@@ -19,6 +19,10 @@ import Testing
         ("4111111111111111 5555555555554444", "XXXXXXXXXXXX1111 XXXXXXXXXXXX4444"),
         ("4111 1111 1111 1111 123", "XXXX XXXX XXXX 1111 XXX"),
         ("4111111111111111, 12/29, 737 thanks", "XXXXXXXXXXXX1111, 12/29, XXX thanks"),
+        ("4242 4242 4242 4242 1229 123", "XXXX XXXX XXXX 4242 1229 XXX"),
+        ("Mine:\n1.4111111111111111", "Mine:\n1.XXXXXXXXXXXX1111"),
+        ("?n=my%204111%201111%201111%201111", "?n=my%20XXXX%20XXXX%20XXXX%201111"),
+        ("411\u{1}111\u{2066}111\u{96}1111111", "XXX\u{1}XXX\u{2066}XXX\u{96}XXX1111"),
         ("CVV2: 737\n4111111111111111", "CVV2: XXX\nXXXXXXXXXXXX1111"),
         ("378282246310005 exp 1/2029 CID 1234", "XXXXXXXXXXX0005 exp 1/2029 CID XXXX"),
         (
@@ -52,7 +56,8 @@ import Testing
     @Test func aRequestIsMaskedAtAnyDepthButKeepsItsIdentities() throws {
         func request(_ number: String) -> CreateRequest {
             .with {
-                ($0.message, $0.fields) = ("It is \(number).", [NamedValue("card", number)])
+                ($0.message, $0.fields) = ("mailto:\(number)", [NamedValue("card", number)])
+                $0.copyTo = ["4111111111111111.a@example.net"]
                 $0.requester = Requester(principal: .init("visitor:4111111111111111"))
             }
         }

@@ -1,0 +1,74 @@
+import CaseAPI
+import Primitives
+
+/// A request whose texts are masked, except in the fields that name a person: two customers must
+/// never become one because their IDs end alike.
+package protocol MaskedRequest: ProtoMessage {
+    /// Takes the identities back from the request as it was before masking.
+    mutating func restoreIdentities(from given: Self)
+}
+
+extension CreateRequest: MaskedRequest {
+    package mutating func restoreIdentities(from given: Self) {
+        if let given = given.requester {
+            if given.principal.rawValue.isIdentity { requester?.principal = given.principal }
+            requester?.address.restore(given.address)
+        }
+        copyTo.restore(given.copyTo)
+        bcc.restore(given.bcc)
+    }
+}
+
+extension ExecuteRequest: MaskedRequest {
+    package mutating func restoreIdentities(from given: Self) {
+        copyTo.restore(given.copyTo)
+        bcc.restore(given.bcc)
+        without.restore(given.without)
+        switch (action, given.action) {
+        case (.update(var update)?, .update(let given)?):
+            if let address = given.requesterAddress { update.requesterAddress?.restore(address) }
+            action = .update(update)
+        case (.forward(var forward)?, .forward(let given)?):
+            forward.to.restore(given.to)
+            action = .forward(forward)
+        default: break
+        }
+    }
+}
+
+extension ChangeCustomerRequest: MaskedRequest {
+    package mutating func restoreIdentities(from given: Self) {
+        customer.restore(given.customer)
+        addIdentities.restore(given.addIdentities)
+        removeIdentities.restore(given.removeIdentities)
+    }
+}
+
+extension BeginRequest: MaskedRequest {
+    package mutating func restoreIdentities(from given: Self) {
+        (key, identity) = (given.key, given.identity)
+        address.restore(given.address)
+    }
+}
+
+extension SendLineRequest: MaskedRequest {
+    package mutating func restoreIdentities(from given: Self) {}
+}
+
+extension String {
+    /// False for free text, which some of these fields also take.
+    fileprivate var isIdentity: Bool {
+        (hasPrefix("visitor:") || hasPrefix("tel:+") || utf8.contains(UInt8(ascii: "@")))
+            && !utf8.contains { $0 <= 32 }
+    }
+
+    fileprivate mutating func restore(_ given: String) {
+        if given.isIdentity { self = given }
+    }
+}
+
+extension [String] {
+    fileprivate mutating func restore(_ given: [String]) {
+        for index in indices { self[index].restore(given[index]) }
+    }
+}
