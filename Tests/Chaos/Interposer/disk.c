@@ -6,7 +6,7 @@
 //     byte 0      'f': calls that would extend a file or reserve space fail with ENOSPC
 //                 'e': fsync and fdatasync fail with EIO, after which the program should stop
 //                 any other value: no failures
-//     byte 1      set to 1 when a sync has failed
+//     byte 1      set to 1 when a sync has failed, unless it was a search index's, whose loss stops no node
 //     bytes 4-7   extra delay of each sync, in milliseconds (little-endian)
 //
 // Reads, directory operations and removals always succeed. Preload this library before `unsynced`, to which it forwards
@@ -46,13 +46,17 @@ __attribute__((constructor)) static void start(void) {
     if (mapped != MAP_FAILED) faults = mapped;
 }
 
-static int is_below_root(int descriptor) {
+/// Returns whether the descriptor's file is below the root, and has `part` in the rest of its path.
+static int is_named(int descriptor, const char *part) {
     char link[64], path[PATH_MAX];
     snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
     ssize_t length = readlink(link, path, sizeof path - 1);
     if (length < (ssize_t)root_length) return 0;
-    return memcmp(path, root, root_length) == 0;
+    path[length] = 0;
+    return memcmp(path, root, root_length) == 0 && strstr(path + root_length, part);
 }
+
+static int is_below_root(int descriptor) { return is_named(descriptor, ""); }
 
 static int refuse(int number) {
     errno = number;
@@ -146,7 +150,7 @@ static int sync_fails(int fd) {
         nanosleep(&time, NULL);
     }
     if (faults[0] != 'e') return 0;
-    faults[1] = 1;
+    if (!is_named(fd, ".search-index")) faults[1] = 1;
     return 1;
 }
 

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from cluster import until
+from cluster import contents, until
 
 HOME, WORK, PHONE = "quenby.home@example.com", "quenby.work@example.com", "+46701740612"
 
@@ -73,10 +73,7 @@ def test_an_erased_profile_leaves_every_file(centre):
 
     def holders():
         def holds(path):
-            try:
-                return any(word in path.read_bytes().lower() for word in (b"quenby", b"zythum", b"xylocarp", b"wergild"))
-            except FileNotFoundError:  # The node has removed a segment of its log.
-                return False
+            return any(word in contents(path).lower() for word in (b"quenby", b"zythum", b"xylocarp", b"wergild"))
         return [path for path in (centre.work / "data-1").rglob("*") if path.is_file() and holds(path)]
     assert holders()
     centre.ctl("sam", "customer", "erase", WORK)

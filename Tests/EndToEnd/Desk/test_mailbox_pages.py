@@ -6,7 +6,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from cluster import until
+from cluster import contents, until
 from mailsystem import CLIENT_SECRET, IMAP, PASSWORD, PORT, PROVIDER, SMTP, Provider, letter, picture
 from office import furnish
 from stage import Screen
@@ -186,7 +186,7 @@ def by_password(node, pictures, admin):
     admin.submit(password=PASSWORD)
     assert len(node.ctl("mailbox", "list")) == 2, "the form keeps everything but the password"
     assert Provider.requests.count("refresh_token") > 1, "no token was renewed"
-    assert not [path for path in node.work.rglob("*") if path.is_file() and b"-sesame" in path.read_bytes()], "a secret is stored in clear"
+    assert not [path for path in node.work.rglob("*") if path.is_file() and b"-sesame" in contents(path)], "a secret is stored in clear"
 
 
 def hostile_html(post, node, browser):

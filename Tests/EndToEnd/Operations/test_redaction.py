@@ -10,7 +10,7 @@ import urllib.request
 
 import pytest
 
-from cluster import DESK, until
+from cluster import DESK, contents, until
 
 pytestmark = pytest.mark.long
 CARD, MASKED = "4012 8888 8888 1881", "XXXX XXXX XXXX 1881"
@@ -25,14 +25,7 @@ def start(cluster):
 
 def holders(cluster, pattern, folder="data-1"):
     """The files that match. A file that vanishes meanwhile holds nothing."""
-    found = []
-    for path in cluster.work.glob(f"{folder}/**/*"):
-        try:
-            if path.is_file() and re.search(pattern, path.read_bytes()):
-                found.append(path.name)
-        except FileNotFoundError:
-            pass
-    return found
+    return [path.name for path in cluster.work.glob(f"{folder}/**/*") if path.is_file() and re.search(pattern, contents(path))]
 
 
 def submit(cluster, ctl, kind, content):

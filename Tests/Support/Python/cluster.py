@@ -27,6 +27,14 @@ EXIT_SKIPPED = 77
 reservations = {}
 
 
+def contents(path):
+    """A file's bytes. There are none if a running node has just removed it, such as a search index or a segment of its log."""
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        return b""
+
+
 class Refused(Exception):
     """casectl ended with an error."""
 

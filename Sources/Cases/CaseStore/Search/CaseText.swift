@@ -60,6 +60,17 @@ extension ShardReader {
         of record: CaseRecord,
         bytesMax: Int = CaseText.bytesMax
     ) throws(StoreError) -> [CaseText] {
+        var cost = 0
+        return try texts(of: record, bytesMax: bytesMax, cost: &cost)
+    }
+
+    /// Also adds the work to `cost`, in bytes of text. A byte of history that is only decoded, such
+    /// as HTML, counts in the ratio of the two limits.
+    package func texts(
+        of record: CaseRecord,
+        bytesMax: Int,
+        cost: inout Int
+    ) throws(StoreError) -> [CaseText] {
         guard !record.isErased else { return [] }
         var (texts, left, read): ([CaseText], Int, Int) = ([], bytesMax, 0)
         // Each email repeats its addresses.
@@ -91,6 +102,7 @@ extension ShardReader {
                 add(entry.event.searchableTexts, entry: entry.number)
             }
         }
+        cost += bytesMax - max(left, 0) + read / (CaseText.historyBytesMax / CaseText.bytesMax)
         return texts
     }
 }

@@ -13,6 +13,8 @@ package final class SearchIndex: Sendable {
     package struct Limits: Sendable {
         /// A larger file loses erased words in the next nightly run, instead of at once.
         var purgeBytesMax: Int64 = 100_000_000
+        /// The maximum size of the rows' texts that a search checks for one page (about 10 ms).
+        var checkedBytesMax = 4_000_000
         /// See `StoreConfiguration.pagesMax`.
         var pagesMax: Int?
 
@@ -60,11 +62,14 @@ package final class SearchIndex: Sendable {
     private static let quietMilliseconds: Int64 = 2_000
     /// The ending of the file's name. It begins with the store's, so it is removed with the store.
     package static let nameSuffix = ".search-index"
+    /// With this VFS, the connections share the write-ahead log's index in the heap. The default one
+    /// maps a `-shm` file, whose truncation kills the process.
+    private static let vfs = "unix-excl"
 
     let shard: ShardID
     private let location: StoreLocation
     private let purgeLocation: StoreLocation
-    private let limits: Limits
+    let limits: Limits
     private let onLoss: @Sendable () -> Void
     /// A search holds this lock while it reads the file, so the file is never closed under it.
     private let published: Mutex<Published>
@@ -78,8 +83,8 @@ package final class SearchIndex: Sendable {
         onLoss: @escaping @Sendable () -> Void
     ) {
         let (directory, name) = (store.location.directory, store.location.name + Self.nameSuffix)
-        location = StoreLocation(directory: directory, name: name)
-        purgeLocation = StoreLocation(directory: directory, name: name + "-new")
+        location = StoreLocation(directory: directory, name: name, vfs: Self.vfs)
+        purgeLocation = StoreLocation(directory: directory, name: name + "-new", vfs: Self.vfs)
         (shard, self.limits, self.onLoss) = (store.shard, limits, onLoss)
         published = Mutex(Published(reach: store.state.feedPosition == 0 ? Reach() : .none))
     }

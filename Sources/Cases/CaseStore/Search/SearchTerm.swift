@@ -2,6 +2,8 @@
 extension SearchTerm {
     /// The maximum number of words in a term. Further words are ignored.
     package static let wordsMax = 32
+    /// The maximum number of places of a term in one text. Later ones are not highlighted.
+    static let placesMax = 1_024
     /// A shorter beginning of a word would match too much.
     static let prefixLettersMin = 4
 
@@ -63,25 +65,24 @@ extension SearchTerm {
         return last.count == 1 && last.allSatisfy(SearchWords.isUnspaced)
     }
 
-    /// Returns the places of the term in a text: ranges of its UTF-8 bytes, ascending by their
-    /// start. They may overlap.
+    /// Returns the first places of the term in a text: ranges of its UTF-8 bytes, ascending by their
+    /// start. They may overlap. Linear in the text's length.
     package func ranges(in text: SearchWords) -> [Range<Int>] {
-        let (wanted, isOpen) = (words.map { Array($0.utf8)[...] }, endsInPrefix)
-        var found = text.numbers.filter { text.bytes[$0.folded].elementsEqual(number.utf8) }
-            .map(\.source)
-        guard !wanted.isEmpty, wanted.count <= text.words.count else { return found }
-        for start in 0...(text.words.count - wanted.count) {
-            let fits = wanted.indices.allSatisfy { index in
-                let word = text.bytes[text.words[start + index].folded]
-                return isOpen && index == wanted.count - 1
-                    ? word.starts(with: wanted[index]) : word == wanted[index]
-            }
-            guard fits else { continue }
-            let last = text.words[start + wanted.count - 1]
-            found.append(text.words[start].source.lowerBound..<last.source.upperBound)
+        ranges(in: text, limit: Self.placesMax)
+    }
+
+    package func occurs(in text: SearchWords) -> Bool { !ranges(in: text, limit: 1).isEmpty }
+
+    private func ranges(in text: SearchWords, limit: Int) -> [Range<Int>] {
+        guard let end = text.words.last?.folded.upperBound else { return [] }
+        let numbers = text.numbers.filter { text.bytes[$0.folded].elementsEqual(number.utf8) }
+        var (found, first, last) = (numbers.prefix(limit).map(\.source), 0, 0)
+        let pattern = WordPattern(words, isPrefix: endsInPrefix)
+        for place in pattern.places(in: text.bytes, before: end + 1, limit: limit) {
+            while text.words[first].folded.lowerBound < place.lowerBound { first += 1 }
+            while text.words[last].folded.upperBound < place.upperBound { last += 1 }
+            found.append(text.words[first].source.lowerBound..<text.words[last].source.upperBound)
         }
         return found.sorted { $0.lowerBound < $1.lowerBound }
     }
-
-    package func occurs(in text: SearchWords) -> Bool { !ranges(in: text).isEmpty }
 }

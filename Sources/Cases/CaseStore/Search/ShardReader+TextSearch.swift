@@ -31,16 +31,16 @@ extension TextQuery {
         func same(_ one: String, _ other: String) -> Bool {
             TextFold.fold(Array(one.utf8)) == TextFold.fold(Array(other.utf8))
         }
-        func has(_ term: SearchTerm, _ texts: [String]) -> Bool {
-            texts.contains { term.occurs(in: SearchWords($0)) }
-        }
+        let names =
+            customer.isEmpty && excluded.isEmpty ? [] : record.customerTexts.map(SearchWords.init)
+        let heads = excluded.isEmpty ? [] : names + [SearchWords(record.title)]
         return rows(in: record.id.shard, below: nil).contains(record.id.indexRow)
-            && tags.allSatisfy { tag in record.tags.contains { same($0, tag) } }
+            && Set(tags).allSatisfy { tag in record.tags.contains { same($0, tag) } }
             && (!isUnassigned || record.owner == nil)
             && (customerIdentities.contains(record.requester.principal)
-                || customer.allSatisfy { has($0, record.customerTexts) })
-            && !excluded.contains { has($0, [record.title] + record.customerTexts) }
-            && fields.allSatisfy { field in
+                || Set(customer).allSatisfy { names.contains(where: $0.occurs) })
+            && !excluded.contains { heads.contains(where: $0.occurs) }
+            && Set(fields).allSatisfy { field in
                 record.fields.contains { same($0.name, field.key) && field.admits($0.value) }
             }
     }
@@ -114,14 +114,20 @@ extension ShardReader {
         _ index: SearchIndex
     ) throws(StoreError) -> TextPage {
         var (page, rows, examined) = (TextPage(), rows, 0)
-        let expression = try index.read { file throws(StoreError) in try file.expression(for: query)
-        }
-        guard let expression else { return page }
-        let (limit, terms) = (Self.page(query.limit), query.requiredTerms)
+        let translated = try index.read { file throws(StoreError) in try file.translate(query) }
+        guard let translated else { return page }
+        let limit = Self.page(query.limit)
+        var bytesLeft = index.limits.checkedBytesMax
         while true {
             let count = min(max(2 * limit, 4 * examined), Self.candidatesMax - examined)
             let candidates = try index.read { file throws(StoreError) in
-                try file.candidates(expression, terms, among: rows, in: index.shard, limit: count)
+                try file.candidates(
+                    translated,
+                    among: rows,
+                    in: index.shard,
+                    limit: count,
+                    bytesLeft: &bytesLeft
+                )
             }
             for (id, hasPhrases) in candidates ?? [] {
                 if hasPhrases, let record = try record(id, query, lookups) {
@@ -134,7 +140,8 @@ extension ShardReader {
                     return page
                 }
             }
-            guard candidates?.count == count else { return page }
+            if bytesLeft <= 0 { page.next = candidates?.last?.id }
+            guard candidates?.count == count, bytesLeft > 0 else { return page }
         }
     }
 
@@ -157,8 +164,7 @@ extension ShardReader {
             }
             guard let record = try record(id, query, lookups) else { continue }
             var missing = Array(query.terms.prefix(TextQuery.termsMax))
-            for text in try texts(of: record, bytesMax: IndexBacklog.largeBytes) {
-                bytes += text.text.utf8.count
+            for text in try texts(of: record, bytesMax: IndexBacklog.largeBytes, cost: &bytes) {
                 guard !missing.isEmpty else { continue }
                 let words = SearchWords(text.text)
                 missing.removeAll { $0.occurs(in: words) }

@@ -41,7 +41,7 @@ final class SearchIndexer: ShardListener {
 
     private let state = Mutex(State())
     private let thread = SerialThread(name: "search-index")
-    private let (woken, stopped) = (DispatchSemaphore(value: 0), DispatchSemaphore(value: 0))
+    private let woken = DispatchSemaphore(value: 0)
     private let isWoken = Atomic(false)
     private let isStopped = Atomic(false)
     private let logger: Logger
@@ -87,7 +87,6 @@ final class SearchIndexer: ShardListener {
     /// Waits for the running step, and ends the thread.
     func stop() {
         isStopped.store(true, ordering: .releasing)
-        stopped.signal()
         woken.signal()
         thread.close()
         state.withLock { $0 = State() }
@@ -107,11 +106,20 @@ final class SearchIndexer: ShardListener {
             }
             let (dueAt, isBehind) = round(&pace, &last)
             guard !isBehind else { continue }
-            _ = stopped.wait(timeout: .now() + .milliseconds(Int(Self.gatherMilliseconds)))
+            gather()
             let sleep = max(min(dueAt, checkAt) - Self.now, 0)
             if woken.wait(timeout: .now() + .milliseconds(Int(sleep))) == .success {
                 _ = isWoken.exchange(false, ordering: .acquiringAndReleasing)
             }
+        }
+    }
+
+    /// Sleeps in slices, so that `stop` is noticed. A semaphore's timeout follows the wall clock:
+    /// if that were set back an hour, no change would be indexed for an hour.
+    private func gather() {
+        let slices: Int64 = 8
+        for _ in 0..<slices where !isStopped.load(ordering: .acquiring) {
+            usleep(UInt32(Self.gatherMilliseconds * 1_000 / slices))
         }
     }
 

@@ -498,6 +498,36 @@ package struct SearchParts: Hashable, Sendable, ProtoMessage {
 /// Reads the cases that a search has found in one shard, with their passages. Leaves out a case
 /// that the caller may not see, or that has neither all `terms` nor all `words`.
 package struct ReadHits: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        package var hits: [SearchHit]
+        /// The first of `ids` that was not read, because the work of one read is limited.
+        package var unread: CaseID?
+
+        package init(
+            hits: [SearchHit] = [],
+            unread: CaseID? = nil
+        ) {
+            self.hits = hits
+            self.unread = unread
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(2, self.unread)
+            writer.repeated(1, self.hits)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.hits = try reader.repeated(1)
+            self.unread = try reader.optional(2)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if self.unread != nil { needed = max(needed, 5) }
+            return needed
+        }
+    }
+
     package var caller: Actor
     package var ids: [CaseID]
     package var terms: [SearchTerm]

@@ -109,10 +109,16 @@ import Testing
         }
         _ = try machine.read { shard throws(StoreError) in
             Result {
-                #expect(try hits("lamp dark", for: sam).read(shard).map(\.passages.count) == [1])
-                #expect(try hits("lamp gone", for: sam).read(shard).isEmpty)
+                #expect(
+                    try hits("lamp dark", for: sam).read(shard).hits.map(\.passages.count) == [1]
+                )
+                var twice = hits("lamp dark", for: sam)
+                twice.ids = [id, id]
+                let cut = try twice.read(shard, costMax: 1)
+                #expect(cut.hits.count == 1 && cut.unread == id)
+                #expect(try hits("lamp gone", for: sam).read(shard).hits.isEmpty)
                 let outsider = Actor(id: PrincipalID("eva"), role: .agent)
-                #expect(try hits("lamp dark", for: outsider).read(shard).isEmpty)
+                #expect(try hits("lamp dark", for: outsider).read(shard).hits.isEmpty)
                 try travels(hits("lamp dark", for: sam), shard)
                 let query = TextQuery(filter: CaseQuery(scope: sam))
                 try travels(SearchTexts(query), shard)

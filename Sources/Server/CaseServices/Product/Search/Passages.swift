@@ -10,53 +10,55 @@ struct Passages {
 
     private struct Match {
         let text: CaseText
-        /// For each term that the text has, by its index, its places in UTF-8 bytes.
-        let places: [Int: [Range<Int>]]
+        let words: SearchWords
+        /// The indexes of the terms that the text has.
+        let terms: [Int]
     }
 
-    private let termCount: Int
+    private let terms: [SearchTerm]
     private var matches: [Match] = []
 
     init(of terms: [SearchTerm], in texts: [CaseText]) {
-        termCount = terms.count
+        self.terms = terms
         guard !terms.isEmpty else { return }
         for text in texts {
             let words = SearchWords(text.text)
-            let places = terms.map { $0.ranges(in: words) }.enumerated().filter { !$1.isEmpty }
-            guard !places.isEmpty else { continue }
-            let pairs = places.map { ($0.offset, $0.element) }
-            matches.append(Match(text: text, places: Dictionary(uniqueKeysWithValues: pairs)))
+            let found = terms.indices.filter { terms[$0].occurs(in: words) }
+            if !found.isEmpty { matches.append(Match(text: text, words: words, terms: found)) }
         }
     }
 
-    var hasAllTerms: Bool { Set(matches.flatMap(\.places.keys)).count == termCount }
+    var hasAllTerms: Bool { Set(matches.flatMap(\.terms)).count == terms.count }
     var hasAnyTerm: Bool { !matches.isEmpty }
 
     /// Returns the fewest passages that show the terms, in the order of their entries. A term in
     /// the title needs none, but one message is shown if any matches.
     func best(title: String) -> [(entry: UInt64, runs: [TextRun])] {
         func isTitle(_ match: Match) -> Bool { match.text.entry == 0 && match.text.text == title }
-        var missing = Set(0..<termCount).subtracting(matches.filter(isTitle).flatMap(\.places.keys))
+        var missing = Set(terms.indices).subtracting(matches.filter(isTitle).flatMap(\.terms))
         var chosen: [(entry: UInt64, runs: [TextRun])] = []
         while chosen.count < Self.countMax, !missing.isEmpty || chosen.isEmpty {
             // The most new terms win, then a message over a detail, then the most terms, and then
             // the earliest message, because later ones often quote it.
             func rank(_ match: Match) -> (Int, Int, Int, UInt64) {
                 (
-                    match.places.keys.count(where: missing.contains), match.text.entry > 0 ? 1 : 0,
-                    match.places.count, .max - match.text.entry
+                    match.terms.count(where: missing.contains), match.text.entry > 0 ? 1 : 0,
+                    match.terms.count, .max - match.text.entry
                 )
             }
             guard let match = matches.max(by: { rank($0) < rank($1) }) else { break }
-            let new = match.places.filter { missing.contains($0.key) }
+            let places = Dictionary(
+                uniqueKeysWithValues: match.terms.map { ($0, terms[$0].ranges(in: match.words)) }
+            )
+            let new = places.filter { missing.contains($0.key) }
             guard !new.isEmpty || chosen.isEmpty && match.text.entry > 0 else { break }
-            let first = (new.isEmpty ? match.places : new).values.map(\.[0].lowerBound).min() ?? 0
+            let first = (new.isEmpty ? places : new).values.map(\.[0].lowerBound).min() ?? 0
             let bytes = Array(match.text.text.utf8)
             let window = Self.window(around: first, in: bytes)
-            let marks = Array(match.places.values.joined())
+            let marks = Array(places.values.joined())
             chosen.append((match.text.entry, Self.runs(bytes, window, marks)))
             missing = missing.filter { term in
-                !(match.places[term] ?? []).contains { window.contains($0.lowerBound) }
+                !(places[term] ?? []).contains { window.contains($0.lowerBound) }
             }
         }
         return chosen.sorted { $0.entry < $1.entry }

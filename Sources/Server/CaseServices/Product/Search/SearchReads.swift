@@ -30,30 +30,38 @@ extension ReadHits: ShardQuery {
     /// Most cases have all terms within this many bytes of their latest texts, so the rest of a
     /// long case is read only if one is missing.
     private static let firstBytes = 32 << 10
+    /// The work of one read in bytes of text (about 50 ms), after which the other cases are left
+    /// unread. A hundred long cases would keep a reader thread from others for seconds.
+    static let costMax = 1_000_000
+
+    func read(_ shard: ShardReader) throws -> Answer { try read(shard, costMax: Self.costMax) }
 
     /// Returns the hits with each author's principal in place of the name, which only the
     /// directory knows.
-    func read(_ shard: ShardReader) throws -> [SearchHit] {
-        try ids.compactMap { id in
+    func read(_ shard: ShardReader, costMax: Int) throws -> Answer {
+        var (hits, cost): ([SearchHit], Int) = ([], 0)
+        for id in ids {
+            guard cost < costMax else { return Answer(hits: hits, unread: id) }
             guard let record = try shard.record(id), !record.isErased,
                 CaseMachine.maySee(caller, record)
-            else { return nil }
-            let latest = try shard.texts(of: record, bytesMax: Self.firstBytes)
+            else { continue }
+            let latest = try shard.texts(of: record, bytesMax: Self.firstBytes, cost: &cost)
             var (texts, passages) = (latest, Passages(of: terms, in: latest))
             let isCut = latest.reduce(0) { $0 + $1.text.utf8.count } >= Self.firstBytes
             if isCut, !passages.hasAllTerms || !excluded.isEmpty {
-                texts = try shard.texts(of: record)
+                texts = try shard.texts(of: record, bytesMax: CaseText.bytesMax, cost: &cost)
                 if !passages.hasAllTerms { passages = Passages(of: terms, in: texts) }
             }
             guard passages.hasAllTerms || words?.fit(record) == true,
                 !Passages(of: excluded, in: texts).hasAnyTerm
-            else { return nil }
+            else { continue }
             var hit = SearchHit(record, terms, words)
             hit.passages = try passages.best(title: record.title).map { number, runs in
                 try passage(runs, entry: number, of: record, in: shard)
             }
-            return hit
+            hits.append(hit)
         }
+        return Answer(hits: hits, unread: nil)
     }
 
     private func passage(

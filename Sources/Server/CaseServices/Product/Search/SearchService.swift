@@ -123,8 +123,13 @@ struct SearchService: Sendable {
             }
             let pages = try await indexed + (parts ?? [])
             response.noteReach(of: pages)
-            let (taken, next) = Self.merge(pages, below: query.below, within: budget)
-            let hits = try await read(taken.map(\.id), plan, actor)
+            var (taken, next) = Self.merge(pages, below: query.below, within: budget)
+            let (hits, unread) = try await read(taken.map(\.id), plan, actor)
+            if let unread {
+                // Each shard reads at least one case, so the search advances.
+                taken.removeAll { $0.id <= unread }
+                next = taken.last?.id
+            }
             for record in taken {
                 guard let hit = hits[record.id], budget.take(record.pageBytes) else { continue }
                 response.hits.append(hit)
@@ -157,12 +162,13 @@ struct SearchService: Sendable {
     }
 
     /// Reads cases and their passages. Leaves out those that no longer match.
+    /// - Returns: the hits, and the newest case that a shard has left unread.
     private func read(
         _ ids: [CaseID],
         _ plan: SearchPlan,
         _ actor: Actor
-    ) async throws -> [CaseID: SearchHit] {
-        try await withThrowingTaskGroup(of: [SearchHit].self) { group in
+    ) async throws -> (hits: [CaseID: SearchHit], unread: CaseID?) {
+        try await withThrowingTaskGroup(of: ReadHits.Answer.self) { group in
             for (shard, ids) in Dictionary(grouping: ids, by: \.shard) {
                 let read = ReadHits(
                     caller: actor,
@@ -175,9 +181,12 @@ struct SearchService: Sendable {
                     try await context.query(read, of: context.shards[Int(shard.rawValue)])
                 }
             }
-            return try await group.reduce(into: [:]) { all, hits in
-                for hit in hits { all[CaseID(hit.record.idText) ?? .zero] = hit }
+            var (hits, unread): ([CaseID: SearchHit], [CaseID]) = ([:], [])
+            for try await answer in group {
+                for hit in answer.hits { hits[CaseID(hit.record.idText) ?? .zero] = hit }
+                if let id = answer.unread { unread.append(id) }
             }
+            return (hits, unread.max())
         }
     }
 

@@ -46,6 +46,17 @@ import Testing
         #expect(try fixture.page("sofa") == TextPage(records: [fixture.shard.record(ids[0])]))
     }
 
+    /// If a file were mapped into memory, this would kill the process.
+    @Test func anIndexThatIsTruncatedWhileOpenIsRebuilt() throws {
+        var ids = try fixture.create(["sofa"])
+        try fixture.catchUp()
+        for ending in ["", "-wal", "-shm"] { _ = truncate(fixture.path + ending, 0) }
+        #expect(try fixture.page("sofa").rebuiltSince != nil)
+        ids += try fixture.create(["sofa"])
+        try fixture.catchUp()
+        #expect(try fixture.find("sofa") == ids.reversed())
+    }
+
     @Test func anIndexOfAnotherHistoryIsNotUsed() throws {
         let other = try IndexFixture()
         other.shard.log.now = noon + .days(1)

@@ -43,6 +43,17 @@ let searchSpellings: [(typed: String, text: String, marked: String)] = [
         #expect(SearchTerm.terms(in: "12345 67890").count == 2, "two order numbers")
     }
 
+    /// Comparing the phrase at every word would take minutes.
+    @Test(.timeLimit(.minutes(1))) func aRepetitiveTextCostsItsLength() {
+        func run(_ count: Int) -> String { String(repeating: "a ", count: count) }
+        let text = SearchWords(run(50_000) + "b")
+        for _ in 0..<TextQuery.termsMax / 2 {
+            #expect(SearchTerm(phrase: run(31))?.ranges(in: text).count == SearchTerm.placesMax)
+            #expect(SearchTerm(phrase: run(30) + "b")?.ranges(in: text) == [99_940..<100_001])
+        }
+        #expect(marks("a-b-a-c", in: "A b a b a c ba-b-a-c") == ["a b a c"])
+    }
+
     /// A quadratic splitter would take hours for these, and a linear one takes a moment.
     @Test(
         .timeLimit(.minutes(1)),

@@ -31,6 +31,33 @@ import Testing
         #expect(try fixture.find("green-sofa") == [ids[0]])
     }
 
+    /// Otherwise an agent could work out the words of other teams' cases from her own hits.
+    @Test func aPrefixFindsItsWordsHoweverManyOthersBeginWithIt() throws {
+        let old = try fixture.create(["73999", "order 73998"])
+        let others = (0..<IndexFile.expansionsMax).map { "7399\($0)0" }.joined(separator: " ")
+        try fixture.create([others], queue: People.otherQueue)
+        // After so many rows without the prefix, FTS5's own prefix query takes over.
+        try fixture.create(Array(repeating: "hay", count: 45))
+        let new = try fixture.create(["73997"])
+        try fixture.catchUp()
+        #expect(try fixture.find("7399", as: People.anna) == new + old.reversed())
+        #expect(try fixture.find("order-7399", as: People.anna) == [old[1]])
+        let many = Array(repeating: SearchTerm(words: ["7399"], isPrefix: true), count: 3)
+        #expect(try fixture.find("", as: People.anna) { $0.terms = many } == new + old.reversed())
+    }
+
+    @Test func aPageEndsWhenItsTextsAreTooLongToCheck() throws {
+        fixture.restart { $0.checkedBytesMax = 1 }
+        let ids = try fixture.create(["green sofa", "sofa green", "green sofa"])
+        try fixture.catchUp()
+        var (pages, below): ([[CaseID]], CaseID?) = ([], nil)
+        repeat {
+            let page = try fixture.page("green-sofa") { $0.below = below }
+            (pages, below) = (pages + [page.records.map(\.id)], page.next)
+        } while below != nil
+        #expect(pages == [[ids[2]], [], [ids[0]], []])
+    }
+
     @Test func noTermIsSyntax() throws {
         try fixture.create(["near or not"])
         try fixture.catchUp()
