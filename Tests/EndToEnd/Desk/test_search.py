@@ -149,7 +149,7 @@ class Archive:
 @pytest.mark.short
 def test_any_word_is_found_by_those_who_may_read_it(node, samples):
     archive = Archive(node)
-    node.ctl("field", "add", "amount", "--type", "number")
+    node.ctl("field", "add", "amount", "--kind", "number")
     archive.sam("case", "update", archive.cases["sofa"], "--field", "amount=1250.50")
     archive.sam("customer", "set", "ida@kund.example", "--name", "Ida Strand", "--company", "Garden", "--add", "+46701740612", "--note", "A parrot.")
     for query, *names in [
