@@ -192,11 +192,11 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
     target = sam.do("create", "--message", "Not for Ann", "--requester-address", "bob@example.com")[0]["id"]
     sam.do("merge", sam.case("One more thing"), "--into", target)
     ann.see("We handle this together with another case.")
-    ann.say("Is anybody there")
+    ann.say("The switch is stuck too")
     expect(ann.frame.locator("#sent")).to_be_visible()
-    sam.do("comment", sam.case("Is anybody there"), "Yes")
-    ann.has(*lines, "Is it plugged in?", "Plug it in.", "One more thing", "Is anybody there", "Yes")
-    assert sam.read(target)[-1] == "Is anybody there"
+    sam.do("comment", sam.case("The switch is stuck too"), "Yes")
+    ann.has(*lines, "Is it plugged in?", "Plug it in.", "One more thing", "The switch is stuck too", "Yes")
+    assert sam.read(target)[-1] == "The switch is stuck too"
 
 
 @pytest.mark.long
