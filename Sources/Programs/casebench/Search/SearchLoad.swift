@@ -9,7 +9,7 @@ struct SearchLoad: AsyncParsableCommand {
         discussion: """
             Give it a node of its own: the run counts all cases there as its own, and changes the \
             setting night to archive 95 % of them. A million cases take about 6 GB. A later run \
-            uses them again, and an interrupted one continues if it is repeated within a day.
+            with the same --cases uses them again, and an interrupted one continues within a day.
 
             One caller makes one call at a time. A line says MISSES if a time or size is above \
             its limit. The exit status is 1 only if a response was wrong.
