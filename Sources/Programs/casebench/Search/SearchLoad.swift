@@ -1,6 +1,7 @@
 import ArgumentParser
 import CaseClient
 import FoundationEssentials
+import Glibc
 
 struct SearchLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -95,6 +96,7 @@ struct SearchLoad: AsyncParsableCommand {
         for probe in probes where only.map({ probe.name.contains($0) }) ?? true {
             let result = try await probe.measure(repeats: repeats)
             print(result.line)
+            fflush(nil)
             results.append(result)
             memory = max(memory, try await client.cluster.load().residentBytes)
         }
