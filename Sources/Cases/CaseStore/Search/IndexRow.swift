@@ -43,6 +43,8 @@ enum IndexLabel {
     case owner(PrincipalID)
     case requester(PrincipalID)
     case status(CaseStatus)
+    case channel(CaseChannel)
+    case priority(Priority)
     case tag(String)
     case field(key: String)
     /// Agents of other teams may be allowed to read the case.
@@ -51,10 +53,12 @@ enum IndexLabel {
     static func all(of record: CaseRecord) -> [IndexLabel] {
         var labels: [IndexLabel] = [
             .queue(record.queue), .team(record.team), .requester(record.requester.principal),
+            .channel(record.channel),
         ]
         if let owner = record.owner { labels.append(.owner(owner)) }
-        // Nearly all cases are archived, so that label would select nothing.
+        // Nearly all cases are archived and of normal priority, so those labels would select nothing.
         if record.status != .archived { labels.append(.status(record.status)) }
+        if record.priority != .normal { labels.append(.priority(record.priority)) }
         if record.isShared || record.status == .escalated || record.status == .assigned {
             labels.append(.elsewhere)
         }
@@ -70,6 +74,8 @@ enum IndexLabel {
             case .owner(let owner): "o" + owner.rawValue
             case .requester(let requester): "r" + requester.rawValue
             case .status(let status): "s\(status.rawValue)"
+            case .channel(let channel): "c\(channel.rawValue)"
+            case .priority(let priority): "p\(priority.rawValue)"
             case .tag(let tag): "g" + tag
             case .field(let key): "f" + key
             case .elsewhere: "e"
@@ -89,6 +95,8 @@ extension TextQuery {
             filter.owner.map { [.owner($0)] } ?? [], filter.tag.map { [.tag($0)] } ?? [],
             filter.requesters.map(IndexLabel.requester),
             filter.statuses.contains(.archived) ? [] : filter.statuses.map(IndexLabel.status),
+            filter.priorities.contains(.normal) ? [] : filter.priorities.map(IndexLabel.priority),
+            filter.channel.map { [.channel($0)] } ?? [],
         ]
         groups += tags.map { [.tag($0)] } + fields.map { [.field(key: $0.key)] }
         // As in `CaseSelection`, these must not exclude a case that `CaseMachine.maySee` allows.

@@ -63,8 +63,9 @@ extension ShardReader {
     /// A table's filter, and its statement that reads one case.
     private typealias Lookup = (selection: CaseSelection, one: PreparedStatement)
 
-    /// The maximum number of candidates for one page (about 10 ms).
-    private static let candidatesMax = 2_048
+    /// The maximum number of candidates for one page (about 3 ms). All shards examine as many at
+    /// once, and the service can only stop between such rounds.
+    private static let candidatesMax = 512
     /// The limits for the changes that the index has not read yet (about 3 ms).
     private static let recentCasesMax = 32
     private static let recentChangesMax = 256

@@ -23,7 +23,7 @@ extension Centre {
                 "\"\(word(200)) \(word(0))\"", String(word(2_000).prefix(4)),
                 "\(word(0)) queue:\(Self.queue(Self.rareQueue))", "\(word(0)) status:parked",
                 "\(word(50)) tag:\(MadeUpCase.tag(MadeUpCase.tagCount - 1))",
-                "\(word(1)) channel:api", "tag:\(MadeUpCase.tag(0))",
+                "\(word(1)) channel:api", "\(word(1)) priority:urgent", "tag:\(MadeUpCase.tag(0))",
             ]
         let words = [("supervisor", supervisor), ("agent", agent)].flatMap { role, actor in
             queries.map { query in

@@ -34,10 +34,8 @@ extension CustomerService {
     /// Returns the matching customers of the latest cases that the caller may see.
     private func customersOfCases(_ text: String, by actor: Actor) async throws -> [Customer] {
         let words = CaseWords(text)
-        var query = CaseQuery(scope: actor)
-        (query.words, query.sort, query.limit) = (words, .liveFirst, Self.foundMax / 2)
         // A visitor's address is only typed, so completing it could send an email to a stranger.
-        let records = try await context.queryAll(ListCases(query)).flatMap(\.records)
+        let records = try await candidates(words, by: actor)
             .filter { words.fitCustomer(of: $0) }.sorted { $0.id > $1.id }
             .filter { !$0.requester.principal.isUnverified && !$0.requester.principal.isVisitor }
         var seen: Set<PrincipalID> = []
@@ -54,6 +52,27 @@ extension CustomerService {
             let own = profile?.ownIdentities(among: profiles) ?? [identity]
             return context.listed(profile, own, latestName: name)
         }
+    }
+
+    /// Returns cases whose customer may match. Like a search, it scans only the latest cases for
+    /// parts of words, and asks the index for the older ones.
+    private func candidates(_ words: CaseWords, by actor: Actor) async throws -> [CaseRecord] {
+        var filter = CaseQuery(scope: actor)
+        guard context.clusterVersion >= 5 else {
+            (filter.words, filter.sort, filter.limit) = (words, .liveFirst, Self.foundMax / 2)
+            return try await context.queryAll(ListCases(filter)).flatMap(\.records)
+        }
+        var query = TextQuery(filter: filter, limit: Self.foundMax / 2)
+        let share = SearchService.partsMax / context.shards.count
+        let scans = try await context.queryAll(
+            SearchParts(query: query, words: words, textsMax: share)
+        )
+        let latest = scans.flatMap(\.page.records)
+        query.customer = SearchTerm.terms(in: words.text, endsInPrefix: true)
+        guard scans.contains(where: \.isLimited), !query.customer.isEmpty,
+            latest.count(where: words.fitCustomer) < Self.foundMax
+        else { return latest }
+        return try await latest + context.queryAll(SearchTexts(query)).flatMap(\.records)
     }
 }
 
