@@ -124,7 +124,7 @@ class Archive:
         node.ctl("requester", "add", "ida", "--address", "ida@kund.example")
         self.tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("sam", "eva", "robot", "ida")}
         self.cases = {name: self.sam("intake", "mail", "-", given=(
-            f"From: {sender}\nSubject: {subject}\nContent-Type: text/plain; charset=utf-8\n\n{text}\n"))[0]["id"]
+            f"From: {sender}\nSubject: {subject}\nMessage-ID: <{name}@kund.example>\nContent-Type: text/plain; charset=utf-8\n\n{text}\n"))[0]["id"]
             for name, (sender, subject, text) in LETTERS.items()}
         call = {"callID": "1", "direction": "inbound", "callerNumber": "+46701740612", "dialledNumber": "+46846500400",
                 "startedAt": "2026-03-02T09:00:00Z", "endedAt": "2026-03-02T09:01:00Z", "durationSeconds": 60}
@@ -149,6 +149,7 @@ class Archive:
 @pytest.mark.short
 def test_any_word_is_found_by_those_who_may_read_it(node, samples):
     archive = Archive(node)
+    node.ctl("settings", "set", "country-code", "46")
     node.ctl("field", "add", "amount", "--kind", "number")
     archive.sam("case", "update", archive.cases["sofa"], "--field", "amount=1250.50")
     archive.sam("customer", "set", "ida@kund.example", "--name", "Ida Strand", "--company", "Garden", "--add", "+46701740612", "--note", "A parrot.")
@@ -156,11 +157,11 @@ def test_any_word_is_found_by_those_who_may_read_it(node, samples):
         ("soren", "soren"), ("strasse", "soren"), ("ab12345", "soren"), ("請求書", "tokyo"), ("070-174 06 12", "call"),
         ("orange zeppelin", "sofa"), ("zepp", "sofa"), ("orange", "other", "sofa"), ('"spare leg"', "sofa"), ('"leg spare"',),
         ("turaadr", "soren"), (archive.cases["call"].lower(), "call"),
-        ("from:ida", "sofa"), ("from:ida strasse",), ("tag:outage", "sofa"), ("product:sofa", "sofa"), ("product:orange",),
+        ("from:ida", "call", "sofa"), ("from:ida strasse",), ("tag:outage", "sofa"), ("product:sofa", "sofa"), ("product:orange",),
         ("orange queue:billing", "other"), ("orange kö:support", "sofa"), ("channel:call", "call"), ("orange status:closed",),
         ("orange after:2020-01-01", "other", "sofa"), ("orange before:2020-01-01",), ("orange after:9999-12-31",),
         ("orange -zeppelin", "other"), ('orange -"spare leg"', "other"), ('orange -"leg spare"', "other", "sofa"), ("turaadr -moved",),
-        ("zepp* AND orange", "sofa"), ("requester:ida", "sofa"), ("orange assignee:none", "other", "sofa"), ("orange ansvarig:mig",),
+        ("zepp* AND orange", "sofa"), ("requester:aiko", "tokyo"), ("orange assignee:none", "other", "sofa"), ("orange ansvarig:mig",),
         ("amount:1250.5", "sofa"), ("amount:1250.05",), ("amount:50",),
         ("from:garden", "call", "sofa"), ('from:"Ida Strand"', "call", "sofa"), ("from:070-1740612", "call", "sofa"), ("from:garden orange", "sofa"),
         ("from:id@kund.example",), ("from:parrot",),
@@ -172,6 +173,12 @@ def test_any_word_is_found_by_those_who_may_read_it(node, samples):
     node.cluster.refuses("token", None, "search", "orange", f"--token={archive.tokens['ida']}", nodes=[1])
     passages = archive.sam("search", "orange zeppelin")[0]["passages"]
     assert [(one["author"], one["staff_only"], one["matches"]) for one in passages] == [("Ida Strand", False, ["orange"]), ("Sam Holm", True, ["zeppelin"])]
+    # An email from another address is no internal note, and a match in its sender shows its text.
+    archive.sam("intake", "mail", "-", given="From: kenji@post.example\nSubject: Re: A question\nIn-Reply-To: <tokyo@kund.example>\n\nMe too.\n")
+    archive.finds("kenji", "tokyo")
+    command = node.cluster.command(None, "search", "kenji", f"--token={archive.tokens['sam']}", nodes=[1])
+    command[command.index("json")] = "table"
+    assert " [kenji]@post.example: Me too." in node.cluster.run(*command)
     # The store decides, so an erased word is gone at once.
     archive.sam("case", "erase", archive.cases["sofa"], "Asked for it")
     assert archive.found("orange") == ["other"]
