@@ -91,6 +91,7 @@ final class CallerCases: Sendable {
 
     private func read(_ record: Case, _ session: Session) async -> Caller {
         let options = CaseCallOptions(deadline: Self.timeout, token: session.token)
+        // A call must ring even if its customer can't be read, so an error only costs the details.
         let found = try? await client.customers.get(
             "\(record.id)",
             pageSize: Self.casesMax,
