@@ -75,6 +75,7 @@ let cluster = [
 let cases = [
     library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
     library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "Translations"]),
+    library("Sources/Cases/CaseKnowledge", uses: ["Primitives"]),
     library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
     library("Sources/Cases/CaseDirectory", uses: ["CaseAPI", "CaseModel", "Primitives"]),
     library(
@@ -113,7 +114,7 @@ let server = [
         "Sources/Server/CaseServices",
         uses: [
             "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
-            "CaseLabels", "CaseModel", "CaseRuntime",
+            "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime",
             "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "ReplicaStore",
             "ShardRuntime", "Translations", "Logging", "NIOCore", "NIOPosix",
         ],
@@ -171,8 +172,8 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "COpenSSL", "CaseAPI", "CaseClient", "CaseLabels", "HTTP2Transport", "Primitives",
-            "Translations", "ArgumentParser",
+            "COpenSSL", "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "HTTP2Transport",
+            "Primitives", "Translations", "ArgumentParser",
         ]
     ),
     program(
@@ -199,6 +200,7 @@ let support = [
 let moduleTests = [
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
     suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations"]),
+    suite("Tests/Modules/Cases/CaseKnowledgeTests", uses: ["CaseKnowledge", "TestSupport"]),
     suite(
         "Tests/Modules/Cases/CaseModelTests",
         uses: ["CaseLabels", "CaseModel", "Primitives", "TestSupport", "Translations"]

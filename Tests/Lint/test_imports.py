@@ -10,7 +10,7 @@ from cluster import ROOT
 pytestmark = pytest.mark.short
 LAYERS = {"Base": 0, "Network": 1, "Cluster": 2, "Cases": 3, "Server": 4, "Clients": 4, "Programs": 5, "Tests": 6}
 # These modules have no clock, files, network or threads, so a seed replays them exactly. COpenSSL is there for hashes.
-PURE = {"Primitives", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator"}
+PURE = {"Primitives", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator", "CaseKnowledge"}
 PURE_MAY_IMPORT = PURE | {"COpenSSL"}
 
 

@@ -18,7 +18,7 @@ package final class Features: Sendable {
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
         MailboxService.name, BackupService.name, AccessService.name, VisitorService.name,
-        CustomerService.name,
+        CustomerService.name, SuggestionService.name,
     ]
 
     package let backup: BackupJobs
@@ -62,6 +62,8 @@ package final class Features: Sendable {
         StatisticsService(context: context).register(in: &router)
 
         CustomerService(context: context).register(in: &router)
+
+        SuggestionService(context: context).register(in: &router)
 
         let chats = ChatHints(context: context)
         chats.register(in: &router, cases)

@@ -282,6 +282,23 @@ public enum CallState: UInt8, ProtoEnumeration {
     }
 }
 
+/// A way of scoring how well an article matches a question. Each has a threshold of its own.
+public enum Scoring: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// By the pieces of words that question and article share. It needs no model.
+    case pieces = 1
+    /// The mean of the score by pieces and the cosine of the embeddings.
+    case mixed = 2
+
+    public var label: String {
+        switch self {
+        case .pieces: "pieces"
+        case .mixed: "mixed"
+        }
+    }
+}
+
 /// The reason why supervisors are alerted about a case.
 public enum HelpReason: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8

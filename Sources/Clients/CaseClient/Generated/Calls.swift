@@ -810,6 +810,40 @@ extension CaseClient {
 }
 
 extension CaseClient {
+    /// The calls of the service `Assistant`.
+    public var assistant: Assistant { Assistant(client: self) }
+
+    /// Matches questions with the articles of the knowledge base. Scores, leads and thresholds are in
+    /// thousandths: 200 stands for 0.20.
+    public struct Assistant: Sendable {
+        let client: CaseClient
+
+        /// Suggests articles for a text, or for the customer's last message in a case. For a customer,
+        /// the result is computed from the public articles alone.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func suggest(
+            _ request: SuggestRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Suggestions {
+            try await client.read(AssistantMethods.suggest, request, options)
+        }
+
+        /// Ranks all articles for questions whose right article is known. For staff and admins.
+        /// - Parameters:
+        ///   - questions: At most 64 questions. Without any, the response only reports the state of the embeddings.
+        ///   - options: The deadline and token of this call.
+        public func evaluate(
+            _ questions: [KnownQuestion],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> EvaluateResponse {
+            try await client.read(AssistantMethods.evaluate, .with { $0.questions = questions }, options.slow)
+        }
+    }
+}
+
+extension CaseClient {
     /// The calls of the service `Cluster`.
     public var cluster: Cluster { Cluster(client: self) }
 
