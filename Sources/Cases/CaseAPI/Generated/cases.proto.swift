@@ -2181,10 +2181,12 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var customersCaseCount: UInt64 = 0
         internal var suggestedCustomer: Customer?
         internal var fields: [CustomField] = []
+        internal var aids: WritingAids?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(180, self.aids)
             writer.repeated(150, self.fields)
             writer.optional(132, self.suggestedCustomer)
             writer.plain(131, self.customersCaseCount)
@@ -2216,6 +2218,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             self.customersCaseCount = try reader.plain(131)
             self.suggestedCustomer = try reader.optional(132)
             self.fields = try reader.repeated(150)
+            self.aids = try reader.optional(180)
         }
 
         internal var versionNeeded: ClusterVersion {
@@ -2299,6 +2302,12 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.fields }
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
+    /// The help that is on offer for a reply. Set only if the request has a `case_id`, and the cluster
+    /// is at version 5 or later.
+    public var aids: WritingAids? {
+        get { box.value.aids }
+        _modify { Box.makeUnique(&box); yield &box.value.aids }
+    }
 
     public init(
     ) {
@@ -2312,7 +2321,29 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids"] }
+}
+
+/// The parts of the knowledge base and the AI agent that can help an agent to write.
+public struct WritingAids: Hashable, Sendable, CallMessage {
+    /// The knowledge base has at least one article.
+    public var hasArticles: Bool = false
+    /// A language model is set up, so it can draft replies and summarize cases.
+    public var hasLanguageModel: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.hasLanguageModel)
+        writer.plain(1, self.hasArticles)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.hasArticles = try reader.plain(1)
+        self.hasLanguageModel = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "has_articles", 2: "has_language_model"] }
 }
 
 /// The number of cases that wait in a queue.
