@@ -21,6 +21,7 @@ let packages: [(repository: String, from: Version, products: [String])] = [
 // MARK: - Sources
 
 let base = [
+    system("CCmark", pkgConfig: "libcmark", apt: "libcmark-dev"),
     system("CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev"),
     system("CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
     system("CNghttp2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
@@ -34,6 +35,7 @@ let base = [
     system("CSQLiteSettings", pkgConfig: "sqlite3", apt: "libsqlite3-dev"),
     system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Base/EmbedFiles"),
+    library("Sources/Base/CommonMark", uses: ["CCmark"]),
     library("Sources/Base/Curl", uses: ["CCurl"]),
     library("Sources/Base/Primitives", uses: ["COpenSSL"]),
     library("Sources/Base/Translations", embeds: true),
@@ -115,7 +117,8 @@ let server = [
         uses: [
             "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
             "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime",
-            "CaseStore", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC", "ReplicaStore",
+            "CaseStore", "CommonMark", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC",
+            "ReplicaStore",
             "ShardRuntime", "Translations", "Logging", "NIOCore", "NIOPosix",
         ],
         embeds: true
@@ -143,7 +146,8 @@ let clients = [
     library(
         "Sources/Clients/CaseChannels",
         uses: [
-            "CaseClient", "CaseLabels", "CaseModel", "HTTP1Transport", "HTTP2Transport",
+            "CaseClient", "CaseLabels", "CaseModel", "CommonMark", "HTTP1Transport",
+            "HTTP2Transport",
             "Primitives", "Translations", "WebPages", "HTTPTypes", "Hummingbird", "Logging",
             "NIOCore", "NIOPosix",
         ],
@@ -153,7 +157,8 @@ let clients = [
         "Sources/Clients/CaseDesk",
         uses: [
             "CaseChannels", "CaseClient", "CaseDirectory", "CaseLabels", "CaseModel",
-            "HTTP1Transport", "HTTP2Transport", "Primitives", "Translations", "WebPages",
+            "CommonMark", "HTTP1Transport", "HTTP2Transport", "Primitives", "Translations",
+            "WebPages",
             "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ],
         embeds: true

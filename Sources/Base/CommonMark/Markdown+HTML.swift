@@ -1,0 +1,62 @@
+extension Markdown {
+    /// The text as HTML that is safe in any page. It has only `p`, `br`, `h2` to `h6`, `ul`, `ol`,
+    /// `li`, `blockquote`, `pre`, `code`, `hr`, `em`, `strong` and `a`, and no class or style.
+    ///
+    /// - Parameters:
+    ///   - topHeading: The level, 2 to 6, that the text's largest headings get.
+    ///   - opensNewTab: Links open in a new tab, so that a chat or a draft stays.
+    package func html(topHeading: Int = 2, opensNewTab: Bool = false) -> String {
+        let levels = tokens.compactMap { token -> Int? in
+            if case .open(.heading(let level)) = token { level } else { nil }
+        }
+        let shift = topHeading - (levels.min() ?? 1)
+        let target = opensNewTab ? #" target="_blank""# : ""
+        var html = ""
+        for (index, token) in tokens.enumerated() {
+            switch token {
+            case .open(.link(let address)):
+                html += #"<a href="\#(Self.escaped(address))" rel="noopener noreferrer"\#(target)>"#
+                if case .close = tokens[index + 1] { html += Self.escaped(address) }
+            case .open(.list(let start?, _)) where start != 1: html += #"<ol start="\#(start)">"#
+            case .open(let element): html += "<\(element.tag(shift: shift))>"
+            case .close(let element): html += "</\(element.tag(shift: shift))>"
+            case .text(let text): html += Self.escaped(text)
+            case .code(let text): html += "<code>\(Self.escaped(text))</code>"
+            case .codeBlock(let text): html += "<pre><code>\(Self.escaped(text))</code></pre>"
+            case .lineBreak: html += "<br>"
+            case .rule: html += "<hr>"
+            }
+        }
+        return html
+    }
+
+    private static func escaped(_ text: String) -> String {
+        var result = ""
+        for scalar in text.unicodeScalars {
+            switch scalar {
+            case "&": result += "&amp;"
+            case "<": result += "&lt;"
+            case ">": result += "&gt;"
+            case "\"": result += "&quot;"
+            case "'": result += "&#39;"
+            default: result.unicodeScalars.append(scalar)
+            }
+        }
+        return result
+    }
+}
+
+extension Markdown.Element {
+    fileprivate func tag(shift: Int) -> String {
+        switch self {
+        case .paragraph: "p"
+        case .quotation: "blockquote"
+        case .item: "li"
+        case .emphasis: "em"
+        case .strong: "strong"
+        case .heading(let level): "h\(min(level + shift, 6))"
+        case .list(let start, _): start == nil ? "ul" : "ol"
+        case .link: "a"
+        }
+    }
+}

@@ -1,0 +1,81 @@
+extension Markdown {
+    /// The text for an email or a reply: the author's words and line breaks, lists with `-` or
+    /// numbers, and each link's address in brackets after its text.
+    ///
+    /// - Parameter site: Stands before a link that is only a path, as in `https://help.example`.
+    package func plainText(site: String = "") -> String {
+        var writer = PlainTextWriter(site: site)
+        for token in tokens { writer.write(token) }
+        return writer.text
+    }
+}
+
+private struct PlainTextWriter {
+    let site: String
+    private(set) var text = ""
+    /// The start of each line, one part for each open quotation and list item.
+    private var indents: [String] = []
+    private var lists: [(next: Int?, isTight: Bool)] = []
+    /// The line ends that stand before the next word.
+    private var breaks = 0
+    /// The marks of the items that have just begun, by their position in `indents`.
+    private var bullets: [Int: String] = [:]
+    private var linkText = ""
+
+    init(site: String) { self.site = site }
+
+    mutating func write(_ token: Markdown.Token) {
+        switch token {
+        case .text(let words), .code(let words):
+            write(words)
+            linkText += words
+        case .codeBlock(let code):
+            let lines = code.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
+            for line in lines {
+                write(String(Substring(line)))
+                breaks = min(breaks + 1, 2)
+            }
+            endBlock()
+        case .lineBreak: breaks = 1
+        case .rule, .close(.paragraph), .close(.heading): endBlock()
+        case .open(.quotation): indents.append("  ")
+        case .open(.list(let start, let isTight)): lists.append((start, isTight))
+        case .open(.item):
+            let bullet = lists[lists.count - 1].next.map { "\($0). " } ?? "- "
+            lists[lists.count - 1].next? += 1
+            bullets[indents.count] = bullet
+            indents.append(String(repeating: " ", count: bullet.count))
+        case .close(.item):
+            // A line that is only "2024." is an empty item, and must not vanish.
+            if !bullets.isEmpty { beginLine() }
+            indents.removeLast()
+            endBlock()
+        case .close(.quotation): indents.removeLast()
+        case .close(.list):
+            lists.removeLast()
+            endBlock()
+        case .open(.link): linkText = ""
+        case .close(.link(let address)):
+            let whole = address.utf8.starts(with: "/".utf8) ? site + address : address
+            guard !["", "mailto:", "tel:"].contains(where: { $0 + linkText == whole }) else {
+                break
+            }
+            write(linkText.isEmpty ? whole : " (\(whole))")
+        case .open, .close: break
+        }
+    }
+
+    private mutating func endBlock() { breaks = lists.last?.isTight == true ? 1 : 2 }
+
+    private mutating func write(_ words: String) {
+        guard !words.isEmpty else { return }
+        if breaks > 0 || text.isEmpty { beginLine() }
+        text += words
+    }
+
+    private mutating func beginLine() {
+        if !text.isEmpty { text += String(repeating: "\n", count: breaks) }
+        for (position, indent) in indents.enumerated() { text += bullets[position] ?? indent }
+        (breaks, bullets) = (0, [:])
+    }
+}
