@@ -2,9 +2,8 @@ extension Markdown {
     /// The text as HTML that is safe in any page. It has only `p`, `br`, `h2` to `h6`, `ul`, `ol`,
     /// `li`, `blockquote`, `pre`, `code`, `hr`, `em`, `strong` and `a`, and no class or style.
     ///
-    /// - Parameters:
-    ///   - topHeading: The level, 2 to 6, that the text's largest headings get.
-    ///   - opensNewTab: Links open in a new tab, so that a chat or a draft stays.
+    /// The text's largest headings get the level `topHeading`, from 2 to 6. With `opensNewTab`,
+    /// links open in a new tab, so that a chat or a draft stays.
     package func html(topHeading: Int = 2, opensNewTab: Bool = false) -> String {
         let levels = tokens.compactMap { token -> Int? in
             if case .open(.heading(let level)) = token { level } else { nil }

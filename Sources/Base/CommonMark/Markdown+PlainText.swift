@@ -1,8 +1,7 @@
 extension Markdown {
     /// The text for an email or a reply: the author's words and line breaks, lists with `-` or
     /// numbers, and each link's address in brackets after its text.
-    ///
-    /// - Parameter site: Stands before a link that is only a path, as in `https://help.example`.
+    /// `site`, such as `https://help.example`, stands before a link that is only a path.
     package func plainText(site: String = "") -> String {
         var writer = PlainTextWriter(site: site)
         for token in tokens { writer.write(token) }

@@ -1047,6 +1047,50 @@ extension CaseClient {
 }
 
 extension CaseClient {
+    /// The calls of the service `Help`.
+    public var help: Help { Help(client: self) }
+
+    /// Reads the public articles without a token. No response depends on an internal article, and none
+    /// has an example question. Each network address may call at the rate of one requester.
+    public struct Help: Sendable {
+        let client: CaseClient
+
+        /// Lists all public articles by title, without their texts and excerpts.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func list(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpMethods.list, .init(), options)
+        }
+
+        /// Returns the public articles that match a question, the best first, each with an excerpt.
+        /// - Parameters:
+        ///   - text: The question. Only its first 4,096 bytes count, and the request may have 16 KiB.
+        ///   - limit: The most articles to return, from 1 to 20. 0 selects the default of 3.
+        ///   - options: The deadline and token of this call.
+        public func search(
+            _ text: String,
+            limit: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpMethods.search, .with { $0.text = text; $0.limit = limit }, options)
+        }
+
+        /// Returns one public article with its text, or none if the ID is unknown or an internal article's.
+        /// - Parameters:
+        ///   - id: The article's ID.
+        ///   - options: The deadline and token of this call.
+        public func read(
+            _ id: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> PublicArticles {
+            try await client.read(HelpMethods.read, .with { $0.id = id }, options)
+        }
+    }
+}
+
+extension CaseClient {
     /// The calls of the service `Intake`.
     public var intake: Intake { Intake(client: self) }
 
