@@ -1,0 +1,183 @@
+// The English and Swedish phrases, in the notation of `PhraseList`. Both languages apply to every
+// message, because customers mix them. Words have no accents here, and a term of two words is
+// written as one.
+extension HandOverRequest {
+    /// Staff, by words that mean little else.
+    private static let staff = """
+        agent|agents|rep|reps|advisor|adviser|advisors|supervisor|manager|employee|employees|staff|\
+        staffmember|teammember|associate|executive|specialist|technician|consultant|colleague|\
+        coworker|receptionist|management|customerservice|customerservices|customersupport|\
+        customercare|helpdesk|servicedesk|callcenter|callcentre|techsupport|supportteam|\
+        handlaggare|handlaggaren|medarbetare|personalen|anstalld|anstallda|kundtjanst|kundtjansten|\
+        kundservice|kundsupport|supporten|supportpersonal|chef|chefen|ansvarig|arbetsledare|\
+        telefonist|radgivare|kundradgivare|kollega|tekniker|saljare|vaxeln|overordnad|agenten
+        """
+    /// Staff, also by words that may mean the recipient of a payment or a telephone company.
+    private static let people = "\(staff)|person|people|operator|operators|boss|personer"
+    private static let somebody = "someone|somebody|anyone|anybody|some1|sm1|nagon|nan|ngn"
+    private static let anybody = "\(people)|\(somebody)"
+    /// These mean staff only where nothing follows: not in "personal details".
+    private static let vague = "support|personal|team|folk|operatoren|assistant|expert"
+    private static let wish = """
+        want|wants|wanna|need|needs|like|prefer|rather|get|give|gimme|bring|fetch|find|request|\
+        requesting|demand|require|await|insist|vill|behover|ge|hamta|fa|onskar|kraver|soker|\
+        foredrar|hellre|begar
+        """
+    private static let talk = """
+        talk|speak|talking|speaking|chat|chatting|converse|communicate|prata|pratar|tala|talar|\
+        snacka|chatta|chattar
+        """
+    private static let pass = """
+        connect|connected|transfer|transferred|put|pass|forward|route|switch|hand|redirect|patch|\
+        refer|direct|send|take|koppla|kopplas|kopplad|skicka|slussa|slussas|vidarebefordra|lamna
+        """
+    private static let program = "robot|robots|ai|automated|autoreply|canned|robotar|autosvar"
+    private static let machine = "\(program)|machine|computer|program|maskin|dator|automat"
+    private static let fillers = """
+        a|an|the|to|for|of|on|with|me|us|i|id|im|my|your|one|some|any|just|only|please|pls|plz|now|\
+        right|asap|thanks|thank|you|ok|okay|no|yes|can|could|would|will|do|have|is|there|be|see|\
+        member|other|another|different|senior|proper|more|sales|support|service|technical|damn|\
+        fucking|bloody|immediately|instead|here|already|and|or|\
+        en|ett|er|era|din|mig|mej|jag|till|med|pa|ha|att|av|nu|tack|snalla|bara|garna|kan|skulle|\
+        vilja|direkt|genast|istallet|annan|nej|ja|finns|det|javla|hit|fram|tag|du|ni|och|eller
+        """
+
+    static let asking = PhraseList(
+        """
+        human|humans|humanbeing|representative|representatives|livechat|livehelp|livesupport
+        liveagent|realperson|liveperson|escalate|escalation|handover|handoff|callback
+        manniska|manniskan|manniskor|medmanniska|mansklig|manskligt|manskliga|representant
+        kundtjanstmedarbetare|kundtjanstpersonal|supportmedarbetare|livechatt|eskalera|uppringd
+        flesh|kott ? blood|blod
+        with|has|med ? pulse|heartbeat|brain|puls|hjarna
+        talk|speak|talking|speaking|prata|pratar|tala|talar|snacka ? to|with|2|w|med|me|m
+        \(talk) _ \(anybody)|support|personal|personally|directly|personligen|muntligt
+        \(wish)|can|could|lets|kan|far * chat|chatta with|to|med
+        \(wish)|can|could|lets|kan|far ? ? talk|speak|prata|snacka * $
+        word|conversation|discuss|samtal|diskutera _ with|med _ \(anybody)
+        real|live|actual|living|breathing|riktig|riktiga|levande|verklig|fysisk ? \(anybody)
+        real|live|actual|riktig|personal|personlig help|support|assistance|contact|hjalp|service|kontakt
+        \(somebody) real|alive|senior|competent|responsible|higher|levande|riktig|verklig|kompetent
+        \(anybody) in charge|authority
+        \(somebody)|person ? who|that|som ? can|knows|understands|works|kan|vet|forstar|jobbar|arbetar|bestammer
+        \(somebody) from|at|in|on|fran|pa|hos|i|av ? \(staff)|\(vague)|er
+        \(wish) * \(people)
+        want|need|prefer|behover|vill|onskar * \(somebody)
+        get|give|find|fetch|ge|hamta me|mig * \(somebody)
+        \(wish) * \(vague) * $
+        ^ * \(people)|\(vague)|\(somebody) * please|pls|plz|now|tack|snalla|nu * $
+        ^ ? please|pls|plz|snalla * \(people) * $
+        \(pass) me|us|mig|mej|oss ? through|thru|over|vidare|fram|om
+        \(pass) me|us|mig|mej|oss ? to|with|till|med _ \(anybody)|\(vague)|department|avdelning
+        \(pass) _ to|with|till|med * \(staff)|operator|support
+        \(pass) this|chat|case|ticket|detta|arendet|chatten _ to|till * \(anybody)
+        connect|transfer|koppla me|mig|mej * $
+        put|get|koppla|kopplas|kopplad through|vidare|in * \(anybody)
+        koppla|kopplas|kopplad|skicka vidare * $
+        contact|reach|call|ring|phone|ask|kontakta|na|nar|ringa|fraga|traffa * \(staff)|support|operator
+        reach|contact|kontakta|na|nar|traffa * \(somebody)|person * $
+        touch|hold|kontakt|tag _ with|of|med|i|pa _ \(anybody)|\(vague)|you|er
+        get|komma in|i touch|kontakt
+        help|answer|reply|response|hear|assistance|handled|helped|svar|hjalp _ from|by|av|fran * \(anybody)|personal
+        can|could|will|would|have|let|kan|lat|be * \(anybody) ? ? help|assist|look|review|check|handle|join|answer|reply|respond|hjalpa|titta|kolla|svara
+        \(anybody) ? ? call|contact|phone|ring|reach|ringa|ringer|kontakta|kontaktar ? me|us|mig|mej|oss
+        \(anybody) ? ? take|takes|ta|tar over
+        \(anybody) ? ? get|hora|hor back|av
+        \(anybody) ? there|here|available|online|around|working|reading|listening|dar|har|inne|tillganglig|ledig * $
+        \(staff) ? ? available|online|tillganglig|tillgangliga
+        is|are|finns there|det ? ? \(staff)|person|operator|personal
+        where|var is|are|ar|finns * \(staff)|operator
+        call|phone|ring|telephone|contact|ringa|ringer|kontakta ? me|mig|mej|mi
+        ring|ringa|ringer upp|tillbaka|er
+        give|sla _ call|ring|signal|pling * $
+        \(wish)|schedule|arrange|book|boka * call|phonecall|samtal|telefonsamtal|telefontid
+        \(wish)|can|do * call|phone|ring you|u|\(somebody)
+        kan|vill ? ? ringa * $
+        number|nummer _ call|ring|ringa
+        your|ert|ditt|\(staff) ? telefonnummer|phonenumber|contactnumber|number|nummer * $
+        this|it|det|detta over|by|on|per|pa|via|i ? phone|telefon * $
+        bot|bots|chatbot|chatbots|chattbot|chattbott|chatboten|chattboten|boten|bott|chattrobot|chatgpt
+        are|r|ar you|u|du|ni _ \(machine)|real|alive|person|riktig|verklig|levande
+        youre|ur _ \(machine)
+        you|du are|ar _ \(machine)
+        is|ar this|det|detta _ \(program)|person
+        is|ar this|det|detta ? ? \(machine) $
+        \(talk) _ \(machine)
+        no|not|stop|dont|enough|tired|sick|hate|skip|bypass|off|disable|inte|ingen|inga|slippa|trott|sluta|stang _ \(program)
+        no|not|stop|enough|tired|inte|inga|slippa|trott _ automatic|automatiska|automatiskt answer|answers|reply|replies|responses|svar
+        stupid|dumb|useless|damn|dumma|javla|vardelos|vardelosa ? \(machine)
+        dont|not|inte want|need|ha|med a|en \(machine)
+        you|youre|u ? not|dont|arent|cant ? understand|understanding|helping|listening|helpful
+        you|youre|this ? useless
+        du ? forstar|fattar|hjalper|lyssnar ? ? inte|ingenting|inget
+        \(wish)|make|file|raise|lodge|lamna|framfora * complaint|complain|klaga|klagomal
+        """,
+        fillers: fillers
+    )
+
+    static let askingTersely = PhraseList(
+        """
+        ^ * \(anybody)|\(vague) * $
+        ^ ? \(staff)|operator|person \(staff)|operator|person|help|hjalp
+        ^ hi|hello|hey|hej|halla * agent|operator|person|\(somebody) * $
+        ^ * talk|speak|call|contact|transfer|ring|prata|0|complaint|klagomal please|pls|tack $
+        ^ talk|speak|call|contact|ring|prata|0|complaint|klagomal|robot|ai $
+        """,
+        fillers: fillers
+    )
+
+    static let threatening = PhraseList(
+        """
+        suing|lawsuit|lawyer|lawyers|attorney|solicitor|ombudsman|litigation|smallclaims
+        sue you|u|your|this|the
+        will|ill|to|gonna|shall|may|might ? sue $
+        legal action|actions|steps|proceedings|advice|counsel|measures
+        to|in court
+        report|reporting you|u to|for
+        report|reporting you|u $
+        trading|consumer standards|protection|agency
+        advokat|advokaten|jurist|juristen|domstol|tingsratt|tingsratten|stamning|stamningsansokan
+        arn|reklamationsnamnden|konsumentverket|konsumentombudsmannen|polisanmala|polisanmaler
+        stamma|stammer|anmala|anmaler ? er|foretaget
+        rattsliga|juridiska|rattslig atgarder|steg|atgard|process
+        """
+    )
+
+    static let hurrying = PhraseList(
+        "urgent|urgently|emergency|bradskande|bradskar|akut|brattom|nodsituation|nodlage|nodfall"
+    )
+
+    /// A clause with one of these asks for nothing: it ends a letter, or denies a hurry.
+    static let courtesies = PhraseList(
+        """
+        feel free
+        not|dont hesitate
+        tveka inte
+        intended ? ? recipient|addressee|person
+        privileged|confidentiality
+        ^ not|nothing|no|inte|inget|ej ? urgent|emergency|akut|brattom|bradskande $
+        ^ _ not|isnt|inte ? urgent|emergency|akut|brattom|bradskande $
+        """
+    )
+
+    static let spelling = Spelling(
+        known: [asking, askingTersely, threatening, hurrying, courtesies]
+            .reduce(into: Set(lookalikes.split(separator: " ").map(String.init))) {
+                $0.formUnion($1.words)
+            },
+        mended: """
+            human person agent operator representative supervisor manager someone somebody customer \
+            service support speak please connect urgent emergency manniska kundtjanst kundservice \
+            handlaggare medarbetare riktig prata
+            """
+            .split(separator: " ").map { Array($0.utf8) }
+    )
+
+    /// Words that are no slips, and terms whose parts would be misread.
+    private static let lookalikes = """
+        manage managed manages humane sneak steak speck prada prat correct supported \
+        humanerror humanresources humanrights humanhair humanconsumption manskligafaktorn \
+        manskligarattigheter representativeapr travelagent estateagent passwordmanager \
+        taskmanager devicemanager emergencycontact emergencycard noturgent
+        """
+}

@@ -1,0 +1,37 @@
+/// The reason for which a customer's own words send a case to a person.
+///
+/// The phrases are generous. A false hit costs an agent one question that the AI agent could have
+/// answered, while a miss keeps a customer from the person whom they asked for.
+package enum HandOverRequest: Sendable, Hashable, CaseIterable {
+    /// The customer asks for a person or a call, or objects to a program.
+    case person
+    /// The customer threatens with a lawyer, a court or an authority.
+    case legal
+    /// The customer calls the matter urgent.
+    case urgent
+
+    /// Only the start of a message is read, so that the cost is bounded.
+    package static let readBytesMax = 16 << 10
+    /// In a message of at most this many words, "Support" or "Manager" alone is a request. In a
+    /// longer one it is a greeting or a signature.
+    private static let shortWordsMax = 8
+
+    /// Returns the first reason that an English or Swedish message gives, or nil. The caller leaves
+    /// out quoted emails.
+    package init?(in message: String) {
+        let all = Self.spelling.clauses(of: message.utf8.prefix(Self.readBytesMax))
+        let clauses = all.filter { !Self.courtesies.occur(in: $0) }
+        let isShort = all.reduce(0) { $0 + $1.count } <= Self.shortWordsMax
+        if clauses.contains(where: Self.asking.occur)
+            || isShort && clauses.contains(where: Self.askingTersely.occur)
+        {
+            self = .person
+        } else if clauses.contains(where: Self.threatening.occur) {
+            self = .legal
+        } else if clauses.contains(where: Self.hurrying.occur) {
+            self = .urgent
+        } else {
+            return nil
+        }
+    }
+}
