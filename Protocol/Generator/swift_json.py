@@ -68,6 +68,8 @@ KEYS = {
         silence_message?""",
     "Token": "id=token_id principal kind created_at expires_at revoked",
     "Reply": "name text",
+    "Article.whole": "name title language? public=is_public automatic=is_automatic version changed_by? changed_at questions text",
+    "Article": "name title language? public=is_public automatic=is_automatic version changed_by? changed_at question_count text_bytes",
     "Widget": "name queue sites colour greeting? privacy_link? key_made_at",
     "CustomField": "name display_name? kind choices position",
     "Setting": "name value default=default_value description",

@@ -38,6 +38,8 @@ extension SignOutRequest: KeyedRequest {}
 extension NameRequest: KeyedRequest {}
 extension RestoreRequest: KeyedRequest {}
 extension SendLineRequest: KeyedRequest {}
+extension PutArticleRequest: KeyedRequest {}
+extension AddQuestionRequest: KeyedRequest {}
 
 extension PutPrincipalRequest: PutRequest {}
 extension PutTeamRequest: PutRequest {}

@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
@@ -87,6 +88,16 @@ package enum SystemLimits {
     package static let repliesMax = 500
     /// The maximum size of a canned reply in bytes.
     package static let replyBytesMax = 8_192
+    /// The maximum number of articles. Every node has all of them in memory, with their index.
+    package static let articlesMax = 500
+    /// The maximum size in bytes of an article's text and example questions together.
+    package static let articleBytesMax = 2 * Article.textBytesMax
+    /// The maximum number of an article's example questions.
+    package static let questionsMax = 1_000
+    /// The number of an article's earlier versions that are kept. They are only on disk.
+    package static let articleVersionsKept: UInt64 = 20
+    /// The maximum size in bytes of a language code, such as `zh-Hant-HK`.
+    package static let languageBytesMax = 16
     /// The maximum size of a queue's signature in bytes.
     package static let signatureBytesMax = 4_096
     /// The maximum size in bytes of the text sent to customers who don't reply. Every shard stores

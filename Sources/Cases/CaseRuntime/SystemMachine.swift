@@ -35,7 +35,7 @@ package final class SystemMachine: StoredMachine {
     }
 
     private static func load(_ store: SystemStore) throws -> Version {
-        let image = try store.loadAll()
+        let image = try store.loadAll(except: SystemRecordKey.kindsOnDisk)
         try StoreError.require(
             SystemState.clusterVersion(in: image.records),
             known: store.versionKnown
@@ -131,6 +131,18 @@ extension SystemMachine {
             below: DirectoryChangeRecord.recordKey(number),
             limit: limit
         ).map { try DirectoryChangeRecord(record: $0.1) }
+    }
+
+    /// Returns up to `limit` earlier versions of an article that are numbered below `version`, newest
+    /// first. Reads the store, so call it on a reader thread.
+    package func versions(
+        ofArticle name: String,
+        below version: UInt64,
+        limit: Int
+    ) throws -> [ArticleRecord] {
+        let key = ArticleRecord.key(of: name, version)
+        return try store.records(ofKind: key.kind, below: key.key, limit: limit)
+            .map { try ArticleRecord(version: $0.1) }.filter { $0.name == name }
     }
 
     package func replicaChecksum() throws(StoreError) -> SHA256Digest {

@@ -139,9 +139,13 @@ package final class SystemStore: Sendable {
     }
 
     /// Loads all records for `SystemState(records:)`, at startup or after a snapshot is installed.
-    package func loadAll() throws(StoreError) -> SystemImage {
+    package func loadAll(except kinds: [UInt8] = []) throws(StoreError) -> SystemImage {
         try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in
-            let select = "SELECT kind, key, value FROM records ORDER BY kind, key"
+            let skipped = kinds.map { "\($0)" }.joined(separator: ", ")
+            let select = """
+                SELECT kind, key, value FROM records WHERE kind NOT IN (\(skipped))
+                ORDER BY kind, key
+                """
             let records = try SQLConnection(db).all(select) { row in
                 guard let kind = UInt8(exactly: row.integer(0)) else {
                     throw StoreError.corrupt(detail: "a record's kind is out of range")

@@ -18,7 +18,7 @@ package final class Features: Sendable {
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
         MailboxService.name, BackupService.name, AccessService.name, VisitorService.name,
-        CustomerService.name, SuggestionService.name,
+        CustomerService.name, ArticleService.name, SuggestionService.name,
     ]
 
     package let backup: BackupJobs
@@ -63,6 +63,7 @@ package final class Features: Sendable {
 
         CustomerService(context: context).register(in: &router)
 
+        ArticleService(context: context).register(in: &router)
         SuggestionService(context: context).register(in: &router)
 
         let chats = ChatHints(context: context)

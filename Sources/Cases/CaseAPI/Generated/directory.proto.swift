@@ -569,8 +569,8 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         get { box.value.origin }
         _modify { Box.makeUnique(&box); yield &box.value.origin }
     }
-    /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget, field or
-    /// node.
+    /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget, field,
+    /// article or node.
     public var subject: String {
         get { box.value.subject }
         _modify { Box.makeUnique(&box); yield &box.value.subject }

@@ -34,6 +34,9 @@ package enum SystemAccess {
         case .beginSession(let token):
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
+        case .putArticle(let article):
+            entry.mayPublish || role == .agent && !article.isPublic
+        case .addQuestion: entry.mayPublish || role == .agent
         // Commands that edit no item are the cluster's own.
         default:
             DirectoryEdit(command)?.target.type.kind.editors.contains {
@@ -49,6 +52,11 @@ extension SystemState {
         guard let principal else { return nil }
         guard let entry = self.principal(principal) else {
             return .notFound(field: "principal", id: principal.rawValue)
+        }
+        if case .putArticle(let new) = command, article(new.name)?.isPublic == true,
+            !entry.mayPublish
+        {
+            return .forbidden(role: entry.role)
         }
         return SystemAccess.permits(command, by: entry) ? nil : .forbidden(role: entry.role)
     }

@@ -12,6 +12,8 @@ extension SystemRefusal: CustomStringConvertible {
         case .exists(let field, let id): "\(field): is taken by \(id)"
         case .directoryChanged(let current):
             "the directory was changed meanwhile: it has version \(current)"
+        case .articleChanged(let current):
+            "the article was changed meanwhile: it has version \(current)"
         case .invalid(let field, let reason): "\(field): \(reason)"
         case .tooLong(let field, let limit): "\(field): has more than \(limit) bytes"
         case .tooMany(let field, let limit): "\(field): there would be more than \(limit)"

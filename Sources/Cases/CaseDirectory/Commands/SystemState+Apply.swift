@@ -111,7 +111,8 @@ extension SystemState {
                 SystemReceipt(
                     at: meta.now,
                     directoryVersion: meta.directoryVersion,
-                    subject: subject
+                    subject: subject,
+                    articleVersion: row?.subject == .article ? article(subject)?.version ?? 0 : 0
                 )
             )
         } catch {
@@ -177,6 +178,9 @@ extension SystemState {
         case .putMailbox(let mailbox, let queue): try put(mailbox, for: queue)
         case .updateMailbox(let old, let new): try update(old, to: new)
         case .putReply(let reply) where reply.text.isEmpty: try remove(reply)
+        case .putArticle(let article): try put(article, by: actor)
+        case .addQuestion(let question, let name): try add(question, toArticle: name, by: actor)
+        case .removeArticle(let name): try removeArticle(named: name)
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()
         case .reportBackup(let problem): try report(problem)

@@ -219,6 +219,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case removeWidget(String)
     case putField(CustomFieldRecord)
     case removeField(String)
+    /// Adds or replaces an article, and keeps the version that it replaces.
+    case putArticle(ArticleRecord)
+    /// Removes an article with its earlier versions.
+    case removeArticle(String)
+    case addQuestion(String, article: String)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -270,6 +275,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .removeWidget: 91
         case .putField: 150
         case .removeField: 151
+        case .putArticle: 160
+        case .removeArticle: 161
+        case .addQuestion: 162
         }
     }
 
@@ -428,6 +436,15 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(150, value150)
         case .removeField(let value151):
             writer.put(151, value151)
+        case .putArticle(let value160):
+            writer.put(160, value160)
+        case .removeArticle(let value161):
+            writer.put(161, value161)
+        case .addQuestion(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(162, since: end)
         }
     }
 
@@ -584,6 +601,15 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .putField(try reader.take())
         case 151:
             self = .removeField(try reader.take())
+        case 160:
+            self = .putArticle(try reader.take())
+        case 161:
+            self = .removeArticle(try reader.take())
+        case 162:
+            let outer = try reader.enter()
+            self = .addQuestion(try reader.plain(1), article: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -636,6 +662,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
         case (.putField(let left150), .putField(let right150)): return left150 == right150
         case (.removeField(let left151), .removeField(let right151)): return left151.hasSameBytes(as: right151)
+        case (.putArticle(let left160), .putArticle(let right160)): return left160 == right160
+        case (.removeArticle(let left161), .removeArticle(let right161)): return left161.hasSameBytes(as: right161)
+        case (.addQuestion(let left1, let left2), .addQuestion(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
         default: return true
         }
     }
@@ -740,6 +769,12 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putField(_):
             needed = 5
         case .removeField(_):
+            needed = 5
+        case .putArticle(_):
+            needed = 5
+        case .removeArticle(_):
+            needed = 5
+        case .addQuestion(_, _):
             needed = 5
         }
         return needed

@@ -30,6 +30,9 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case restoration(Restoration)
     case widget(WidgetRecord)
     case field(CustomFieldRecord)
+    case article(ArticleRecord)
+    /// An earlier version of an article. It is kept only in the store, not in the in-memory state.
+    case articleVersion(ArticleRecord)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -56,6 +59,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .restoration: 20
         case .widget: 21
         case .field: 22
+        case .article: 160
+        case .articleVersion: 161
         }
     }
 
@@ -105,6 +110,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(21, value21)
         case .field(let value22):
             writer.put(22, value22)
+        case .article(let value160):
+            writer.put(160, value160)
+        case .articleVersion(let value161):
+            writer.put(161, value161)
         }
     }
 
@@ -154,6 +163,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .widget(try reader.take())
         case 22:
             self = .field(try reader.take())
+        case 160:
+            self = .article(try reader.take())
+        case 161:
+            self = .articleVersion(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -161,8 +174,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         switch self {
-        case .meta(_):
-            break
+        case .meta(let value1):
+            needed = max(needed, value1.versionNeeded)
         case .cluster(_):
             break
         case .member(let value3):
@@ -185,8 +198,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             break
         case .night(let value12):
             needed = max(needed, value12.versionNeeded)
-        case .result(_):
-            break
+        case .result(let value13):
+            needed = max(needed, value13.versionNeeded)
         case .formerName(_):
             break
         case .reply(_):
@@ -205,6 +218,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .widget(_):
             needed = 5
         case .field(_):
+            needed = 5
+        case .article(_):
+            needed = 5
+        case .articleVersion(_):
             needed = 5
         }
         return needed
@@ -225,6 +242,8 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
     package var changes: UInt64
     /// The hash of the last entry in the directory's audit chain.
     package var lastChange: SHA256Digest
+    /// Grows with every change of an article.
+    package var articlesVersion: UInt64
 
     package init(
         now: Timestamp = Timestamp.zero,
@@ -232,7 +251,8 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         directoryVersion: UInt64 = 0,
         mapVersion: UInt64 = 0,
         changes: UInt64 = 0,
-        lastChange: SHA256Digest = DirectoryChangeRecord.root
+        lastChange: SHA256Digest = DirectoryChangeRecord.root,
+        articlesVersion: UInt64 = 0
     ) {
         self.now = now
         self.epoch = epoch
@@ -240,9 +260,11 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         self.mapVersion = mapVersion
         self.changes = changes
         self.lastChange = lastChange
+        self.articlesVersion = articlesVersion
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(160, self.articlesVersion)
         writer.plain(6, self.lastChange)
         writer.plain(5, self.changes)
         writer.plain(4, self.mapVersion)
@@ -258,6 +280,13 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         self.mapVersion = try reader.plain(4)
         self.changes = try reader.plain(5)
         self.lastChange = try reader.plain(6)
+        self.articlesVersion = try reader.plain(160)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.articlesVersion.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -853,6 +882,87 @@ package struct CustomFieldRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// An article of the knowledge base. See `v1.Article` for the fields.
+package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var title: String
+    package var text: String
+    package var language: String
+    package var isPublic: Bool
+    package var isAutomatic: Bool
+    /// Each on one line, unique, in the order of their addition.
+    package var questions: [String]
+    /// In a command: the version that the article must have, or 0 for any.
+    package var version: UInt64
+    /// Nil if the cluster wrote this version.
+    package var changedBy: PrincipalID?
+    package var changedAt: Timestamp
+
+    package init(
+        name: String = "",
+        title: String = "",
+        text: String = "",
+        language: String = "",
+        isPublic: Bool = false,
+        isAutomatic: Bool = false,
+        questions: [String] = [],
+        version: UInt64 = 0,
+        changedBy: PrincipalID? = nil,
+        changedAt: Timestamp = .zero
+    ) {
+        self.name = name
+        self.title = title
+        self.text = text
+        self.language = language
+        self.isPublic = isPublic
+        self.isAutomatic = isAutomatic
+        self.questions = questions
+        self.version = version
+        self.changedBy = changedBy
+        self.changedAt = changedAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.changedAt)
+        writer.optional(9, self.changedBy)
+        writer.plain(8, self.version)
+        writer.repeated(7, self.questions)
+        writer.plain(6, self.isAutomatic)
+        writer.plain(5, self.isPublic)
+        writer.plain(4, self.language)
+        writer.plain(3, self.text)
+        writer.plain(2, self.title)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.text = try reader.plain(3)
+        self.language = try reader.plain(4)
+        self.isPublic = try reader.plain(5)
+        self.isAutomatic = try reader.plain(6)
+        self.questions = try reader.repeated(7)
+        self.version = try reader.plain(8)
+        self.changedBy = try reader.optional(9)
+        self.changedAt = try reader.plain(10)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.language.hasSameBytes(as: right.language) else { return false }
+        guard left.isPublic == right.isPublic else { return false }
+        guard left.isAutomatic == right.isAutomatic else { return false }
+        guard left.questions.hasSameBytes(as: right.questions) else { return false }
+        guard left.version == right.version else { return false }
+        guard left.changedBy == right.changedBy else { return false }
+        guard left.changedAt == right.changedAt else { return false }
+        return true
+    }
+}
+
 /// An account in the directory: a staff member, an AI agent, an admin, an intake channel or a
 /// requester.
 package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
@@ -1222,6 +1332,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case restoration = 20
         case widget = 21
         case field = 22
+        case article = 160
 
         package var label: String {
             switch self {
@@ -1238,6 +1349,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .restoration: "restoration"
             case .widget: "widget"
             case .field: "field"
+            case .article: "article"
             }
         }
 
@@ -1249,6 +1361,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .restoration: 4
             case .widget: 5
             case .field: 5
+            case .article: 5
             default: .first
             }
         }
@@ -1383,6 +1496,12 @@ package struct RememberedResult: Hashable, Sendable, ProtoMessage {
         self.at = try reader.plain(3)
         self.result = try reader.plain(4)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.result.versionNeeded)
+        return needed
+    }
 }
 
 /// The result of a system command. If the command has an idempotency key, the result is stored for
@@ -1419,6 +1538,17 @@ package enum SystemResult: Hashable, Sendable, ProtoMessage {
         default: throw reader.unexpected
         }
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .accepted(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .refused(let value2):
+            needed = max(needed, value2.versionNeeded)
+        }
+        return needed
+    }
 }
 
 /// The result of an accepted system command.
@@ -1429,18 +1559,23 @@ package struct SystemReceipt: Hashable, Sendable, ProtoMessage {
     package var directoryVersion: UInt64
     /// The ID of the changed entry. Empty if there is none.
     package var subject: String
+    /// The version of the changed article. 0 for other commands.
+    package var articleVersion: UInt64
 
     package init(
         at: Timestamp,
         directoryVersion: UInt64 = 0,
-        subject: String = ""
+        subject: String = "",
+        articleVersion: UInt64 = 0
     ) {
         self.at = at
         self.directoryVersion = directoryVersion
         self.subject = subject
+        self.articleVersion = articleVersion
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(160, self.articleVersion)
         writer.plain(3, self.subject)
         writer.plain(2, self.directoryVersion)
         writer.plain(1, self.at)
@@ -1450,13 +1585,21 @@ package struct SystemReceipt: Hashable, Sendable, ProtoMessage {
         self.at = try reader.plain(1)
         self.directoryVersion = try reader.plain(2)
         self.subject = try reader.plain(3)
+        self.articleVersion = try reader.plain(160)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.at == right.at else { return false }
         guard left.directoryVersion == right.directoryVersion else { return false }
         guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        guard left.articleVersion == right.articleVersion else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.articleVersion.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -1502,6 +1645,8 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
     case nightRunning(number: UInt64)
     /// Some shards have not finished the nightly run. Finish those shards first.
     case nightIncomplete(shardsMissing: UInt32)
+    /// The article has changed since the caller read it. Read it again before retrying.
+    case articleChanged(current: UInt64)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -1524,6 +1669,7 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
         case .wrongNight: 16
         case .nightRunning: 17
         case .nightIncomplete: 18
+        case .articleChanged: 160
         }
     }
 
@@ -1605,6 +1751,10 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(18, since: end)
+        case .articleChanged(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(160, since: end)
         }
     }
 
@@ -1700,6 +1850,11 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
             self = .nightIncomplete(shardsMissing: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
+        case 160:
+            let outer = try reader.enter()
+            self = .articleChanged(current: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -1721,8 +1876,54 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
         case (.wrongNight(let left1), .wrongNight(let right1)): return left1 == right1
         case (.nightRunning(let left1), .nightRunning(let right1)): return left1 == right1
         case (.nightIncomplete(let left1), .nightIncomplete(let right1)): return left1 == right1
+        case (.articleChanged(let left1), .articleChanged(let right1)): return left1 == right1
         default: return true
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .notInitialized:
+            break
+        case .alreadyInitialized:
+            break
+        case .forbidden(_):
+            break
+        case .notFound(_, _):
+            break
+        case .directoryChanged(_):
+            break
+        case .exists(_, _):
+            break
+        case .invalid(_, _):
+            break
+        case .tooLong(_, _):
+            break
+        case .tooMany(_, _):
+            break
+        case .inUse(_, _, _):
+            break
+        case .lastAdmin:
+            break
+        case .versionUnknown(_, _):
+            break
+        case .keyReused:
+            break
+        case .staleEpoch(_):
+            break
+        case .notDue(_):
+            break
+        case .wrongNight(_):
+            break
+        case .nightRunning(_):
+            break
+        case .nightIncomplete(_):
+            break
+        case .articleChanged(_):
+            needed = 5
+        }
+        return needed
     }
 }
 

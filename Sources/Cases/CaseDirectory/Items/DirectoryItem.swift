@@ -63,6 +63,8 @@ enum DirectoryEdit {
         case .removeWidget(let name): self = .remove(WidgetRecord.self, name)
         case .putField(let field): self = .put(field)
         case .removeField(let name): self = .remove(CustomFieldRecord.self, name)
+        case .putArticle(let article): self = .put(article)
+        case .removeArticle(let name): self = .remove(ArticleRecord.self, name)
         default: return nil
         }
     }
@@ -87,6 +89,7 @@ extension SystemRecord {
         case .reply(let reply): reply
         case .widget(let widget): widget
         case .field(let field): field
+        case .article(let article): article
         default: nil
         }
     }

@@ -87,6 +87,9 @@ extension SystemState {
         case .openCluster:
             let record = restoration.map(SystemRecord.restoration)
             return AuditedRow(subject: .restoration, name: "", record: record)
+        case .addQuestion(_, let name):
+            let record = article(name)?.withoutSecrets.record
+            return AuditedRow(subject: .article, name: name, record: record)
         case .issueToken(let token): return row(ofToken: token.id)
         case .revokeToken(let id): return row(ofToken: id)
         case .addMember(let member), .updateMember(let member): return row(ofMember: member.id)

@@ -8,6 +8,9 @@ package struct SystemRecordKey: Hashable, Sendable {
     /// The row's name, unique within its kind. Compared byte for byte.
     package var key: String
 
+    /// The kinds of rows that the in-memory state leaves out. They are read when they are needed.
+    package static let kindsOnDisk = [RecordKind.change, .articleVersion].map(\.rawValue)
+
     package init(kind: UInt8, key: String) {
         self.kind = kind
         self.key = key
@@ -43,6 +46,7 @@ enum RecordKind: UInt8 {
     case change = 16
     case backup = 19
     case restoration = 20
+    case articleVersion = 161
 }
 
 extension SystemRecord {
@@ -62,6 +66,7 @@ extension SystemRecord {
         case .result(let result): Self.key(.result, "\(result.digest)")
         case .formerName(let id): Self.key(.formerName, id.rawValue)
         case .change(let change): Self.changeKey(change.number)
+        case .articleVersion(let article): ArticleRecord.key(of: article.name, article.version)
         default: Self.key(of: requiredItem)
         }
     }

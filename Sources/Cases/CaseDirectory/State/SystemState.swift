@@ -34,6 +34,7 @@ package struct SystemState: Sendable, Equatable {
     var replyTable = Table<TextKey, CannedReply>()
     var widgetTable = Table<TextKey, WidgetRecord>()
     var fieldTable = Table<TextKey, CustomFieldRecord>()
+    var articleTable = Table<TextKey, ArticleRecord>()
     var results = ResultMemory()
     /// The ids of removed principals.
     var formerNames = Table<TextKey, PrincipalID>()
@@ -78,6 +79,7 @@ package struct SystemState: Sendable, Equatable {
                 shards.append(placement)
             } else {
                 store(record)
+                mutations.removeAll(keepingCapacity: true)
             }
         }
         shardMap = shards.sorted { $0.shard < $1.shard }
@@ -112,7 +114,7 @@ package struct SystemState: Sendable, Equatable {
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = id
         case .backup(let record): backup = record
         case .restoration(let record): restoration = record
-        case .change: break
+        case .change, .articleVersion: break
         default: setRow(of: record.requiredItem, isPresent: true)
         }
         mutations.append(SystemMutation(key: record.key, value: record.encodedBytes))
@@ -131,7 +133,7 @@ package struct SystemState: Sendable, Equatable {
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
         case .backup: backup = nil
         case .member(let record): memberTable[record.member.id] = nil
-        case .meta, .cluster, .restoration, .shard, .settings, .change:
+        case .meta, .cluster, .restoration, .shard, .settings, .change, .articleVersion:
             preconditionFailure("these rows are never erased")
         default: setRow(of: record.requiredItem, isPresent: false)
         }

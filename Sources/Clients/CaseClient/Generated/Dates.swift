@@ -410,6 +410,14 @@ extension RefusedMail {
     }
 }
 
+extension Article {
+    /// The time at which this version was written. Output only.
+    public var changedAt: Date {
+        get { Date(milliseconds: changedAtMs) }
+        set { changedAtMs = newValue.milliseconds }
+    }
+}
+
 extension WidgetFacts {
     /// The next opening time while the queue is closed, otherwise 0.
     public var opensAt: Date? {

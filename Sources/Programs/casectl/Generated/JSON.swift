@@ -577,6 +577,40 @@ extension SavedReply: JSONConvertible {
     }
 }
 
+extension Article {
+    var whole: JSONValue {
+        [
+            "name": name,
+            "title": title,
+            "language": JSONValue.optional(language),
+            "public": isPublic,
+            "automatic": isAutomatic,
+            "version": version,
+            "changed_by": JSONValue.optional(changedBy),
+            "changed_at": Times.json(changedAtMs),
+            "questions": questions,
+            "text": text
+        ]
+    }
+}
+
+extension Article: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "title": title,
+            "language": JSONValue.optional(language),
+            "public": isPublic,
+            "automatic": isAutomatic,
+            "version": version,
+            "changed_by": JSONValue.optional(changedBy),
+            "changed_at": Times.json(changedAtMs),
+            "question_count": questionCount,
+            "text_bytes": textBytes
+        ]
+    }
+}
+
 extension Widget: JSONConvertible {
     var json: JSONValue {
         [

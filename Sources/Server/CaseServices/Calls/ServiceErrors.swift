@@ -154,6 +154,11 @@ extension WireError {
                 Code.aborted, .directoryChanged, "directory_version",
                 "the directory was changed meanwhile, it has version \(current): read it again"
             )
+        case .articleChanged(let current):
+            (
+                Code.aborted, .directoryChanged, "article.version",
+                "the article was changed meanwhile, it has version \(current): read it again"
+            )
         case .invalid(let field, let reason):
             (Code.invalidArgument, .invalid, field, "\(field): \(reason)")
         case .tooLong(let field, let limit):

@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import Primitives
 import RPC
 
@@ -94,6 +95,26 @@ extension ServiceContext {
                 system.read { [self] failure in
                     if let failure { return reply.fail(RPCStatus(wireError(failure))) }
                     reply.complete(build(system.machine.state))
+                }
+            }
+        }
+    }
+
+    /// Runs `body` on a reader thread, once the local directory has all acknowledged changes.
+    func readDirectoryStore<Value: Sendable>(
+        _ body: @escaping @Sendable (SystemMachine) throws -> Value,
+        _ reply: @escaping @Sendable (Result<Value, WireError>) -> Void
+    ) {
+        system.read { [self] failure in
+            if let failure { return reply(.failure(wireError(failure))) }
+            readers.submit { [self] state in
+                guard state == .active else { return reply(.failure(WireError(.stopping))) }
+                do {
+                    reply(.success(try body(system.machine)))
+                } catch let error as WireError {
+                    reply(.failure(error))
+                } catch {
+                    reply(.failure(.storage))
                 }
             }
         }

@@ -58,26 +58,7 @@ struct ChangesService: Sendable {
     ) {
         context.answering(reply) { actor throws(WireError) in
             try context.requireAdmin(actor)
-            readStore(body) { reply.answer($0) { $0 } }
-        }
-    }
-
-    private func readStore<Value: Sendable>(
-        _ body: @escaping @Sendable (SystemMachine) throws -> Value,
-        _ reply: @escaping @Sendable (Result<Value, WireError>) -> Void
-    ) {
-        context.system.read { [context] failure in
-            if let failure { return reply(.failure(context.wireError(failure))) }
-            context.readers.submit { state in
-                guard state == .active else { return reply(.failure(WireError(.stopping))) }
-                do {
-                    reply(.success(try body(context.system.machine)))
-                } catch let error as WireError {
-                    reply(.failure(error))
-                } catch {
-                    reply(.failure(.storage))
-                }
-            }
+            context.readDirectoryStore(body) { reply.answer($0) { $0 } }
         }
     }
 
@@ -94,7 +75,7 @@ struct ChangesService: Sendable {
                 )
             }
             let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
-            readStore {
+            context.readDirectoryStore {
                 try Self.removed(subject, request.name, in: $0)
             } _: { found in
                 switch found {
@@ -213,6 +194,12 @@ extension SystemRecord {
                 ? [:]
                 : ["restored_to": "\(record.cut)", "sends_waiting": "\(record.sendsWaiting)"]
         case .token(let token): Token(token).values
+        case .article(let article):
+            [
+                "display_name": article.title, "language": article.language,
+                "public": article.isPublic ? "true" : "", "version": "\(article.version)",
+                "automatic": article.isAutomatic ? "true" : "",
+            ].filter { !$0.value.isEmpty }
         default: (item as? any PublishedItem)?.message(under: .first).values ?? [:]
         }
     }

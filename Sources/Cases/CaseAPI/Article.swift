@@ -1,0 +1,46 @@
+import Primitives
+
+extension Article {
+    /// The maximum length of an article's name, which is part of URLs.
+    public static let nameBytesMax = 100
+    /// The maximum size of an article's text in bytes.
+    public static let textBytesMax = 16 << 10
+    /// The maximum size of one example question in bytes.
+    public static let questionBytesMax = 1_024
+
+    /// The letters from U+00E0 to U+00FF without their accents.
+    private static let unaccented = Array("aaaaaaaceeeeiiiidnooooo-ouuuuyty".unicodeScalars)
+
+    /// Returns the name for a title or a topic: `Var är mitt paket?` gives `var-ar-mitt-paket`. A
+    /// valid name stays as it is. A text that is too long, or has letters of another script, gets a
+    /// digest at the end, so that different texts keep different names.
+    public static func name(for text: String) -> String {
+        if isName(text) { return text }
+        var name = String.UnicodeScalarView()
+        var losesLetters = false
+        for scalar in text.lowercased().unicodeScalars {
+            let isAccented = (0xE0...0xFF).contains(scalar.value)
+            let plain = isAccented ? unaccented[Int(scalar.value - 0xE0)] : scalar
+            if plain != "-", plain.isASCII, isNameByte(UInt8(plain.value)) {
+                name.append(plain)
+            } else if plain.properties.generalCategory != .nonspacingMark {
+                losesLetters = losesLetters || plain.properties.isAlphabetic
+                if !name.isEmpty, name.last != "-" { name.append("-") }
+            }
+        }
+        if name.last == "-" { name.removeLast() }
+        guard losesLetters || !isName(String(name)) else { return String(name) }
+        let digest = Hex.encode(Array(SHA256Digest(hashing: Array(text.utf8)).bytes.prefix(4)))
+        let start = String(name).prefix(nameBytesMax - digest.count - 1)
+        return "\(start.isEmpty ? "article" : start)-\(digest)"
+    }
+
+    /// Returns whether `text` can be an article's name.
+    public static func isName(_ text: String) -> Bool {
+        (1...nameBytesMax).contains(text.utf8.count) && text.utf8.allSatisfy(isNameByte)
+    }
+
+    private static func isNameByte(_ byte: UInt8) -> Bool {
+        (0x61...0x7A).contains(byte) || (0x30...0x39).contains(byte) || byte == 0x2D || byte == 0x5F
+    }
+}

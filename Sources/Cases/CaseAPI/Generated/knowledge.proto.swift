@@ -1,0 +1,275 @@
+// Written by Protocol/generate from casecluster/v1/knowledge.proto. Do not edit.
+
+import Primitives
+
+/// An answer to a question that customers ask. A cluster has at most 500.
+public struct Article: Hashable, Sendable, CallMessage {
+    /// Identifies the article, also in URLs: at most 100 of the characters a to z, 0 to 9, `-` and `_`.
+    /// Required.
+    public var name: String = ""
+    /// The title, on one line of at most 256 bytes. Required.
+    public var title: String = ""
+    /// The text in Markdown, at most 16,384 bytes. May be empty.
+    public var text: String = ""
+    /// The language as a code, such as `sv` or `pt-BR`. May be empty.
+    public var language: String = ""
+    /// True if anybody may read the title and the text. Otherwise the article is internal.
+    public var isPublic: Bool = false
+    /// True if the AI agent may send the article by itself. It must then be public and have a text.
+    public var isAutomatic: Bool = false
+    /// Example questions that the article answers. They improve matching, and customers never see them.
+    /// At most 1,000 of 1,024 bytes each, and 32,768 bytes together with the text.
+    public var questions: [String] = []
+    /// Starts at 1, and every change increases it by one. In `Put`, the version that the caller read:
+    /// the call fails with the kind `directory-changed` if the article has another. 0 disables the check.
+    public var version: UInt64 = 0
+    /// The directory name of this version's author. Empty if the cluster wrote it. Output only.
+    public var changedBy: String = ""
+    /// The author's display name. Output only.
+    public var changedByName: String = ""
+    /// The time at which this version was written. Output only.
+    package var changedAtMs: Int64 = 0
+    /// The number of example questions, also where they are left out. Output only.
+    public var questionCount: UInt32 = 0
+    /// The size of the text in bytes, also where it is left out. Output only.
+    public var textBytes: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(13, self.textBytes)
+        writer.plain(12, self.questionCount)
+        writer.plain(11, self.changedAtMs)
+        writer.plain(10, self.changedByName)
+        writer.plain(9, self.changedBy)
+        writer.plain(8, self.version)
+        writer.repeated(7, self.questions)
+        writer.plain(6, self.isAutomatic)
+        writer.plain(5, self.isPublic)
+        writer.plain(4, self.language)
+        writer.plain(3, self.text)
+        writer.plain(2, self.title)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.text = try reader.plain(3)
+        self.language = try reader.plain(4)
+        self.isPublic = try reader.plain(5)
+        self.isAutomatic = try reader.plain(6)
+        self.questions = try reader.repeated(7)
+        self.version = try reader.plain(8)
+        self.changedBy = try reader.plain(9)
+        self.changedByName = try reader.plain(10)
+        self.changedAtMs = try reader.plain(11)
+        self.questionCount = try reader.plain(12)
+        self.textBytes = try reader.plain(13)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "title", 3: "text", 4: "language", 5: "is_public", 6: "is_automatic", 7: "questions", 8: "version", 9: "changed_by", 10: "changed_by_name", 11: "changed_at", 12: "question_count", 13: "text_bytes"] }
+}
+
+/// A request for one article.
+public struct GetArticleRequest: Hashable, Sendable, CallMessage {
+    /// The article's name. Required.
+    public var name: String = ""
+    /// The version to read, or 0 for the current one. The 20 versions before the current one are kept.
+    public var version: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.version)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.version = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "version"] }
+}
+
+/// A request for the list of articles.
+public struct ListArticlesRequest: Hashable, Sendable, CallMessage {
+    /// Lists only the articles that have all these words, or parts of words, in their name, title, text
+    /// or example questions. Letter case and accents are ignored. Only the first 8 words count.
+    public var words: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.words)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.words = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words"] }
+}
+
+/// The list of articles.
+public struct ListArticlesResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var articles: [Article] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.articles)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.articles = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles"] }
+}
+
+/// A request for the versions of an article.
+public struct ArticleVersionsRequest: Hashable, Sendable, CallMessage {
+    /// The article's name. Required.
+    public var name: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name"] }
+}
+
+/// The versions of an article.
+public struct ArticleVersionsResponse: Hashable, Sendable, CallMessage {
+    /// Newest first, beginning with the current one.
+    public var versions: [Article] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.versions)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.versions = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "versions"] }
+}
+
+/// A request to add or replace an article.
+public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var idempotencyKey: String = ""
+        internal var article: Article = .init()
+        internal var onlyNew: Bool = false
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(3, self.onlyNew)
+            writer.unlessEmpty(2, self.article)
+            writer.plain(1, self.idempotencyKey)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.idempotencyKey = try reader.plain(1)
+            if let value: Article = try reader.optional(2) { self.article = value }
+            self.onlyNew = try reader.plain(3)
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String {
+        get { box.value.idempotencyKey }
+        _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
+    }
+    /// The complete article. Required.
+    public var article: Article {
+        get { box.value.article }
+        _modify { Box.makeUnique(&box); yield &box.value.article }
+    }
+    /// If true, the call fails with the kind `exists` if an article has that name.
+    public var onlyNew: Bool {
+        get { box.value.onlyNew }
+        _modify { Box.makeUnique(&box); yield &box.value.onlyNew }
+    }
+
+    public init(
+    ) {
+        box = Box(Fields())
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "article", 3: "only_new"] }
+}
+
+/// A request to add an example question.
+public struct AddQuestionRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The article's name. Required.
+    public var name: String = ""
+    /// The question. Erasing a customer does not change articles, so it must hold no personal data.
+    public var question: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.question)
+        writer.plain(2, self.name)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.question = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "question"] }
+}
+
+/// The result of a change to an article.
+public struct ArticleReceipt: Hashable, Sendable, CallMessage {
+    /// The article's version after the change.
+    public var version: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.version)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.version = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "version"] }
+}
+
+/// The methods of `casecluster.v1.Knowledge`.
+package enum KnowledgeMethods {
+    package static let get = ProtocolMethod<GetArticleRequest, Article>(path: "/casecluster.v1.Knowledge/Get")
+    package static let list = ProtocolMethod<ListArticlesRequest, ListArticlesResponse>(path: "/casecluster.v1.Knowledge/List")
+    package static let versions = ProtocolMethod<ArticleVersionsRequest, ArticleVersionsResponse>(path: "/casecluster.v1.Knowledge/Versions")
+    package static let put = ProtocolMethod<PutArticleRequest, ArticleReceipt>(path: "/casecluster.v1.Knowledge/Put")
+    package static let addQuestion = ProtocolMethod<AddQuestionRequest, ArticleReceipt>(path: "/casecluster.v1.Knowledge/AddQuestion")
+    package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Knowledge/Remove")
+}

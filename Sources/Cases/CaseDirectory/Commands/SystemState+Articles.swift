@@ -1,0 +1,68 @@
+import CaseModel
+import Primitives
+
+extension SystemState {
+    /// All articles, sorted by name. The internal ones are among them.
+    package var articles: [ArticleRecord] { articleTable.sorted }
+
+    /// Grows with every change of an article, so that a node knows when its index is out of date.
+    package var articlesVersion: UInt64 { meta.articlesVersion }
+
+    package func article(_ name: String) -> ArticleRecord? { articleTable[TextKey(name)] }
+
+    /// Stores the article as its next version, unless nothing differs.
+    mutating func put(
+        _ article: ArticleRecord,
+        by author: PrincipalID?
+    ) throws(SystemRefusal) -> String {
+        var new = article
+        try new.validate(in: self)
+        try checkCapacity(for: new)
+        let old = self.article(new.name)
+        if new.version != 0, new.version != old?.version {
+            guard let old else { throw .notFound(field: "article.name", id: new.name) }
+            throw .articleChanged(current: old.version)
+        }
+        if let old {
+            (new.version, new.changedBy, new.changedAt) = (
+                old.version, old.changedBy, old.changedAt
+            )
+            guard new.encodedBytes != old.encodedBytes else { return new.name }
+            store(.articleVersion(old))
+            if old.version > SystemLimits.articleVersionsKept {
+                forget(old.version - SystemLimits.articleVersionsKept, of: old.name)
+            }
+        }
+        (new.version, new.changedBy, new.changedAt) = ((old?.version ?? 0) + 1, author, meta.now)
+        store(new.record)
+        meta.articlesVersion += 1
+        return new.name
+    }
+
+    mutating func add(
+        _ question: String,
+        toArticle name: String,
+        by author: PrincipalID?
+    ) throws(SystemRefusal) -> String {
+        guard var article = article(name) else { throw .notFound(field: "name", id: name) }
+        guard question.utf8.contains(where: { $0 > 0x20 }) else {
+            throw .invalid(field: "question", reason: "is empty")
+        }
+        article.questions.append(question)
+        return try put(article, by: author)
+    }
+
+    mutating func removeArticle(named name: String) throws(SystemRefusal) -> String {
+        guard let article = article(name) else { throw .notFound(field: "name", id: name) }
+        for version in (1..<article.version).suffix(Int(SystemLimits.articleVersionsKept)) {
+            forget(version, of: name)
+        }
+        erase(article.record)
+        meta.articlesVersion += 1
+        return name
+    }
+
+    private mutating func forget(_ version: UInt64, of name: String) {
+        mutations.append(SystemMutation(key: ArticleRecord.key(of: name, version), value: nil))
+    }
+}

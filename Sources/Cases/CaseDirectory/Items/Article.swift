@@ -1,0 +1,111 @@
+import CaseAPI
+import CaseModel
+import Primitives
+
+extension ArticleRecord: DirectoryItem {
+    /// Agents may put articles too, but only internal ones: see `SystemAccess`. An article has a
+    /// version of its own, so that an import disturbs nobody who edits queues or people meanwhile.
+    package static let kind = DirectoryKind(
+        subject: .article,
+        nameField: "name",
+        plural: "articles",
+        countMax: SystemLimits.articlesMax,
+        editors: [.admin, .supervisor],
+        isVersioned: false
+    )
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.articleTable }
+    package var record: SystemRecord { .article(self) }
+
+    /// The audit log can't be erased, and an article's words may come from a customer's message.
+    package var withoutSecrets: Self {
+        var article = self
+        (article.text, article.questions) = ("", [])
+        return article
+    }
+
+    package mutating func validate(in state: SystemState) throws(SystemRefusal) {
+        try Validation.size(name.utf8, max: Article.nameBytesMax, field: "article.name")
+        guard Article.isName(name) else {
+            throw .invalid(field: "article.name", reason: "takes a to z, digits, - and _")
+        }
+        title = Self.oneLine(title)
+        guard !title.isEmpty else { throw .invalid(field: "article.title", reason: "is empty") }
+        try IDText.checkTitle(title, field: "article.title")
+        text = Self.plainLines(text)
+        try Validation.size(text.utf8, max: Article.textBytesMax, field: "article.text")
+        try validateLanguage()
+        try validateQuestions()
+        guard !isAutomatic || isPublic && !text.isEmpty else {
+            throw .invalid(
+                field: "article.is_automatic",
+                reason: "needs a public article with a text"
+            )
+        }
+    }
+
+    private func validateLanguage() throws(SystemRefusal) {
+        let parts = language.utf8.split(separator: 0x2D, omittingEmptySubsequences: false)
+        let isCode =
+            language.utf8.count <= SystemLimits.languageBytesMax
+            && (2...3).contains(parts[0].count) && parts[0].allSatisfy { $0 >= 0x61 }
+            && parts.allSatisfy { part in
+                !part.isEmpty
+                    && part.allSatisfy {
+                        (0x61...0x7A).contains($0 | 0x20) || (0x30...0x39).contains($0)
+                    }
+            }
+        guard isCode || language.isEmpty else {
+            throw .invalid(field: "article.language", reason: "takes a code such as sv or pt-BR")
+        }
+    }
+
+    private mutating func validateQuestions() throws(SystemRefusal) {
+        let field = "article.questions"
+        var seen: Set<TextKey> = []
+        questions = questions.map(Self.oneLine).filter {
+            !$0.isEmpty && seen.insert(TextKey($0)).inserted
+        }
+        try Validation.count(questions.count, max: SystemLimits.questionsMax, field: field)
+        for question in questions {
+            try Validation.size(question.utf8, max: Article.questionBytesMax, field: field)
+        }
+        let bytes = questions.reduce(text.utf8.count) { $0 + $1.utf8.count }
+        guard bytes <= SystemLimits.articleBytesMax else {
+            throw .tooLong(field: field, limit: UInt32(SystemLimits.articleBytesMax))
+        }
+    }
+
+    /// Replaces each run of white space and control characters with one blank, and trims the ends.
+    private static func oneLine(_ text: String) -> String {
+        let words = text.utf8.split { $0 <= 0x20 || $0 == 0x7F }
+        return String(decoding: Array(words.joined(separator: [0x20])), as: UTF8.self)
+    }
+
+    /// Drops control characters but tab and line feed, and white space at the end. A browser sends
+    /// other line ends than a file has, and that is no change.
+    private static func plainLines(_ text: String) -> String {
+        var bytes = text.utf8.filter { $0 >= 0x20 && $0 != 0x7F || $0 == 0x09 || $0 == 0x0A }
+        while let last = bytes.last, last <= 0x20 { bytes.removeLast() }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+}
+
+extension ArticleRecord {
+    /// The key of an earlier version's row. The keys of one article sort together, by version.
+    package static func key(of name: String, _ version: UInt64) -> SystemRecordKey {
+        SystemRecord.key(.articleVersion, "\(name)/\(SystemRecord.changeKey(version).key)")
+    }
+
+    /// Decodes an earlier version from its row's value.
+    package init(version row: [UInt8]) throws(ProtoDecodingError) {
+        guard case .articleVersion(let article) = try SystemRecord(decoding: row) else {
+            throw ProtoDecodingError(offset: 0, reason: "the row is no version of an article")
+        }
+        self = article
+    }
+}
+
+extension DirectoryEntry {
+    /// True if the principal may decide which words customers get from the knowledge base.
+    var mayPublish: Bool { isAdmin || role == .supervisor }
+}

@@ -1,0 +1,164 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseRuntime
+import CaseStore
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.Knowledge`. The system group decides who may change an article.
+struct ArticleService: Sendable {
+    static let name = "casecluster.v1.Knowledge"
+    /// The number of a filter's words that count. Each costs a pass over all articles.
+    private static let filterWordsMax = 8
+    /// The number of a filter's bytes that count.
+    private static let filterBytesMax = 128
+
+    let context: ServiceContext
+
+    func register(in router: inout RPCRouter) {
+        read(&router, KnowledgeMethods.get, Self.get)
+        read(&router, KnowledgeMethods.list, Self.list)
+        read(&router, KnowledgeMethods.versions, Self.versions)
+        context.change(&router, KnowledgeMethods.put) { request, _ throws(WireError) in
+            guard request.article != Article() else { throw .invalid("article", "is required") }
+            return SystemChange(
+                command: .putArticle(ArticleRecord(request.article)),
+                condition: request.onlyNew ? .isNew : nil,
+                answer: ArticleReceipt.init
+            )
+        }
+        context.change(&router, KnowledgeMethods.addQuestion) { request, _ throws(WireError) in
+            SystemChange(
+                command: .addQuestion(request.question, article: try named(request.name, "name")),
+                answer: ArticleReceipt.init
+            )
+        }
+        context.change(&router, KnowledgeMethods.remove) { request, _ throws(WireError) in
+            SystemChange(
+                command: .removeArticle(try named(request.name, "name")),
+                answer: DirectoryReceipt.init
+            )
+        }
+    }
+
+    /// Serves a linearizable read for staff, on a reader thread.
+    private func read<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ body: @escaping @Sendable (Request, SystemMachine) throws -> Response
+    ) {
+        router.unary(method) { request, reply in
+            context.answering(reply) { actor throws(WireError) in
+                guard actor.role.isStaff || actor.role == .reviewer || context.isAdmin(actor) else {
+                    throw .forbidden(actor.role, needs: "staff, or an admin")
+                }
+                context.readDirectoryStore {
+                    try body(request, $0)
+                } _: {
+                    reply.answer($0) { $0 }
+                }
+            }
+        }
+    }
+
+    private static func current(_ name: String, in state: SystemState) throws -> ArticleRecord {
+        guard let article = state.article(try named(name, "name")) else {
+            throw WireError(SystemRefusal.notFound(field: "name", id: name))
+        }
+        return article
+    }
+
+    @Sendable private static func get(
+        _ request: GetArticleRequest,
+        _ machine: SystemMachine
+    ) throws -> Article {
+        let state = machine.state
+        let (article, wanted) = (try current(request.name, in: state), request.version)
+        if wanted == 0 || wanted == article.version { return Article(article, state) }
+        guard wanted < article.version,
+            let old = try machine.versions(ofArticle: article.name, below: wanted + 1, limit: 1)
+                .first(where: { $0.version == wanted })
+        else { throw WireError(SystemRefusal.notFound(field: "version", id: "\(wanted)")) }
+        return Article(old, state)
+    }
+
+    @Sendable private static func versions(
+        _ request: ArticleVersionsRequest,
+        _ machine: SystemMachine
+    ) throws -> ArticleVersionsResponse {
+        let state = machine.state
+        let article = try current(request.name, in: state)
+        let earlier = try machine.versions(
+            ofArticle: article.name,
+            below: article.version,
+            limit: Int(min(article.version - 1, SystemLimits.articleVersionsKept))
+        )
+        return .with { $0.versions = ([article] + earlier).map { Article(summaryOf: $0, state) } }
+    }
+
+    @Sendable private static func list(
+        _ request: ListArticlesRequest,
+        _ machine: SystemMachine
+    ) -> ListArticlesResponse {
+        let state = machine.state
+        let words = TextFold.fold(Array(request.words.utf8.prefix(filterBytesMax)))
+            .split { $0 <= 0x20 }.prefix(filterWordsMax).map(Array.init)
+        let found = state.articles.filter { words.isEmpty || $0.contains(folded: words) }
+        return .with { $0.articles = found.map { Article(summaryOf: $0, state) } }
+    }
+}
+
+extension ArticleRecord {
+    fileprivate init(_ article: Article) {
+        self.init(
+            name: article.name,
+            title: article.title,
+            text: article.text,
+            language: article.language,
+            isPublic: article.isPublic,
+            isAutomatic: article.isAutomatic,
+            questions: article.questions,
+            version: article.version
+        )
+    }
+
+    fileprivate func contains(folded words: [[UInt8]]) -> Bool {
+        let all = ([name, title, text] + questions).joined(separator: "\n")
+        return TextFold.fold(Array(all.utf8)).withUnsafeBytes { text in
+            words.allSatisfy { word in
+                (0..<max(0, text.count - word.count + 1)).contains {
+                    text[$0] == word[0] && text[$0..<$0 + word.count].elementsEqual(word)
+                }
+            }
+        }
+    }
+}
+
+extension Article {
+    /// The article as staff read it.
+    init(_ record: ArticleRecord, _ state: SystemState) {
+        self.init(summaryOf: record, state)
+        (text, questions) = (record.text, record.questions)
+    }
+
+    /// The article without its text and example questions.
+    init(summaryOf record: ArticleRecord, _ state: SystemState) {
+        self.init()
+        (name, title, language) = (record.name, record.title, record.language)
+        (isPublic, isAutomatic, version) = (record.isPublic, record.isAutomatic, record.version)
+        changedBy = record.changedBy?.rawValue ?? ""
+        let authorName = record.changedBy.flatMap { state.principal($0) }?.title ?? ""
+        changedByName = authorName.isEmpty ? changedBy : authorName
+        changedAtMs = record.changedAt.rawValue
+        questionCount = UInt32(record.questions.count)
+        textBytes = UInt32(record.text.utf8.count)
+    }
+}
+
+extension ArticleReceipt {
+    fileprivate init(_ receipt: SystemReceipt) {
+        self.init()
+        version = receipt.articleVersion
+    }
+}
