@@ -1147,6 +1147,97 @@ extension CaseClient {
 }
 
 extension CaseClient {
+    /// The calls of the service `Knowledge`.
+    public var knowledge: Knowledge { Knowledge(client: self) }
+
+    /// The knowledge base, as staff see it. Agents, supervisors, reviewers, AI agents and admins read all
+    /// articles. Agents write internal articles, and add example questions to any. Supervisors and admins
+    /// may do everything. Changes need cluster version 5.
+    public struct Knowledge: Sendable {
+        let client: CaseClient
+
+        /// Reads an article, or one of its earlier versions.
+        /// - Parameters:
+        ///   - name: The article's name. Required.
+        ///   - version: The version to read, or 0 for the current one. The 20 versions before the current one are kept.
+        ///   - options: The deadline and token of this call.
+        public func get(
+            _ name: String,
+            version: UInt64 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Article {
+            try await client.read(KnowledgeMethods.get, .with { $0.name = name; $0.version = version }, options)
+        }
+
+        /// Lists all articles, without their texts and example questions.
+        /// - Parameters:
+        ///   - words: Lists only the articles that have all these words, or parts of words, in their name, title, text
+        ///     or example questions. Letter case and accents are ignored. Only the first 8 words count.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: Sorted by name.
+        public func list(
+            words: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Article] {
+            try await client.read(KnowledgeMethods.list, .with { $0.words = words }, options).articles
+        }
+
+        /// Lists the versions of an article that can be read, without their texts and example questions.
+        /// - Parameters:
+        ///   - name: The article's name. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: Newest first, beginning with the current one.
+        public func versions(
+            of name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Article] {
+            try await client.read(KnowledgeMethods.versions, .with { $0.name = name }, options).versions
+        }
+
+        /// Adds or replaces an article. If nothing differs, the article keeps its version.
+        /// - Parameters:
+        ///   - article: The complete article. Required.
+        ///   - onlyNew: If true, the call fails with the kind `exists` if an article has that name.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The article's version after the change.
+        @discardableResult
+        public func put(
+            _ article: Article,
+            onlyNew: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(KnowledgeMethods.put, .with { $0.article = article; $0.onlyNew = onlyNew }, options).version
+        }
+
+        /// Adds an example question to an article, unless the article has it already.
+        /// - Parameters:
+        ///   - question: The question. Erasing a customer does not change articles, so it must hold no personal data.
+        ///   - name: The article's name. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The article's version after the change.
+        @discardableResult
+        public func addQuestion(
+            _ question: String,
+            to name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(KnowledgeMethods.addQuestion, .with { $0.question = question; $0.name = name }, options).version
+        }
+
+        /// Permanently removes an article with all its versions. Requires a supervisor or an admin.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func remove(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(KnowledgeMethods.remove, .with { $0.name = name }, options)
+        }
+    }
+}
+
+extension CaseClient {
     /// The calls of the service `Visitors`.
     public var visitors: Visitors { Visitors(client: self) }
 
