@@ -2,19 +2,24 @@
 // message, because customers mix them. Words have no accents here, and a term of two words is
 // written as one.
 extension HandOverRequest {
-    /// Staff, by words that mean little else.
-    private static let staff = """
-        agent|agents|rep|reps|advisor|adviser|advisors|supervisor|manager|employee|employees|staff|\
-        staffmember|teammember|associate|executive|specialist|technician|consultant|colleague|\
-        coworker|receptionist|management|customerservice|customerservices|customersupport|\
-        customercare|helpdesk|servicedesk|callcenter|callcentre|techsupport|supportteam|\
-        handlaggare|handlaggaren|medarbetare|personalen|anstalld|anstallda|kundtjanst|kundtjansten|\
-        kundservice|kundsupport|supporten|supportpersonal|chef|chefen|ansvarig|arbetsledare|\
-        telefonist|radgivare|kundradgivare|kollega|tekniker|saljare|vaxeln|overordnad|agenten
+    /// Our own staff. A customer who names them at all is taken to ask for them.
+    private static let helpers = """
+        agent|agents|rep|reps|advisor|adviser|advisors|supervisor|staff|staffmember|teammember|\
+        customerservice|customerservices|customersupport|customercare|helpdesk|servicedesk|\
+        callcenter|callcentre|techsupport|supportteam|handlaggare|handlaggaren|medarbetare|\
+        personalen|kundtjanst|kundtjansten|kundservice|kundsupport|supporten|supportpersonal|\
+        telefonist|kundradgivare|costumerservice|costumersupport|overordnad|agenten
         """
+    /// Job titles, which also stand in customers' signatures.
+    private static let titles = """
+        manager|employee|employees|associate|executive|specialist|technician|engineer|consultant|\
+        colleague|colleagues|coworker|receptionist|management|superior|moderator|anstalld|anstallda|\
+        chef|chefen|ansvarig|arbetsledare|radgivare|kollega|kollegor|tekniker|saljare|vaxeln
+        """
+    private static let staff = "\(helpers)|\(titles)"
     /// Staff, also by words that may mean the recipient of a payment or a telephone company.
     private static let people = "\(staff)|person|people|operator|operators|boss|personer"
-    private static let somebody = "someone|somebody|anyone|anybody|some1|sm1|nagon|nan|ngn"
+    private static let somebody = "someone|somebody|anyone|anybody|some1|sum1|whoever|nagon|nan|ngn"
     private static let anybody = "\(people)|\(somebody)"
     /// These mean staff only where nothing follows: not in "personal details".
     private static let vague = "support|personal|team|folk|operatoren|assistant|expert"
@@ -48,11 +53,21 @@ extension HandOverRequest {
         liveagent|realperson|liveperson|escalate|escalation|handover|handoff|callback
         manniska|manniskan|manniskor|medmanniska|mansklig|manskligt|manskliga|representant
         kundtjanstmedarbetare|kundtjanstpersonal|supportmedarbetare|livechatt|eskalera|uppringd
+        \(helpers)
+        your|din|er|era ? \(titles)|boss|people|personal|team
+        of your guys
+        vidarekopplad|vidarekoppla|vidarekopplas|kontaktad|telefonkontakt|bemannad|bemanning
+        be contacted|called|phoned|transferred|connected * $
+        manual|manuell review|handling|help|hantering|hjalp|granskning
+        let me through|thru|talk|speak
+        is in charge
+        real ? being|member|one|guy|man|woman|soul
+        chat|chatting|chatta|chattar with|to|med
         flesh|kott ? blood|blod
+        living|levande being|soul|creature|varelse|sjal|individ
         with|has|med ? pulse|heartbeat|brain|puls|hjarna
         talk|speak|talking|speaking|prata|pratar|tala|talar|snacka ? to|with|2|w|med|me|m
-        \(talk) _ \(anybody)|support|personal|personally|directly|personligen|muntligt
-        \(wish)|can|could|lets|kan|far * chat|chatta with|to|med
+        \(talk) _ \(anybody)|\(machine)|support|personal|directly|personligen|muntligt
         \(wish)|can|could|lets|kan|far ? ? talk|speak|prata|snacka * $
         word|conversation|discuss|samtal|diskutera _ with|med _ \(anybody)
         real|live|actual|living|breathing|riktig|riktiga|levande|verklig|fysisk ? \(anybody)
@@ -60,7 +75,7 @@ extension HandOverRequest {
         \(somebody) real|alive|senior|competent|responsible|higher|levande|riktig|verklig|kompetent
         \(anybody) in charge|authority
         \(somebody)|person ? who|that|som ? can|knows|understands|works|kan|vet|forstar|jobbar|arbetar|bestammer
-        \(somebody) from|at|in|on|fran|pa|hos|i|av ? \(staff)|\(vague)|er
+        \(somebody) from|at|in|on|fran|pa|hos|i|av ? \(staff)|\(vague)|er|line|phone|billing|company
         \(wish) * \(people)
         want|need|prefer|behover|vill|onskar * \(somebody)
         get|give|find|fetch|ge|hamta me|mig * \(somebody)
@@ -68,42 +83,49 @@ extension HandOverRequest {
         ^ * \(people)|\(vague)|\(somebody) * please|pls|plz|now|tack|snalla|nu * $
         ^ ? please|pls|plz|snalla * \(people) * $
         \(pass) me|us|mig|mej|oss ? through|thru|over|vidare|fram|om
-        \(pass) me|us|mig|mej|oss ? to|with|till|med _ \(anybody)|\(vague)|department|avdelning
+        \(pass) me|us|mig|mej|oss ? to|with|till|med _ \(anybody)|\(vague)|department|desk|avdelning
         \(pass) _ to|with|till|med * \(staff)|operator|support
-        \(pass) this|chat|case|ticket|detta|arendet|chatten _ to|till * \(anybody)
+        \(pass) this|chat|case|ticket|detta|arendet|chatten _ to|till * \(anybody)|\(vague)
         connect|transfer|koppla me|mig|mej * $
-        put|get|koppla|kopplas|kopplad through|vidare|in * \(anybody)
+        ^ * connect|bypass * $
+        bypass|past this|you * $
+        let|tell|notify|meddela support
+        put|patched through|thru
+        connected|transferred|kopplad|kopplas to|with|till _ \(anybody)|\(vague)|department
+        koppla in * \(anybody)
         koppla|kopplas|kopplad|skicka vidare * $
         contact|reach|call|ring|phone|ask|kontakta|na|nar|ringa|fraga|traffa * \(staff)|support|operator
         reach|contact|kontakta|na|nar|traffa * \(somebody)|person * $
         touch|hold|kontakt|tag _ with|of|med|i|pa _ \(anybody)|\(vague)|you|er
         get|komma in|i touch|kontakt
-        help|answer|reply|response|hear|assistance|handled|helped|svar|hjalp _ from|by|av|fran * \(anybody)|personal
+        help|answer|reply|response|hear|assistance|handled|helped|svar|hjalp _ from|by|av|fran * \(anybody)|\(vague)
         can|could|will|would|have|let|kan|lat|be * \(anybody) ? ? help|assist|look|review|check|handle|join|answer|reply|respond|hjalpa|titta|kolla|svara
         \(anybody) ? ? call|contact|phone|ring|reach|ringa|ringer|kontakta|kontaktar ? me|us|mig|mej|oss
         \(anybody) ? ? take|takes|ta|tar over
         \(anybody) ? ? get|hora|hor back|av
-        \(anybody) ? there|here|available|online|around|working|reading|listening|dar|har|inne|tillganglig|ledig * $
-        \(staff) ? ? available|online|tillganglig|tillgangliga
+        \(anybody)|folk ? there|here|available|online|around|dar|har|inne|tillganglig|ledig * $
+        \(anybody) ? working|reading|listening
         is|are|finns there|det ? ? \(staff)|person|operator|personal
-        where|var is|are|ar|finns * \(staff)|operator
         call|phone|ring|telephone|contact|ringa|ringer|kontakta ? me|mig|mej|mi
+        hor|hora av er|dig|sig
+        ni ? telefonnummer|telefontid|telefontider
         ring|ringa|ringer upp|tillbaka|er
         give|sla _ call|ring|signal|pling * $
-        \(wish)|schedule|arrange|book|boka * call|phonecall|samtal|telefonsamtal|telefontid
+        \(wish)|schedule|arrange|book|boka * call|phonecall|phonenumber|telefonnummer|samtal|telefonsamtal|telefontid
         \(wish)|can|do * call|phone|ring you|u|\(somebody)
-        kan|vill ? ? ringa * $
+        kan|vill * ringa * $
         number|nummer _ call|ring|ringa
         your|ert|ditt|\(staff) ? telefonnummer|phonenumber|contactnumber|number|nummer * $
         this|it|det|detta over|by|on|per|pa|via|i ? phone|telefon * $
         bot|bots|chatbot|chatbots|chattbot|chattbott|chatboten|chattboten|boten|bott|chattrobot|chatgpt
+        this|virtual|digital|har|virtuell|virtuella ? assistant|robot|assistent|assistenten|roboten
+        no|not|stop|enough|inte|inga|sluta _ articles|faq|faqs|artiklar
         are|r|ar you|u|du|ni _ \(machine)|real|alive|person|riktig|verklig|levande
         youre|ur _ \(machine)
         you|du are|ar _ \(machine)
-        is|ar this|det|detta _ \(program)|person
+        is|ar this|det|detta _ \(program)|person|automatic|automatiskt
         is|ar this|det|detta ? ? \(machine) $
-        \(talk) _ \(machine)
-        no|not|stop|dont|enough|tired|sick|hate|skip|bypass|off|disable|inte|ingen|inga|slippa|trott|sluta|stang _ \(program)
+        no|not|non|stop|dont|enough|tired|sick|hate|skip|bypass|off|disable|inte|ingen|inga|slippa|trott|sluta|stang _ \(program)
         no|not|stop|enough|tired|inte|inga|slippa|trott _ automatic|automatiska|automatiskt answer|answers|reply|replies|responses|svar
         stupid|dumb|useless|damn|dumma|javla|vardelos|vardelosa ? \(machine)
         dont|not|inte want|need|ha|med a|en \(machine)
@@ -115,11 +137,31 @@ extension HandOverRequest {
         fillers: fillers
     )
 
+    /// These ask for a person, unless the clause is about ``dealings`` with one.
+    static let mentioning = PhraseList(
+        """
+        a|an|en|nagon|one ? person|operator
+        \(somebody)|person|operator|manager|employee|colleague|chef|anstalld|kollega * $
+        anyone|anybody
+        \(somebody) ? to|i|att|jag|who|som
+        there|with|med ? \(somebody)
+        """,
+        fillers: fillers
+    )
+
+    static let dealings = PhraseList(
+        """
+        money|cash|funds|pay|paid|payment|card|cards|account|gift|share|sent|stole|stolen|per
+        pengar|betala|kort|kortet|konto|kontot|present|dela|stulit|swisha|min|mitt|mina
+        byta|byter|bytt|byte
+        my ? \(titles)|boss|operator
+        """
+    )
+
     static let askingTersely = PhraseList(
         """
         ^ * \(anybody)|\(vague) * $
-        ^ ? \(staff)|operator|person \(staff)|operator|person|help|hjalp
-        ^ hi|hello|hey|hej|halla * agent|operator|person|\(somebody) * $
+        ^ operator|person|ring
         ^ * talk|speak|call|contact|transfer|ring|prata|0|complaint|klagomal please|pls|tack $
         ^ talk|speak|call|contact|ring|prata|0|complaint|klagomal|robot|ai $
         """,
@@ -147,9 +189,13 @@ extension HandOverRequest {
         "urgent|urgently|emergency|bradskande|bradskar|akut|brattom|nodsituation|nodlage|nodfall"
     )
 
-    /// A clause with one of these asks for nothing: it ends a letter, or denies a hurry.
+    /// A clause with one of these asks for nothing: it opens or ends a letter, tells of an earlier
+    /// contact, or denies a hurry.
     static let courtesies = PhraseList(
         """
+        ^ dear|hi|hello|good|hej|hejsan|basta|kara ? ? \(helpers) $
+        ^ dear|hi|hello|good ? ? \(helpers) team $
+        ^ i ? spoke|talked|chatted to|with ? \(helpers) ? ? $
         feel free
         not|dont hesitate
         tveka inte
@@ -161,13 +207,13 @@ extension HandOverRequest {
     )
 
     static let spelling = Spelling(
-        known: [asking, askingTersely, threatening, hurrying, courtesies]
+        known: [asking, mentioning, dealings, askingTersely, threatening, hurrying, courtesies]
             .reduce(into: Set(lookalikes.split(separator: " ").map(String.init))) {
                 $0.formUnion($1.words)
             },
         mended: """
             human person agent operator representative supervisor manager someone somebody customer \
-            service support speak please connect urgent emergency manniska kundtjanst kundservice \
+            service support speak talk please connect urgent emergency manniska kundtjanst kundservice \
             handlaggare medarbetare riktig prata
             """
             .split(separator: " ").map { Array($0.utf8) }
@@ -175,7 +221,8 @@ extension HandOverRequest {
 
     /// Words that are no slips, and terms whose parts would be misread.
     private static let lookalikes = """
-        manage managed manages humane sneak steak speck prada prat correct supported \
+        manage managed manages humane sneak steak speck prada prat correct supported tall \
+        task tank talks \
         humanerror humanresources humanrights humanhair humanconsumption manskligafaktorn \
         manskligarattigheter representativeapr travelagent estateagent passwordmanager \
         taskmanager devicemanager emergencycontact emergencycard noturgent

@@ -22,9 +22,11 @@ package enum HandOverRequest: Sendable, Hashable, CaseIterable {
         let all = Self.spelling.clauses(of: message.utf8.prefix(Self.readBytesMax))
         let clauses = all.filter { !Self.courtesies.occur(in: $0) }
         let isShort = all.reduce(0) { $0 + $1.count } <= Self.shortWordsMax
-        if clauses.contains(where: Self.asking.occur)
-            || isShort && clauses.contains(where: Self.askingTersely.occur)
-        {
+        func asks(_ clause: [String]) -> Bool {
+            Self.asking.occur(in: clause) || isShort && Self.askingTersely.occur(in: clause)
+                || Self.mentioning.occur(in: clause) && !Self.dealings.occur(in: clause)
+        }
+        if clauses.contains(where: asks) {
             self = .person
         } else if clauses.contains(where: Self.threatening.occur) {
             self = .legal
