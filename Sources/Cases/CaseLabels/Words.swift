@@ -42,6 +42,27 @@ extension Language {
         }
     }
 
+    package func word(for reason: HandOverReason?) -> String {
+        switch reason {
+        case .askedForPerson: self("The customer asked for a person")
+        case .urgent: self("The case is urgent")
+        case .legal: self("The customer mentioned legal action")
+        case .noMatch: self("No article matched")
+        case .unsure: self("No article matched clearly")
+        case .notApproved: self("The best article may not be sent automatically")
+        case .triedTwice: self("Two tries did not help")
+        case .emailReply: self("The customer replied to the answer")
+        case .silence: self("The customer did not reply")
+        case .rejected: self("The answer did not help")
+        case .noSafeAddress: self("The sender may get no automatic email")
+        case .unavailable: self("The AI agent was not available")
+        case .late: self("The AI agent did not answer in time")
+        case .undelivered: self("The answer could not be delivered")
+        case .takenOver: self("A person took over")
+        case .other, nil: self("Another reason")
+        }
+    }
+
     package func word(for channel: CaseChannel?) -> String {
         switch channel {
         case .email: self("Email")

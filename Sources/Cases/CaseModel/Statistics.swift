@@ -85,6 +85,7 @@ extension CaseStatistics {
     package mutating func add(_ other: CaseStatistics) {
         created += other.created
         resolved += other.resolved
+        resolvedByAI += other.resolvedByAI
         closed += other.closed
         reopened += other.reopened
         solvedAtOnce += other.solvedAtOnce
@@ -183,7 +184,10 @@ extension CaseStep {
             before?.answeredSolution != nil && record.reopenCount == before?.reopenCount
         let isMerge = audit.action == .merge
         let isSolution = isEnd && !isThanks && !isMerge && !isSameSolution && status?.isLive == true
-        if isSolution, record.status == .resolved || record.isAnswered {
+        let isByAIAgent = record.assistance?.outcome == .resolved
+        if isSolution, isByAIAgent {
+            count(record.owner) { $0.resolvedByAI += 1 }
+        } else if isSolution, record.status == .resolved || record.isAnswered {
             count(record.owner) {
                 $0.resolved += 1
                 $0.solution.add(age)
@@ -198,7 +202,7 @@ extension CaseStep {
         } else if record.status == .closed, status != .closed {
             count(record.owner) {
                 $0.closed += 1
-                if record.wasSolvedAtOnce { $0.solvedAtOnce += 1 }
+                if record.wasSolvedAtOnce, !isByAIAgent { $0.solvedAtOnce += 1 }
             }
         }
         if record.reopenCount > before?.reopenCount ?? 0 {

@@ -375,10 +375,14 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         internal var onlyCopyTo: Bool = false
         internal var keepOpen: Bool = false
         internal var bcc: [String] = []
+        internal var articles: ArticleUse?
+        internal var handOver: HandOverReason?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(191, self.handOver)
+            writer.optional(190, self.articles)
             writer.plain(65, self.keepOpen)
             writer.repeated(60, self.bcc)
             switch self.action {
@@ -490,6 +494,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 57, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
+            self.articles = try reader.known(190)
+            self.handOver = try reader.known(191)
         }
     }
 
@@ -551,6 +557,17 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         get { box.value.bcc }
         _modify { Box.makeUnique(&box); yield &box.value.bcc }
     }
+    /// The article that a staff comment, question or solution quotes, and those that were suggested
+    /// for it. Ignored below cluster version 5.
+    public var articles: ArticleUse? {
+        get { box.value.articles }
+        _modify { Box.makeUnique(&box); yield &box.value.articles }
+    }
+    /// An AI agent's reason for `escalate`, as a code for the reports. Ignored below cluster version 5.
+    public var handOver: HandOverReason? {
+        get { box.value.handOver }
+        _modify { Box.makeUnique(&box); yield &box.value.handOver }
+    }
 
     public init(
     ) {
@@ -563,7 +580,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {
@@ -1408,10 +1425,12 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var open: UInt64 = 0
         internal var pending: UInt64 = 0
         internal var thanks: UInt64 = 0
+        internal var resolvedByAI: UInt64 = 0
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(190, self.resolvedByAI)
             writer.plain(20, self.thanks)
             writer.plain(19, self.pending)
             writer.plain(18, self.open)
@@ -1455,6 +1474,7 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
             self.open = try reader.plain(18)
             self.pending = try reader.plain(19)
             self.thanks = try reader.plain(20)
+            self.resolvedByAI = try reader.plain(190)
         }
     }
 
@@ -1563,6 +1583,12 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.thanks }
         _modify { Box.makeUnique(&box); yield &box.value.thanks }
     }
+    /// The number of cases that ended with an AI agent's answer, which the customer accepted. They
+    /// count in `closed`, but not in `resolved`, `solved_at_once` or `solution`.
+    public var resolvedByAI: UInt64 {
+        get { box.value.resolvedByAI }
+        _modify { Box.makeUnique(&box); yield &box.value.resolvedByAI }
+    }
 
     public init(
     ) {
@@ -1575,7 +1601,7 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks", 190: "resolved_by_ai"] }
 }
 
 /// A summary of durations. The average is exact, and the percentiles are accurate to 3%.
@@ -1648,6 +1674,12 @@ public struct ListResponse: Hashable, Sendable, CallMessage {
         self.cases = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
         self.reach = try reader.optional(3)
+    }
+
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.cases { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "reach"] }
@@ -2223,7 +2255,10 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
+            if let item = self.opened { needed = max(needed, item.versionNeeded) }
+            for item in self.lists { needed = max(needed, item.versionNeeded) }
             needed = max(needed, self.history.versionNeeded)
+            needed = max(needed, self.customersCases.versionNeeded)
             return needed
         }
     }

@@ -186,6 +186,65 @@ public enum LinkKind: UInt8, ProtoEnumeration {
     }
 }
 
+/// The reason why a case went from an AI agent to people.
+public enum HandOverReason: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The customer asked for a person.
+    case askedForPerson = 1
+    /// The case is urgent.
+    case urgent = 2
+    /// The customer spoke of legal action.
+    case legal = 3
+    /// No article matched.
+    case noMatch = 4
+    /// The best article may not be sent automatically.
+    case notApproved = 5
+    /// Two tries have not helped.
+    case triedTwice = 6
+    /// The customer replied to its answer, by email or on their page.
+    case emailReply = 7
+    /// The customer stayed silent for the queue's time.
+    case silence = 8
+    /// The customer said that the answer did not help.
+    case rejected = 9
+    /// The customer may get no automatic email: the address is unverified, or a machine wrote.
+    case noSafeAddress = 10
+    /// The AI agent was switched off, or could not work.
+    case unavailable = 11
+    /// A person took or moved the case.
+    case takenOver = 12
+    /// Any other reason, or none was given.
+    case other = 13
+    /// The best article's lead was below the threshold.
+    case unsure = 14
+    /// The AI agent did not answer in time.
+    case late = 15
+    /// Its email could not be delivered.
+    case undelivered = 16
+
+    public var label: String {
+        switch self {
+        case .askedForPerson: "asked-for-person"
+        case .urgent: "urgent"
+        case .legal: "legal"
+        case .noMatch: "no-match"
+        case .notApproved: "not-approved"
+        case .triedTwice: "tried-twice"
+        case .emailReply: "email-reply"
+        case .silence: "silence"
+        case .rejected: "rejected"
+        case .noSafeAddress: "no-safe-address"
+        case .unavailable: "unavailable"
+        case .takenOver: "taken-over"
+        case .other: "other"
+        case .unsure: "unsure"
+        case .late: "late"
+        case .undelivered: "undelivered"
+        }
+    }
+}
+
 /// Describes how a case treats mail from an address other than the requester's. None of these values
 /// gives the sender access to the case.
 public enum SenderKind: UInt8, ProtoEnumeration {
@@ -539,18 +598,23 @@ public struct Escalation: Hashable, Sendable, ProtoMessage {
     public var reason: String
     /// The target of the escalation.
     public var target: EscalationTarget
+    /// An AI agent's reason as a code, if it gave one.
+    public var cause: HandOverReason?
 
     public init(
         by: PrincipalID,
         reason: String = "",
-        target: EscalationTarget
+        target: EscalationTarget,
+        cause: HandOverReason? = nil
     ) {
         self.by = by
         self.reason = reason
         self.target = target
+        self.cause = cause
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(190, self.cause)
         writer.plain(3, self.target)
         writer.plain(2, self.reason)
         writer.plain(1, self.by)
@@ -560,16 +624,121 @@ public struct Escalation: Hashable, Sendable, ProtoMessage {
         self.by = try reader.plain(1)
         self.reason = try reader.plain(2)
         self.target = try reader.plain(3)
+        self.cause = try reader.optional(190)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
         guard left.by == right.by else { return false }
         guard left.reason.hasSameBytes(as: right.reason) else { return false }
         guard left.target == right.target else { return false }
+        guard left.cause == right.cause else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "by", 2: "reason", 3: "target"] }
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if self.cause != nil { needed = max(needed, 5) }
+        return needed
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "by", 2: "reason", 3: "target", 190: "cause"] }
+}
+
+/// An article, as it was when a reply named it.
+public struct ArticleReference: Hashable, Sendable, ProtoMessage {
+    /// The article's ID.
+    public var id: String
+    /// The title. Empty unless the article was public. The server fills it in.
+    public var title: String
+    /// The article's version. Staff only.
+    public var version: UInt64
+
+    public init(
+        id: String = "",
+        title: String = "",
+        version: UInt64 = 0
+    ) {
+        self.id = id
+        self.title = title
+        self.version = version
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.version)
+        writer.plain(2, self.title)
+        writer.plain(1, self.id)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.version = try reader.plain(3)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.id.hasSameBytes(as: right.id) else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.version == right.version else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "version"] }
+}
+
+/// The part that articles had in a reply. Customers get only the IDs and titles of the public
+/// articles in `article` and `offered`.
+public struct ArticleUse: Hashable, Sendable, ProtoMessage {
+    /// The article that the reply quotes, if any.
+    public var article: ArticleReference?
+    /// The articles whose titles an AI agent offered instead of an answer. At most three.
+    public var offered: [ArticleReference]
+    /// The IDs of the articles that were suggested, best first. At most three.
+    public var suggested: [String]
+    /// The best suggestion's lead over the second, from 0 to 1,000.
+    public var leadThousandths: UInt32
+    /// The way of scoring. Set if suggestions were computed, even if there were none.
+    public var scoring: Scoring?
+
+    public init(
+        article: ArticleReference? = nil,
+        offered: [ArticleReference] = [],
+        suggested: [String] = [],
+        leadThousandths: UInt32 = 0,
+        scoring: Scoring? = nil
+    ) {
+        self.article = article
+        self.offered = offered
+        self.suggested = suggested
+        self.leadThousandths = leadThousandths
+        self.scoring = scoring
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.scoring)
+        writer.plain(4, self.leadThousandths)
+        writer.repeated(3, self.suggested)
+        writer.repeated(2, self.offered)
+        writer.optional(1, self.article)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.article = try reader.optional(1)
+        self.offered = try reader.repeated(2)
+        self.suggested = try reader.repeated(3)
+        self.leadThousandths = try reader.plain(4)
+        self.scoring = try reader.optional(5)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.article == right.article else { return false }
+        guard left.offered == right.offered else { return false }
+        guard left.suggested.hasSameBytes(as: right.suggested) else { return false }
+        guard left.leadThousandths == right.leadThousandths else { return false }
+        guard left.scoring == right.scoring else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "article", 2: "offered", 3: "suggested", 4: "lead_thousandths", 5: "scoring"] }
 }
 
 /// The target of an escalation.
@@ -924,6 +1093,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.needsCallBack = try reader.plain(107)
             self.isMerged = try reader.plain(140)
         }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if let item = self.escalation { needed = max(needed, item.versionNeeded) }
+            return needed
+        }
     }
 
     var box: Box<Fields>
@@ -1247,6 +1422,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged"] }
 
@@ -1568,10 +1744,14 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var replyState: ReplyState?
         internal var call: PhoneCall?
         internal var isRedacted: Bool = false
+        internal var articles: ArticleUse?
+        internal var handOver: HandOverReason?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(191, self.handOver)
+            writer.optional(190, self.articles)
             writer.plain(145, self.isRedacted)
             writer.optional(105, self.call)
             writer.optional(95, self.replyState)
@@ -1621,6 +1801,8 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.replyState = try reader.known(95)
             self.call = try reader.optional(105)
             self.isRedacted = try reader.plain(145)
+            self.articles = try reader.known(190)
+            self.handOver = try reader.known(191)
         }
 
         internal var versionNeeded: ClusterVersion {
@@ -1753,6 +1935,16 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.isRedacted }
         _modify { Box.makeUnique(&box); yield &box.value.isRedacted }
     }
+    /// The articles that a reply quotes or offers, and for staff those that were suggested.
+    public var articles: ArticleUse? {
+        get { box.value.articles }
+        _modify { Box.makeUnique(&box); yield &box.value.articles }
+    }
+    /// The reason that an AI agent gave for an escalation, as a code. Staff only.
+    public var handOver: HandOverReason? {
+        get { box.value.handOver }
+        _modify { Box.makeUnique(&box); yield &box.value.handOver }
+    }
 
     public init(
     ) {
@@ -1766,7 +1958,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 191: "hand_over"] }
 }
 
 /// A line of a chat.

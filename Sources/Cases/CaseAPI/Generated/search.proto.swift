@@ -96,6 +96,12 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
         self.unsupported = try reader.repeated(12)
     }
 
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.hits { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters", 9: "customers", 10: "words", 11: "suggested_filters", 12: "unsupported"] }
 }
 
@@ -121,6 +127,12 @@ public struct SearchHit: Hashable, Sendable, CallMessage {
         if let value: Case = try reader.optional(1) { self.record = value }
         self.title = try reader.repeated(2)
         self.passages = try reader.repeated(3)
+    }
+
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.record.versionNeeded)
+        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "record", 2: "title", 3: "passages"] }

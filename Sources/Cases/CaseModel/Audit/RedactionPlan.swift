@@ -209,7 +209,7 @@ extension CaseEvent {
             new.firstMessage.text = ""
             return .created(new)
         case .commentAdded(var message, let byThirdParty):
-            message.text = ""
+            (message.text, message.articles) = ("", nil)
             return .commentAdded(message, byThirdParty: byThirdParty)
         case .noteAdded(_, let interaction): return .noteAdded(text: "", interaction: interaction)
         case .drafted: return .drafted(text: "")

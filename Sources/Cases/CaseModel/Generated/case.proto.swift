@@ -133,6 +133,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var calls: CaseCalls?
         internal var merge: CaseMerge?
         internal var mergeSources: [MergeSource]
+        internal var assistance: Assistance?
 
         internal init(
             id: CaseID,
@@ -212,7 +213,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             ringsUntil: Timestamp? = nil,
             calls: CaseCalls? = nil,
             merge: CaseMerge? = nil,
-            mergeSources: [MergeSource] = []
+            mergeSources: [MergeSource] = [],
+            assistance: Assistance? = nil
         ) {
             self.id = id
             self.version = version
@@ -292,9 +294,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.calls = calls
             self.merge = merge
             self.mergeSources = mergeSources
+            self.assistance = assistance
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(190, self.assistance)
             writer.repeated(141, self.mergeSources)
             writer.optional(140, self.merge)
             writer.optional(105, self.calls)
@@ -454,6 +458,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.calls = try reader.optional(105)
             self.merge = try reader.optional(140)
             self.mergeSources = try reader.repeated(141)
+            self.assistance = try reader.optional(190)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -535,12 +540,15 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.calls == right.calls else { return false }
             guard left.merge == right.merge else { return false }
             guard left.mergeSources == right.mergeSources else { return false }
+            guard left.assistance == right.assistance else { return false }
             return true
         }
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
             for item in self.links { needed = max(needed, item.versionNeeded) }
+            if let item = self.escalation { needed = max(needed, item.versionNeeded) }
+            if let item = self.moved { needed = max(needed, item.versionNeeded) }
             if !self.senders.isEmpty { needed = max(needed, 2) }
             if self.review != nil { needed = max(needed, 2) }
             if !self.publicAfter.isProtoDefault { needed = max(needed, 5) }
@@ -553,6 +561,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if self.calls != nil { needed = max(needed, 5) }
             if self.merge != nil { needed = max(needed, 5) }
             if !self.mergeSources.isEmpty { needed = max(needed, 5) }
+            if self.assistance != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -973,6 +982,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.mergeSources }
         _modify { Box.makeUnique(&box); yield &box.value.mergeSources }
     }
+    /// Set once an AI agent has had the case, or a reply has recorded articles.
+    package var assistance: Assistance? {
+        get { box.value.assistance }
+        _modify { Box.makeUnique(&box); yield &box.value.assistance }
+    }
 
     package init(
         id: CaseID,
@@ -1052,9 +1066,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         ringsUntil: Timestamp? = nil,
         calls: CaseCalls? = nil,
         merge: CaseMerge? = nil,
-        mergeSources: [MergeSource] = []
+        mergeSources: [MergeSource] = [],
+        assistance: Assistance? = nil
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, merge: merge, mergeSources: mergeSources))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, merge: merge, mergeSources: mergeSources, assistance: assistance))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1093,6 +1108,132 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             visitor: visitor,
             chat: chat
         )
+    }
+}
+
+/// The part that AI agents and articles have had in a case. The reports count it.
+package struct Assistance: Hashable, Sendable, ProtoMessage {
+    /// The result of an AI agent's work.
+    package enum Outcome: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        /// The AI agent has the case.
+        case working = 1
+        /// The customer accepted its answer.
+        case resolved = 2
+        /// The case went to people.
+        case handedOver = 3
+        /// The customer closed the case without accepting an answer.
+        case ended = 4
+
+        package var label: String {
+            switch self {
+            case .working: "working"
+            case .resolved: "resolved"
+            case .handedOver: "handed-over"
+            case .ended: "ended"
+            }
+        }
+    }
+
+    /// Nil if no AI agent has had the case.
+    package var outcome: Assistance.Outcome?
+    /// Set if the outcome is `handedOver`.
+    package var handOver: HandOverReason?
+    /// The IDs of the articles that an AI agent quoted, the latest last.
+    package var quoted: [String]
+    /// The IDs of the articles that people put into their replies.
+    package var inserted: [String]
+    /// A person's first reply with an article, or else the first one for which articles were searched.
+    package var choice: ArticleChoice?
+
+    package init(
+        outcome: Assistance.Outcome? = nil,
+        handOver: HandOverReason? = nil,
+        quoted: [String] = [],
+        inserted: [String] = [],
+        choice: ArticleChoice? = nil
+    ) {
+        self.outcome = outcome
+        self.handOver = handOver
+        self.quoted = quoted
+        self.inserted = inserted
+        self.choice = choice
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.choice)
+        writer.repeated(4, self.inserted)
+        writer.repeated(3, self.quoted)
+        writer.optional(2, self.handOver)
+        writer.optional(1, self.outcome)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.outcome = try reader.optional(1)
+        self.handOver = try reader.optional(2)
+        self.quoted = try reader.repeated(3)
+        self.inserted = try reader.repeated(4)
+        self.choice = try reader.optional(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.outcome == right.outcome else { return false }
+        guard left.handOver == right.handOver else { return false }
+        guard left.quoted.hasSameBytes(as: right.quoted) else { return false }
+        guard left.inserted.hasSameBytes(as: right.inserted) else { return false }
+        guard left.choice == right.choice else { return false }
+        return true
+    }
+}
+
+/// A person's choice among the articles that were suggested for a reply.
+package struct ArticleChoice: Hashable, Sendable, ProtoMessage {
+    /// The article in the reply.
+    package enum Pick: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        /// The best suggestion.
+        case best = 1
+        /// Another article.
+        case another = 2
+        /// No article.
+        case nothing = 3
+
+        package var label: String {
+            switch self {
+            case .best: "best"
+            case .another: "another"
+            case .nothing: "nothing"
+            }
+        }
+    }
+
+    package var pick: ArticleChoice.Pick
+    package var scoring: Scoring
+    /// The best suggestion's lead. Nil if nothing was suggested.
+    package var leadThousandths: UInt32?
+
+    package init(
+        pick: ArticleChoice.Pick,
+        scoring: Scoring,
+        leadThousandths: UInt32? = nil
+    ) {
+        self.pick = pick
+        self.scoring = scoring
+        self.leadThousandths = leadThousandths
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.leadThousandths)
+        writer.plain(2, self.scoring)
+        writer.plain(1, self.pick)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.pick = try reader.plain(1)
+        self.scoring = try reader.plain(2)
+        self.leadThousandths = try reader.optional(3)
     }
 }
 
@@ -1821,6 +1962,12 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.wasHandedOn == right.wasHandedOn else { return false }
             return true
         }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if let item = self.escalation { needed = max(needed, item.versionNeeded) }
+            return needed
+        }
     }
 
     var box: Box<Fields>
@@ -1918,6 +2065,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.

@@ -192,6 +192,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var setsPending: Bool
         internal var titleFromLine: String
         internal var chat: ChatFacts?
+        internal var articles: ArticleUse?
+        internal var handOver: HandOverReason?
 
         internal init(
             actor: Actor,
@@ -211,7 +213,9 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             files: [Attachment] = [],
             setsPending: Bool = false,
             titleFromLine: String = "",
-            chat: ChatFacts? = nil
+            chat: ChatFacts? = nil,
+            articles: ArticleUse? = nil,
+            handOver: HandOverReason? = nil
         ) {
             self.actor = actor
             self.target = target
@@ -231,9 +235,13 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.setsPending = setsPending
             self.titleFromLine = titleFromLine
             self.chat = chat
+            self.articles = articles
+            self.handOver = handOver
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(191, self.handOver)
+            writer.optional(190, self.articles)
             writer.optional(95, self.chat)
             writer.plain(90, self.titleFromLine)
             writer.plain(65, self.setsPending)
@@ -273,6 +281,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.setsPending = try reader.plain(65)
             self.titleFromLine = try reader.plain(90)
             self.chat = try reader.optional(95)
+            self.articles = try reader.optional(190)
+            self.handOver = try reader.optional(191)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -294,6 +304,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.setsPending == right.setsPending else { return false }
             guard left.titleFromLine.hasSameBytes(as: right.titleFromLine) else { return false }
             guard left.chat == right.chat else { return false }
+            guard left.articles == right.articles else { return false }
+            guard left.handOver == right.handOver else { return false }
             return true
         }
 
@@ -308,6 +320,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             if !self.setsPending.isProtoDefault { needed = max(needed, 5) }
             if !self.titleFromLine.isProtoDefault { needed = max(needed, 5) }
             if self.chat != nil { needed = max(needed, 5) }
+            if self.articles != nil { needed = max(needed, 5) }
+            if self.handOver != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -409,6 +423,16 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
+    /// Goes into the public message that staff send with this command, if there is one.
+    package var articles: ArticleUse? {
+        get { box.value.articles }
+        _modify { Box.makeUnique(&box); yield &box.value.articles }
+    }
+    /// Goes into the escalation, if an AI agent escalates.
+    package var handOver: HandOverReason? {
+        get { box.value.handOver }
+        _modify { Box.makeUnique(&box); yield &box.value.handOver }
+    }
 
     package init(
         actor: Actor,
@@ -428,9 +452,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         files: [Attachment] = [],
         setsPending: Bool = false,
         titleFromLine: String = "",
-        chat: ChatFacts? = nil
+        chat: ChatFacts? = nil,
+        articles: ArticleUse? = nil,
+        handOver: HandOverReason? = nil
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2021,20 +2047,24 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var interaction: Interaction?
         internal var from: String
         internal var chat: ChatReply?
+        internal var articles: ArticleUse?
 
         internal init(
             text: String = "",
             interaction: Interaction? = nil,
             from: String = "",
-            chat: ChatReply? = nil
+            chat: ChatReply? = nil,
+            articles: ArticleUse? = nil
         ) {
             self.text = text
             self.interaction = interaction
             self.from = from
             self.chat = chat
+            self.articles = articles
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(190, self.articles)
             writer.optional(95, self.chat)
             writer.plain(3, self.from)
             writer.optional(2, self.interaction)
@@ -2046,6 +2076,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.interaction = try reader.optional(2)
             self.from = try reader.plain(3)
             self.chat = try reader.optional(95)
+            self.articles = try reader.optional(190)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -2053,6 +2084,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.interaction == right.interaction else { return false }
             guard left.from.hasSameBytes(as: right.from) else { return false }
             guard left.chat == right.chat else { return false }
+            guard left.articles == right.articles else { return false }
             return true
         }
 
@@ -2060,6 +2092,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             var needed = ClusterVersion.first
             if let item = self.interaction { needed = max(needed, item.versionNeeded) }
             if self.chat != nil { needed = max(needed, 5) }
+            if self.articles != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -2086,14 +2119,20 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
+    /// Set by the shard on a staff reply, from `CaseCommand.articles`.
+    package var articles: ArticleUse? {
+        get { box.value.articles }
+        _modify { Box.makeUnique(&box); yield &box.value.articles }
+    }
 
     package init(
         text: String = "",
         interaction: Interaction? = nil,
         from: String = "",
-        chat: ChatReply? = nil
+        chat: ChatReply? = nil,
+        articles: ArticleUse? = nil
     ) {
-        box = Box(Fields(text: text, interaction: interaction, from: from, chat: chat))
+        box = Box(Fields(text: text, interaction: interaction, from: from, chat: chat, articles: articles))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -933,8 +933,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             if let item = value2 { needed = max(needed, item.versionNeeded) }
         case .drafted(_):
             break
-        case .escalated(_):
-            break
+        case .escalated(let value8):
+            needed = max(needed, value8.versionNeeded)
         case .parked(_, _):
             break
         case .waiting(_, _):
@@ -1180,6 +1180,8 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage {
     /// The change in the number of unresolved cases during the period. In the special row
     /// `StatisticsKey.now`, this is the current number instead.
     package var backlog: Backlog
+    /// The number of cases that ended with an AI agent's answer. They are not in `resolved`.
+    package var resolvedByAI: UInt64
 
     package init(
         created: Int64 = 0,
@@ -1194,7 +1196,8 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage {
         inTime: UInt64 = 0,
         firstAnswer: DurationSketch = DurationSketch(),
         solution: DurationSketch = DurationSketch(),
-        backlog: Backlog = Backlog()
+        backlog: Backlog = Backlog(),
+        resolvedByAI: UInt64 = 0
     ) {
         self.created = created
         self.resolved = resolved
@@ -1209,9 +1212,11 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage {
         self.firstAnswer = firstAnswer
         self.solution = solution
         self.backlog = backlog
+        self.resolvedByAI = resolvedByAI
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(190, self.resolvedByAI)
         writer.plain(13, self.backlog)
         writer.plain(12, self.solution)
         writer.plain(11, self.firstAnswer)
@@ -1241,6 +1246,13 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage {
         self.firstAnswer = try reader.plain(11)
         self.solution = try reader.plain(12)
         self.backlog = try reader.plain(13)
+        self.resolvedByAI = try reader.plain(190)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.resolvedByAI.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 

@@ -60,7 +60,7 @@ package enum CaseMachine {
             let row = try row(for: context)
             try ContentCheck.contents(of: command.action, in: record, at: at)
             for rule in row.guards { try context.check(rule) }
-            let events = try context.sent(try context.events(of: row))
+            let events = try context.sent(command.recordingAssistance(in: context.events(of: row)))
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
             try command.checkBlindCopies(of: events)

@@ -13,6 +13,7 @@ enum ContentCheck {
         guard command.reopenWindow.milliseconds >= 0 else {
             throw .invalid(field: "reopenWindow", reason: "negative")
         }
+        if let use = command.articles { try articles(use) }
         let copies = command.copies
         let lists = [("copy_to", copies.added), ("without", copies.removed), ("bcc", copies.blind)]
         for (field, addresses) in lists { try count(addresses.count, field, CaseLimits.copiesMax) }
@@ -235,16 +236,16 @@ enum ContentCheck {
         }
     }
 
-    private static func name(_ text: String, _ field: String) throws(CaseRefusal) {
+    static func name(_ text: String, _ field: String) throws(CaseRefusal) {
         guard !text.isBlank else { throw .missing(field: field) }
         try size(text, field, CaseLimits.nameBytesMax)
     }
 
-    private static func size(_ text: String, _ field: String, _ limit: Int) throws(CaseRefusal) {
+    static func size(_ text: String, _ field: String, _ limit: Int) throws(CaseRefusal) {
         try count(text.utf8.count, field, limit)
     }
 
-    private static func count(_ count: Int, _ field: String, _ limit: Int) throws(CaseRefusal) {
+    static func count(_ count: Int, _ field: String, _ limit: Int) throws(CaseRefusal) {
         guard count <= limit else { throw .tooLong(field: field, limit: UInt32(limit)) }
     }
 }

@@ -32,6 +32,7 @@ extension CaseRecord {
             if rules >= 5 { next.applySinceVersion5(event, by: actor, at: at) }
         }
         if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
+        if rules >= 5 { next.trackAssistance(events, by: actor, action: action) }
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
         if next.status != status || !action.isMark { next.changeVersion = next.version }
@@ -429,6 +430,7 @@ extension CaseRecord {
         survey = nil
         review = nil
         calls = nil
+        assistance = nil
         senders = []
         lastMessage = nil
         alsoFor = []

@@ -60,10 +60,11 @@ extension NewCase {
 }
 
 extension CaseMessage {
-    /// Removes the Bcc recipients, and the text and internal details of a phone call, which are
-    /// notes by staff.
+    /// Removes the Bcc recipients, the suggestions, and the text and internal details of a phone
+    /// call, which are notes by staff.
     fileprivate func redactedForRequester() -> CaseMessage {
         var shown = self
+        shown.articles = articles?.forRequester
         shown.interaction?.info.removeAll { $0.name == Interaction.blindCopy }
         guard let interaction, interaction.channel == .call else { return shown }
         shown.text = ""

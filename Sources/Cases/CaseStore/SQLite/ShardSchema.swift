@@ -144,6 +144,20 @@ enum ShardSchema {
             CREATE INDEX redactions_of_case ON redactions (case_id)
             """
         ),
+        // The reports on the AI agent would otherwise read every case of their period.
+        (
+            5,
+            """
+            CREATE TABLE assisted (
+                kind INTEGER NOT NULL, name TEXT NOT NULL, id INTEGER NOT NULL,
+                PRIMARY KEY (kind, name, id)
+            ) WITHOUT ROWID;
+            CREATE TABLE assisted_counts (
+                day INTEGER NOT NULL, kind INTEGER NOT NULL, name TEXT NOT NULL,
+                count INTEGER NOT NULL, PRIMARY KEY (day, kind, name)
+            ) WITHOUT ROWID
+            """
+        ),
     ]
 
     /// The tables of the first version.
@@ -307,5 +321,6 @@ enum ShardSchema {
         ("profiles", "id"), ("profile_identities", "identity, profile"),
         ("profile_words", "word, profile"),
         ("redactions", "position"),
+        ("assisted", "kind, name, id"), ("assisted_counts", "day, kind, name"),
     ]
 }

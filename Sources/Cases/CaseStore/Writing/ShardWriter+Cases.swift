@@ -231,6 +231,9 @@ extension ShardWriter {
         for (key, more) in step.statistics(after: stored?.record, by: command.actor) {
             memory.statistics[key, default: CaseStatistics()].add(more)
         }
+        if step.record.assistance != nil || stored?.record.assistance != nil {
+            try AssistanceTable(sql: sql).update(step.record, over: stored?.record)
+        }
         let changed = StoredCase(record: step.record, isArchived: stored?.isArchived ?? false)
         try save(changed, over: stored)
         changes.append(FeedItem(step.audit, step.names, position: memory.state.feedPosition))

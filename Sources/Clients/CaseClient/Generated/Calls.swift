@@ -844,6 +844,62 @@ extension CaseClient {
 }
 
 extension CaseClient {
+    /// The calls of the service `AssistantReports`.
+    public var assistantreports: AssistantReports { AssistantReports(client: self) }
+
+    /// Reports on the AI agent and the articles. They need cluster version 5.
+    public struct AssistantReports: Sendable {
+        let client: CaseClient
+
+        /// Returns what AI agents have answered, resolved and handed over, and how agents have used the
+        /// suggestions. For supervisors, reviewers and admins.
+        /// - Parameters:
+        ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - options: The deadline and token of this call.
+        public func assistantReport(
+            days: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> AssistantReport {
+            try await client.read(AssistantReportsMethods.report, .with { $0.days = days }, options)
+        }
+
+        /// Returns the counts of each article that was used. For all staff.
+        /// - Parameters:
+        ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The articles that were used, the most used first.
+        public func articleCounts(
+            days: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [ArticleCounts] {
+            try await client.read(AssistantReportsMethods.countArticles, .with { $0.days = days }, options).articles
+        }
+
+        /// Lists the cases behind one of the report's numbers, newest first. For supervisors.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func assistedCases(
+            _ request: AssistedCasesRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> AssistedCasesResponse {
+            try await client.read(AssistantReportsMethods.listCases, request, options)
+        }
+
+        /// Returns the recent questions that no article answers. For supervisors.
+        /// - Parameters:
+        ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - options: The deadline and token of this call.
+        public func openQuestions(
+            days: UInt32 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> OpenQuestionsResponse {
+            try await client.read(AssistantReportsMethods.listQuestions, .with { $0.days = days }, options)
+        }
+    }
+}
+
+extension CaseClient {
     /// The calls of the service `Cluster`.
     public var cluster: Cluster { Cluster(client: self) }
 

@@ -364,6 +364,14 @@ extension Mailbox {
     }
 }
 
+extension OpenQuestion {
+    /// The time at which the case was created.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
 extension GroupStatus {
     /// The group's current time: the latest timestamp that it has applied or issued.
     public var time: Date? {

@@ -39,7 +39,10 @@ enum ShardQuestion {
         132: FindProfiles.self,
         127: SearchTexts.self,
         125: SearchParts.self,
-        126: ReadHits.self
+        126: ReadHits.self,
+        190: CountAssisted.self,
+        191: ListAssisted.self,
+        192: ReadOpenQuestions.self
     ]
 }
 
@@ -73,6 +76,9 @@ extension FindProfiles { static let fieldNumber: UInt64 = 132 }
 extension SearchTexts { static let fieldNumber: UInt64 = 127 }
 extension SearchParts { static let fieldNumber: UInt64 = 125 }
 extension ReadHits { static let fieldNumber: UInt64 = 126 }
+extension CountAssisted { static let fieldNumber: UInt64 = 190 }
+extension ListAssisted { static let fieldNumber: UInt64 = 191 }
+extension ReadOpenQuestions { static let fieldNumber: UInt64 = 192 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -523,6 +529,7 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
 
         package var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
+            for item in self.hits { needed = max(needed, item.versionNeeded) }
             if self.unread != nil { needed = max(needed, 5) }
             return needed
         }
@@ -1278,6 +1285,12 @@ package struct StatisticsRow: Hashable, Sendable, ProtoMessage, CustomReflectabl
             self.group = try reader.plain(1)
             self.figures = try reader.plain(2)
         }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.figures.versionNeeded)
+            return needed
+        }
     }
 
     var box: Box<Fields>
@@ -1303,6 +1316,7 @@ package struct StatisticsRow: Hashable, Sendable, ProtoMessage, CustomReflectabl
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
@@ -1565,6 +1579,154 @@ package struct PassHint: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         needed = max(needed, self.outline.versionNeeded)
+        return needed
+    }
+}
+
+/// Counts the cases with each `AssistanceMark`.
+package struct CountAssisted: Hashable, Sendable, ProtoMessage {
+    package struct Row: Hashable, Sendable, ProtoMessage {
+        package var kind: UInt8
+        package var name: String
+        package var count: UInt64
+
+        package init(
+            kind: UInt8,
+            name: String = "",
+            count: UInt64 = 0
+        ) {
+            self.kind = kind
+            self.name = name
+            self.count = count
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(3, self.count)
+            writer.plain(2, self.name)
+            writer.plain(1, self.kind)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.kind = try reader.plain(1)
+            self.name = try reader.plain(2)
+            self.count = try reader.plain(3)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.kind == right.kind else { return false }
+            guard left.name.hasSameBytes(as: right.name) else { return false }
+            guard left.count == right.count else { return false }
+            return true
+        }
+    }
+
+    /// The first day of creation, in days since 1970. Never 0.
+    package var firstDay: Int64
+
+    package init(
+        firstDay: Int64 = 0
+    ) {
+        self.firstDay = firstDay
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.firstDay)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.firstDay = try reader.plain(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.firstDay.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Lists the cases with one `AssistanceMark`, newest first, for a supervisor.
+package struct ListAssisted: Hashable, Sendable, ProtoMessage {
+    /// The first day of creation, in days since 1970. Never 0.
+    package var firstDay: Int64
+    package var kind: UInt8
+    package var name: String
+    /// Only cases with a lower ID are listed.
+    package var before: CaseID?
+    package var limit: UInt32
+
+    package init(
+        firstDay: Int64 = 0,
+        kind: UInt8,
+        name: String = "",
+        before: CaseID? = nil,
+        limit: UInt32 = 0
+    ) {
+        self.firstDay = firstDay
+        self.kind = kind
+        self.name = name
+        self.before = before
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.limit)
+        writer.optional(4, self.before)
+        writer.plain(3, self.name)
+        writer.plain(2, self.kind)
+        writer.plain(1, self.firstDay)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.firstDay = try reader.plain(1)
+        self.kind = try reader.plain(2)
+        self.name = try reader.plain(3)
+        self.before = try reader.optional(4)
+        self.limit = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.firstDay == right.firstDay else { return false }
+        guard left.kind == right.kind else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.before == right.before else { return false }
+        guard left.limit == right.limit else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.firstDay.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// Reads the questions of the newest cases that no article has answered, for a supervisor.
+package struct ReadOpenQuestions: Hashable, Sendable, ProtoMessage {
+    /// The first day of creation, in days since 1970. Never 0.
+    package var firstDay: Int64
+    package var limit: UInt32
+
+    package init(
+        firstDay: Int64 = 0,
+        limit: UInt32 = 0
+    ) {
+        self.firstDay = firstDay
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.limit)
+        writer.plain(1, self.firstDay)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.firstDay = try reader.plain(1)
+        self.limit = try reader.plain(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.firstDay.isProtoDefault { needed = max(needed, 5) }
         return needed
     }
 }

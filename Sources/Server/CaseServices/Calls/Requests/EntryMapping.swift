@@ -88,6 +88,7 @@ extension CaseEntry {
             set(.assignment, field: "queue", from: from.rawValue, to: to.id.rawValue)
         case .escalated(let escalation):
             set(.status, text: escalation.reason, field: "escalation", to: escalation.target.label)
+            handOver = escalation.cause
         case .parked(let reason, let until):
             set(.status, text: reason, field: "parked", to: until?.description ?? "")
         case .waiting(.requester, _): set(.status, field: "waiting", to: "requester")
@@ -157,6 +158,7 @@ extension CaseEntry {
 
     private mutating func set(_ message: CaseMessage) {
         text = message.text
+        articles = message.articles
         if !message.from.isEmpty { from = message.from }
         if let found = message.interaction { set(found) }
     }

@@ -92,6 +92,10 @@ struct CasesService: Sendable {
             )
             command.copies = try copies(to: request.copyTo, bcc: request.bcc)
             command.copies.removed = request.without
+            if context.clusterVersion >= 5, actor.role.isStaff {
+                command.articles = request.articles.map(context.titled)
+                command.handOver = request.handOver
+            }
             if request.onlyCopyTo { command.copies.isExact = context.clusterVersion >= 5 }
             if case .forward(let address, _, _) = action,
                 context.system.machine.state.isOwn(address: address)

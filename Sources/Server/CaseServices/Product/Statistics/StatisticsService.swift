@@ -101,6 +101,7 @@ extension Statistics {
         channel = group.channel
         created = UInt64(max(0, figures.created))
         resolved = figures.resolved
+        resolvedByAI = figures.resolvedByAI
         closed = figures.closed
         reopened = figures.reopened
         solvedAtOnce = figures.solvedAtOnce

@@ -1,0 +1,384 @@
+// Written by Protocol/generate from casecluster/v1/assistant_reports.proto. Do not edit.
+
+import Primitives
+
+/// One of the numbers in a report.
+public enum AssistedKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// An AI agent quoted an article.
+    case answered = 1
+    /// The customer accepted its answer.
+    case resolved = 2
+    /// The case went on to people.
+    case handedOver = 3
+    /// An agent put an article into a reply. Needs `article`.
+    case inserted = 4
+
+    public var label: String {
+        switch self {
+        case .answered: "answered"
+        case .resolved: "resolved"
+        case .handedOver: "handed-over"
+        case .inserted: "inserted"
+        }
+    }
+}
+
+/// The period of a report.
+public struct AssistantReportRequest: Hashable, Sendable, CallMessage {
+    /// The number of days, at most 366. 0 selects 30.
+    public var days: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.days)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.days = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days"] }
+}
+
+/// The work of AI agents in a period, and the built-in one's present state.
+public struct AssistantReport: Hashable, Sendable, CallMessage {
+    /// The number of days that the report covers.
+    public var days: UInt32 = 0
+    /// The cases that an AI agent has had: the sum of `resolved`, `handed_over`, `ended` and `working`.
+    public var handled: UInt64 = 0
+    /// The cases in which it quoted an article.
+    public var answered: UInt64 = 0
+    /// The cases that the customer closed by accepting its answer.
+    public var resolved: UInt64 = 0
+    /// The cases that went on to people.
+    public var handedOver: UInt64 = 0
+    /// The cases that the customer closed without accepting an answer.
+    public var ended: UInt64 = 0
+    /// The cases that it still has.
+    public var working: UInt64 = 0
+    /// The hand-overs by reason, the most frequent first.
+    public var handOvers: [HandOverCount] = []
+    /// The articles that were used, the most used first.
+    public var articles: [ArticleCounts] = []
+    /// The cases in which an agent replied after articles were searched with `scoring`.
+    public var choices: UInt64 = 0
+    /// The effect that each threshold would have had on those cases, in ascending order.
+    public var thresholds: [ThresholdEffect] = []
+    /// The present way of scoring.
+    public var scoring: Scoring?
+    /// Its threshold, from 0 to 1,000.
+    public var thresholdThousandths: UInt32 = 0
+    /// The queues in which the built-in AI agent answers.
+    public var queues: [String] = []
+    /// The number of articles.
+    public var articleCount: UInt32 = 0
+    /// The number of public articles.
+    public var publicCount: UInt32 = 0
+    /// The number of articles that the AI agent may send.
+    public var automaticCount: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(17, self.automaticCount)
+        writer.plain(16, self.publicCount)
+        writer.plain(15, self.articleCount)
+        writer.repeated(14, self.queues)
+        writer.plain(13, self.thresholdThousandths)
+        writer.optional(12, self.scoring)
+        writer.repeated(11, self.thresholds)
+        writer.plain(10, self.choices)
+        writer.repeated(9, self.articles)
+        writer.repeated(8, self.handOvers)
+        writer.plain(7, self.working)
+        writer.plain(6, self.ended)
+        writer.plain(5, self.handedOver)
+        writer.plain(4, self.resolved)
+        writer.plain(3, self.answered)
+        writer.plain(2, self.handled)
+        writer.plain(1, self.days)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.days = try reader.plain(1)
+        self.handled = try reader.plain(2)
+        self.answered = try reader.plain(3)
+        self.resolved = try reader.plain(4)
+        self.handedOver = try reader.plain(5)
+        self.ended = try reader.plain(6)
+        self.working = try reader.plain(7)
+        self.handOvers = try reader.repeated(8)
+        self.articles = try reader.repeated(9)
+        self.choices = try reader.plain(10)
+        self.thresholds = try reader.repeated(11)
+        self.scoring = try reader.known(12)
+        self.thresholdThousandths = try reader.plain(13)
+        self.queues = try reader.repeated(14)
+        self.articleCount = try reader.plain(15)
+        self.publicCount = try reader.plain(16)
+        self.automaticCount = try reader.plain(17)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "handled", 3: "answered", 4: "resolved", 5: "handed_over", 6: "ended", 7: "working", 8: "hand_overs", 9: "articles", 10: "choices", 11: "thresholds", 12: "scoring", 13: "threshold_thousandths", 14: "queues", 15: "article_count", 16: "public_count", 17: "automatic_count"] }
+}
+
+/// The number of hand-overs for one reason.
+public struct HandOverCount: Hashable, Sendable, CallMessage {
+    /// The reason.
+    public var reason: HandOverReason?
+    /// The number of cases.
+    public var count: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.count)
+        writer.optional(1, self.reason)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.reason = try reader.known(1)
+        self.count = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "count"] }
+}
+
+/// The use of one article.
+public struct ArticleCounts: Hashable, Sendable, CallMessage {
+    /// The article's ID.
+    public var id: String = ""
+    /// Its title. Empty if the article has been removed.
+    public var title: String = ""
+    /// The cases in which an AI agent quoted it.
+    public var answered: UInt64 = 0
+    /// Those of them in which the customer accepted it, as the last article quoted.
+    public var resolved: UInt64 = 0
+    /// Those of them that went on to people.
+    public var handedOver: UInt64 = 0
+    /// The cases in which an agent put it into a reply.
+    public var inserted: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.inserted)
+        writer.plain(5, self.handedOver)
+        writer.plain(4, self.resolved)
+        writer.plain(3, self.answered)
+        writer.plain(2, self.title)
+        writer.plain(1, self.id)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.answered = try reader.plain(3)
+        self.resolved = try reader.plain(4)
+        self.handedOver = try reader.plain(5)
+        self.inserted = try reader.plain(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "answered", 4: "resolved", 5: "handed_over", 6: "inserted"] }
+}
+
+/// The use of articles in a period.
+public struct ArticleCountsResponse: Hashable, Sendable, CallMessage {
+    /// The articles that were used, the most used first.
+    public var articles: [ArticleCounts] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.articles)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.articles = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles"] }
+}
+
+/// The answers that one threshold would have given, judged by the agents' own choices.
+public struct ThresholdEffect: Hashable, Sendable, CallMessage {
+    /// The threshold, from 0 to 1,000.
+    public var thresholdThousandths: UInt32 = 0
+    /// The cases in which the best suggestion's lead reached the threshold.
+    public var answered: UInt64 = 0
+    /// Those of them in which the agent sent that article.
+    public var right: UInt64 = 0
+    /// Those of them in which the agent sent another article. In the rest, the agent sent none.
+    public var another: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.another)
+        writer.plain(3, self.right)
+        writer.plain(2, self.answered)
+        writer.plain(1, self.thresholdThousandths)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.thresholdThousandths = try reader.plain(1)
+        self.answered = try reader.plain(2)
+        self.right = try reader.plain(3)
+        self.another = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "threshold_thousandths", 2: "answered", 3: "right", 4: "another"] }
+}
+
+/// Selects the cases behind a number.
+public struct AssistedCasesRequest: Hashable, Sendable, CallMessage {
+    /// The number of days, at most 366. 0 selects 30.
+    public var days: UInt32 = 0
+    /// The number. Required.
+    public var kind: AssistedKind?
+    /// The ID of an article, for its own number.
+    public var article: String = ""
+    /// Selects the hand-overs for one reason. Not together with `article`.
+    public var reason: HandOverReason?
+    /// The token from the previous page.
+    public var pageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.pageToken)
+        writer.optional(4, self.reason)
+        writer.plain(3, self.article)
+        writer.optional(2, self.kind)
+        writer.plain(1, self.days)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.days = try reader.plain(1)
+        self.kind = try reader.known(2)
+        self.article = try reader.plain(3)
+        self.reason = try reader.known(4)
+        self.pageToken = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "kind", 3: "article", 4: "reason", 5: "page_token"] }
+}
+
+/// A page of at most 50 cases.
+public struct AssistedCasesResponse: Hashable, Sendable, CallMessage {
+    /// The cases, newest first.
+    public var cases: [Case] = []
+    /// The token for the next page. Empty at the end.
+    public var nextPageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
+        writer.repeated(1, self.cases)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.cases = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+    }
+
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.cases { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token"] }
+}
+
+/// The questions that no article answers.
+public struct OpenQuestionsResponse: Hashable, Sendable, CallMessage {
+    /// Groups of similar questions, the largest first.
+    public var groups: [QuestionGroup] = []
+    /// True if only the newest cases of the period were read.
+    public var isLimited: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.isLimited)
+        writer.repeated(1, self.groups)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.groups = try reader.repeated(1)
+        self.isLimited = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "groups", 2: "is_limited"] }
+}
+
+/// Questions that resemble each other.
+public struct QuestionGroup: Hashable, Sendable, CallMessage {
+    /// The questions, newest first.
+    public var questions: [OpenQuestion] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.questions)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.questions = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "questions"] }
+}
+
+/// A customer's question, as the case holds it now.
+public struct OpenQuestion: Hashable, Sendable, CallMessage {
+    /// The case.
+    package var caseIDText: String = ""
+    /// The number of the history entry that holds the question.
+    public var entry: UInt64 = 0
+    /// The beginning of the question, on one line.
+    public var text: String = ""
+    /// The time at which the case was created.
+    package var atMs: Int64 = 0
+    /// True if the AI agent quoted an article, which did not help.
+    public var wasAnswered: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.wasAnswered)
+        writer.plain(4, self.atMs)
+        writer.plain(3, self.text)
+        writer.plain(2, self.entry)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.entry = try reader.plain(2)
+        self.text = try reader.plain(3)
+        self.atMs = try reader.plain(4)
+        self.wasAnswered = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry", 3: "text", 4: "at", 5: "was_answered"] }
+
+    /// The case.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
+}
+
+/// The methods of `casecluster.v1.AssistantReports`.
+package enum AssistantReportsMethods {
+    package static let report = ProtocolMethod<AssistantReportRequest, AssistantReport>(path: "/casecluster.v1.AssistantReports/Report")
+    package static let countArticles = ProtocolMethod<AssistantReportRequest, ArticleCountsResponse>(path: "/casecluster.v1.AssistantReports/CountArticles")
+    package static let listCases = ProtocolMethod<AssistedCasesRequest, AssistedCasesResponse>(path: "/casecluster.v1.AssistantReports/ListCases")
+    package static let listQuestions = ProtocolMethod<AssistantReportRequest, OpenQuestionsResponse>(path: "/casecluster.v1.AssistantReports/ListQuestions")
+}

@@ -1,0 +1,107 @@
+import Primitives
+
+/// One thing that the reports count about a case. Shards store the marks, so their numbers and
+/// names never change.
+package struct AssistanceMark: Hashable, Sendable {
+    package enum Kind: UInt8, Sendable {
+        /// An AI agent has had the case.
+        case handled = 1
+        /// These three have no name for the case as a whole, or else the ID of an article.
+        case answered, resolved, handedOver
+        /// The customer closed the case without accepting an answer.
+        case ended
+        /// The name is the number of a `HandOverReason`.
+        case reason
+        /// The name is the ID of an article that a person sent.
+        case inserted
+        /// No article has answered the customer's question.
+        case unanswered
+        /// A person sent the best suggestion, another article or none. See `choice` for the name.
+        case choseBest, choseAnother, choseNothing
+    }
+
+    /// The distance between the thresholds that the reports compare, in thousandths.
+    package static let leadStep: UInt32 = 10
+
+    package var kind: Kind
+    package var name: String
+
+    package init(_ kind: Kind, _ name: String = "") { (self.kind, self.name) = (kind, name) }
+
+    package init(_ reason: HandOverReason) { self.init(.reason, "\(reason.rawValue)") }
+
+    /// Names the mark by the scoring's number and the lead, rounded down to `leadStep`: `1:230`.
+    /// It is only `1:` if nothing was suggested.
+    fileprivate init(_ choice: ArticleChoice) {
+        let kind: Kind =
+            switch choice.pick {
+            case .best: .choseBest
+            case .another: .choseAnother
+            case .nothing: .choseNothing
+            }
+        let lead = choice.leadThousandths.map { "\($0 / Self.leadStep * Self.leadStep)" } ?? ""
+        self.init(kind, "\(choice.scoring.rawValue):\(lead)")
+    }
+
+    /// The reason that the mark counts, if it counts one.
+    package var reason: HandOverReason? {
+        kind == .reason ? UInt8(name).flatMap(HandOverReason.init(rawValue:)) : nil
+    }
+
+    /// The person's choice that the mark counts, if it counts one.
+    package var choice: ArticleChoice? {
+        let picks: [Kind: ArticleChoice.Pick] = [
+            .choseBest: .best, .choseAnother: .another, .choseNothing: .nothing,
+        ]
+        let parts = name.split(separator: ":")
+        guard let pick = picks[kind], let number = parts.first.flatMap({ UInt8($0) }),
+            let scoring = Scoring(rawValue: number)
+        else { return nil }
+        let lead = parts.dropFirst().first.flatMap { UInt32($0) }
+        return ArticleChoice(pick: pick, scoring: scoring, leadThousandths: lead)
+    }
+
+    /// True if the cases with this mark can be listed. The other marks are only counted.
+    package var isListed: Bool {
+        [.answered, .resolved, .handedOver, .reason, .inserted, .unanswered].contains(kind)
+    }
+
+    /// Returns the day under which a case's marks are counted: that of its ID, in UTC.
+    package static func day(of id: CaseID) -> Int64 { day(at: id.madeAt) }
+
+    /// Returns the number of days since 1970, in UTC.
+    package static func day(at time: Timestamp) -> Int64 {
+        time.rawValue / TimeSpan.days(1).milliseconds
+    }
+}
+
+extension CaseRecord {
+    /// The case's marks, each once. A deleted case has none.
+    package var assistanceMarks: [AssistanceMark] {
+        guard let assistance, status != .deleted else { return [] }
+        var marks = assistance.inserted.map { AssistanceMark(.inserted, $0) }
+        func add(_ kind: AssistanceMark.Kind, _ articles: some Sequence<String> = []) {
+            marks += [AssistanceMark(kind)] + articles.map { AssistanceMark(kind, $0) }
+        }
+        if assistance.outcome != nil { add(.handled) }
+        if !assistance.quoted.isEmpty { add(.answered, assistance.quoted) }
+        switch assistance.outcome {
+        case .resolved: add(.resolved, assistance.quoted.suffix(1))
+        case .handedOver: add(.handedOver, assistance.quoted)
+        case .ended: add(.ended)
+        case .working, nil: break
+        }
+        if let reason = assistance.handOver { marks.append(AssistanceMark(reason)) }
+        if let choice = assistance.choice { marks.append(AssistanceMark(choice)) }
+        if assistance.isUnanswered { add(.unanswered) }
+        return marks
+    }
+}
+
+extension Assistance {
+    /// True if the AI agent or a person found no article that helped, and no person has sent one.
+    fileprivate var isUnanswered: Bool {
+        guard inserted.isEmpty else { return false }
+        return [.noMatch, .unsure, .triedTwice, .rejected].contains(handOver) || choice != nil
+    }
+}
