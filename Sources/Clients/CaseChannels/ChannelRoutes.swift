@@ -7,7 +7,7 @@ import WebPages
 
 typealias ChannelRouter = RouterGroup<BasicRequestContext>
 
-/// The routes that are open to anybody: live chat, the web form and the call webhook.
+/// The routes that are open to anybody: live chat, the web form, the help center and the call webhook.
 package struct ChannelRoutes: Sendable {
     /// The module's `.css` and `.js` files by their paths.
     static let sources = Assets.sources(embeddedFiles, of: "CaseChannels")
@@ -41,6 +41,7 @@ package struct ChannelRoutes: Sendable {
         let open = router.group().add(middleware: ChannelPolicy(logger: logger))
         addChat(open)
         addForm(open)
+        addHelp(open)
         addCalls(open)
     }
 

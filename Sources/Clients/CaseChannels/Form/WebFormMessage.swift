@@ -13,6 +13,8 @@ struct WebFormMessage: Sendable {
 
     /// A message may be as long as any comment, because people paste whole letters.
     static let messageBytesMax = CaseLimits.textBytesMax
+    /// The name of the button that asks for articles instead of sending.
+    static let lookUpField = "_suggest"
     static let filesMax = 10
     /// The size limit of all files together. The node holds them in memory until they are stored.
     static let fileBytesMax = 20 << 20
@@ -29,6 +31,8 @@ struct WebFormMessage: Sendable {
     private(set) var files: [FormPart] = []
     /// The page of the site that should say thanks. May be empty.
     private(set) var next = ""
+    /// True if the visitor asked for articles, and has not sent the message yet.
+    private(set) var isLookUp = false
     var errors: [Field: String] = [:]
     /// A refusal that concerns no single field.
     var refusal: String?
@@ -53,6 +57,8 @@ struct WebFormMessage: Sendable {
                 texts[field] = text
             } else if name == "next" {
                 next = text
+            } else if name == Self.lookUpField {
+                isLookUp = true
             } else if !name.hasPrefix("_"), !Self.technicalWords.contains(where: name.contains) {
                 further.append("\(part.name): \(text)")
             }

@@ -1,12 +1,11 @@
 import CaseClient
-import Foundation
 import HTTPTypes
 import Hummingbird
 import Primitives
 import Translations
 import WebPages
 
-/// The pages of a web form. They have no script, and name the company, never this product.
+/// The pages of a web form. They work without their script, which only suggests articles.
 struct WebFormPage {
     static let assets = Assets(
         "form",
@@ -20,10 +19,11 @@ struct WebFormPage {
     let widget: WidgetFacts
 
     var path: String { "/form/\(widget.name)" }
-    private var company: String { widget.company.isEmpty ? t("Customer support") : widget.company }
+    private var card: CustomerCard { CustomerCard(t, company: widget.company, colour: widget.colour) }
 
     /// Shows the form with what was typed, and with the reasons if it was refused.
-    func form(_ message: WebFormMessage, status: HTTPResponse.Status = .ok) -> Response {
+    /// `suggested` is nil unless the visitor has asked for articles.
+    func form(_ message: WebFormMessage, suggested: [PublicArticle]? = nil, status: HTTPResponse.Status = .ok) -> Response {
         let greeting =
             widget.greeting.isEmpty
             ? t("Write to us, and we will reply by email.") : widget.greeting
@@ -39,11 +39,11 @@ struct WebFormPage {
             \(field(.name, t("Name"), of: message, #"autocomplete="name""#))
             \(field(.email, t("Email address"), of: message, #"type="email" autocomplete="email" required"#))
             \(field(.subject, t("Subject"), of: message, #"autocomplete="off""#))
-            \(field(.message, t("Message"), of: message, #"rows="6" required"#))
+            \(field(.message, t("Message"), of: message, #"rows="6" required"#))\(suggestions(suggested))
             \(field(.files, t("Attachments"), of: message, #"type="file" multiple"#, hint: again + t("Up to \(count) files, \(size) MB in all.")))
-            <footer><button>\(t("Send message"))</button>\(privacy)</footer></form>
+            <footer><button>\(t("Send message"))</button>\(lookUp)\(privacy)</footer></form>
             """
-        return response(t("Contact us"), content, status: status)
+        return response(t("Contact us"), content, status: status, hasScript: widget.hasArticles)
     }
 
     func thanks(caseID: CaseID?) -> Response {
@@ -70,6 +70,28 @@ struct WebFormPage {
         let reason = [message.refusal, again].compactMap(\.self).map { "<p>\($0)</p>" as HTML }
         return
             #"<div class="refusal" role="alert"><b>\#(t("Your message has not been sent yet."))</b>\#(reason)\#(email)</div>"#
+    }
+
+    private func suggestions(_ articles: [PublicArticle]?) -> HTML? {
+        guard widget.hasArticles else { return nil }
+        let hidden: HTML? = articles?.isEmpty == false ? nil : " hidden"
+        let none: HTML? =
+            articles?.isEmpty == true
+            ? "<p>\(t("We found no article about this. Send your message, and we will reply."))</p>" : nil
+        return """
+            <div id="suggestions" aria-live="polite" data-source="\(path)/suggestions"><div\(hidden)>\
+            <h2>\(t("These articles may help"))</h2>\
+            <ul class="articles">\(HelpPage.items(articles ?? [], opensNewTab: true))</ul></div>\(none)</div>
+            """
+    }
+
+    /// The way to suggestions without scripts. It follows the button that sends, which Enter presses.
+    private var lookUp: HTML? {
+        guard widget.hasArticles else { return nil }
+        return """
+            <noscript><button name="\(WebFormMessage.lookUpField)" value="yes" formaction="\(path)#suggestions" \
+            formnovalidate>\(t("Look for an answer first"))</button></noscript>
+            """
     }
 
     private var privacy: HTML? {
@@ -103,22 +125,17 @@ struct WebFormPage {
             """
     }
 
-    private func response(_ title: String, _ content: HTML, status: HTTPResponse.Status) -> Response
+    private func response(_ title: String, _ content: HTML, status: HTTPResponse.Status, hasScript: Bool = false) -> Response
     {
-        let brand = widget.colour.isEmpty ? "" : ":root{--brand:\(widget.colour)}"
-        let page: HTML = """
-            <!doctype html><html lang="\(t.code)"><head><meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(company)</title>
-            <link rel="icon" href="data:,">\(Self.assets.styleLink)<style>\(brand)</style></head>
-            <body><main><header><p translate="no">\(company)</p><h1>\(title)</h1></header>\(content)</main></body></html>
-            """
-        let digest = Data(SHA256Digest(hashing: Array(brand.utf8)).bytes).base64EncodedString()
         let sites = (["'self'"] + widget.sites).joined(separator: " ")
-        var response = Response(page, status: status)
         // `form-action` also governs the redirect to a site's own page of thanks.
-        response.headers[.contentSecurityPolicy] =
-            "default-src 'none'; style-src 'self' 'sha256-\(digest)'; img-src data:; base-uri 'none'; "
-            + "form-action \(sites); frame-ancestors \(sites)"
-        return response
+        return card.response(
+            title: title,
+            head: hasScript ? Self.assets.links : Self.assets.styleLink,
+            #"<header><p translate="no">\#(card.company)</p><h1>\#(title)</h1></header>\#(content)"#,
+            status: status,
+            policy: "script-src 'self'; connect-src 'self'; "
+                + "form-action \(sites); frame-ancestors \(sites)"
+        )
     }
 }

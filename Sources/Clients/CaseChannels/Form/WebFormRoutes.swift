@@ -15,6 +15,8 @@ extension ChannelRoutes {
     /// The size limit of a form's fields without its files. It fits the longest message if
     /// percent-encoding triples each byte.
     private static let fieldBytesMax = 4 * WebFormMessage.messageBytesMax
+    /// The size limit of a request for suggestions. It fits 2,000 percent-encoded characters.
+    private static let suggestionBytesMax = 20 << 10
 
     func addForm(_ router: ChannelRouter) {
         router.get("form-assets/:hash/:name") { request, _ in
@@ -31,6 +33,17 @@ extension ChannelRoutes {
             return page.thanks(caseID: CaseID(try FormValues(query: request)["case"]))
         }
         router.post("form/:name") { request, context in try await submit(request, context) }
+        router.post("form/:name/suggestions") { request, _ in
+            try await HTTP1Connection.withBody(of: request, upTo: Self.suggestionBytesMax) { body in
+                let text = try FormValues(decoding: Array(body.readableBytesView))["text"]
+                do throws(CaseClientError) {
+                    let found = try await articles(matching: text).articles
+                    return Response("\(HelpPage.items(found, opensNewTab: true))")
+                } catch {
+                    return Response(status: ChatRefusal.status(of: error, hasToken: false))
+                }
+            }
+        }
     }
 
     /// Returns the page in the widget's look. After an error it has a plain one.
@@ -72,6 +85,7 @@ extension ChannelRoutes {
             var message = WebFormMessage(parts)
             let (page, error) = try await formPage(request, context)
             if let error { return refuse(message, for: error, on: page) }
+            if message.isLookUp { return await lookUp(message, on: page) }
             message.check(page.t)
             if isCut {
                 message.rejectFiles(page.t)
@@ -106,6 +120,16 @@ extension ChannelRoutes {
             var response = page.failure(text, status: error.status)
             response.headers[.retryAfter] = error.headers[.retryAfter]
             return response
+        }
+    }
+
+    /// Gives the form back with its text, and with the articles that match it.
+    private func lookUp(_ message: WebFormMessage, on page: WebFormPage) async -> Response {
+        do throws(CaseClientError) {
+            let found = try await articles(matching: message[.subject] + "\n" + message[.message])
+            return page.form(message, suggested: found.articles)
+        } catch {
+            return refuse(message, for: error, on: page)
         }
     }
 
