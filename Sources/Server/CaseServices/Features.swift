@@ -18,7 +18,7 @@ package final class Features: Sendable {
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
         MailboxService.name, BackupService.name, AccessService.name, VisitorService.name,
-        CustomerService.name, ArticleService.name, SuggestionService.name,
+        CustomerService.name, HelpService.name, ArticleService.name, SuggestionService.name,
     ]
 
     package let backup: BackupJobs
@@ -65,6 +65,8 @@ package final class Features: Sendable {
 
         ArticleService(context: context).register(in: &router)
         SuggestionService(context: context).register(in: &router)
+
+        HelpService(context: context).register(in: &router)
 
         let chats = ChatHints(context: context)
         chats.register(in: &router, cases)

@@ -19,11 +19,17 @@ struct WebFormPage {
     let widget: WidgetFacts
 
     var path: String { "/form/\(widget.name)" }
-    private var card: CustomerCard { CustomerCard(t, company: widget.company, colour: widget.colour) }
+    private var card: CustomerCard {
+        CustomerCard(t, company: widget.company, colour: widget.colour)
+    }
 
     /// Shows the form with what was typed, and with the reasons if it was refused.
     /// `suggested` is nil unless the visitor has asked for articles.
-    func form(_ message: WebFormMessage, suggested: [PublicArticle]? = nil, status: HTTPResponse.Status = .ok) -> Response {
+    func form(
+        _ message: WebFormMessage,
+        suggested: [PublicArticle]? = nil,
+        status: HTTPResponse.Status = .ok
+    ) -> Response {
         let greeting =
             widget.greeting.isEmpty
             ? t("Write to us, and we will reply by email.") : widget.greeting
@@ -77,7 +83,8 @@ struct WebFormPage {
         let hidden: HTML? = articles?.isEmpty == false ? nil : " hidden"
         let none: HTML? =
             articles?.isEmpty == true
-            ? "<p>\(t("We found no article about this. Send your message, and we will reply."))</p>" : nil
+            ? "<p>\(t("We found no article about this. Send your message, and we will reply."))</p>"
+            : nil
         return """
             <div id="suggestions" aria-live="polite" data-source="\(path)/suggestions"><div\(hidden)>\
             <h2>\(t("These articles may help"))</h2>\
@@ -125,8 +132,12 @@ struct WebFormPage {
             """
     }
 
-    private func response(_ title: String, _ content: HTML, status: HTTPResponse.Status, hasScript: Bool = false) -> Response
-    {
+    private func response(
+        _ title: String,
+        _ content: HTML,
+        status: HTTPResponse.Status,
+        hasScript: Bool = false
+    ) -> Response {
         let sites = (["'self'"] + widget.sites).joined(separator: " ")
         // `form-action` also governs the redirect to a site's own page of thanks.
         return card.response(

@@ -1,0 +1,115 @@
+import CaseAPI
+import CaseDirectory
+import CommonMark
+import HTTP2Transport
+import Primitives
+import RPC
+import ShardRuntime
+
+/// Implements `casecluster.v1.Help`. Anybody may call it, so it reads only this node's memory.
+struct HelpService: Sendable {
+    static let name = "casecluster.v1.Help"
+    private static let requestBytesMax = 16 << 10
+    private static let resultsMax: UInt32 = 20
+    /// An excerpt is made from this much of a text, so that a search parses little.
+    private static let excerptSourceBytes = 1_024
+    /// A call counts as this many ordinary ones, because a search or a list costs more.
+    private static let callCost: Int64 = 2
+    /// All readers of one node together have the rate of this many requesters.
+    private static let readersOfNode: Int64 = 10
+
+    let context: ServiceContext
+
+    func register(in router: inout RPCRouter) {
+        let (gate, bytesMax) = (router.gate, router.messageBytesMax)
+        defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
+        (router.gate, router.messageBytesMax) = ({ admit($0) }, Self.requestBytesMax)
+        context.serveAnybody(&router, HelpMethods.list) { _, _ in try list() }
+        context.serveAnybody(&router, HelpMethods.search) { request, _ in try await search(request)
+        }
+        context.serveAnybody(&router, HelpMethods.read) { request, _ in try await read(request.id) }
+    }
+
+    private func list() throws -> PublicArticles {
+        let state = try currentState()
+        let sorted = state.articles.filter(\.isPublic)
+            .map { (key: $0.title.lowercased(), article: $0) }.sorted { $0.key < $1.key }
+        return PublicArticles(sorted.map { PublicArticle($0.article) }, state)
+    }
+
+    private func search(_ request: SearchPublicArticlesRequest) async throws -> PublicArticles {
+        guard request.limit <= Self.resultsMax else {
+            throw WireError.invalid("limit", "is at most \(Self.resultsMax)")
+        }
+        let limit = request.limit == 0 ? 3 : Int(request.limit)
+        let matches = try await context.suggest(request.text, to: .customers, limit: limit)
+        let state = try currentState()
+        let found = matches.articles.compactMap { state.publicArticle($0.id) }.map { record in
+            var article = PublicArticle(record)
+            let start = record.text.utf8.prefix(Self.excerptSourceBytes)
+            article.excerpt = Markdown(String(decoding: start, as: UTF8.self)).excerpt()
+            return article
+        }
+        return PublicArticles(found, state)
+    }
+
+    private func read(_ id: String) async throws -> PublicArticles {
+        // A link to a new article may arrive before this node has applied it.
+        if try currentState().publicArticle(id) == nil, !context.system.isLeader {
+            try await context.catchUpDirectory()
+        }
+        let state = try currentState()
+        guard let record = state.publicArticle(id) else { return PublicArticles([], state) }
+        var article = PublicArticle(record)
+        article.text = record.text
+        return PublicArticles([article], state)
+    }
+
+    /// A node that is cut off does not learn that an article has become internal, so it serves none.
+    private func currentState() throws(WireError) -> SystemState {
+        guard context.isDirectoryCurrent else { throw .directoryTooOld }
+        return context.system.machine.state
+    }
+
+    /// Limits each network address, and then all of them together. The limits are apart from those
+    /// of `VisitorService`, so that reading never keeps a visitor from writing.
+    private func admit(_ call: RPCContext) -> RPCRouter.Admission {
+        let rate = context.system.machine.state.settings.requesterRate
+        let now = Int64(SystemClock.monotonicNanoseconds())
+        let limits = [
+            ("help for \(context.callerNetwork(call))", rate),
+            ("help for all", rate * Self.readersOfNode),
+        ]
+        for (name, rate) in limits {
+            if let wait = context.rates.take(name, cost: Self.callCost, perSecond: rate, now: now) {
+                return .refused(RPCStatus(WireError.tooManyCalls(retryAfterMilliseconds: wait)))
+            }
+        }
+        return .granted(.anonymous)
+    }
+}
+
+extension SystemState {
+    fileprivate func publicArticle(_ name: String) -> ArticleRecord? {
+        article(name).flatMap { $0.isPublic ? $0 : nil }
+    }
+}
+
+extension PublicArticle {
+    fileprivate init(_ record: ArticleRecord) {
+        self.init()
+        (id, title, language) = (record.name, record.title, record.language)
+    }
+}
+
+extension PublicArticles {
+    fileprivate init(_ articles: [PublicArticle], _ state: SystemState) {
+        self.init()
+        let queue = state.settings.defaultQueue
+        let chosen = state.widgets.first { $0.queue == queue } ?? state.widgets.first
+        self.articles = articles
+        (company, language) = (state.companyName, state.settings.language)
+        (widget, colour) = (chosen?.name ?? "", chosen?.colour ?? "")
+        email = state.mailSender(for: queue, writtenTo: [])?.address ?? ""
+    }
+}
