@@ -115,7 +115,7 @@ let server = [
     library(
         "Sources/Server/CaseServices",
         uses: [
-            "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
+            "CCurl", "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
             "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime",
             "CaseStore", "CommonMark", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC",
             "ReplicaStore",
@@ -180,10 +180,6 @@ let programs = [
             "COpenSSL", "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "HTTP2Transport",
             "Primitives", "Translations", "ArgumentParser",
         ]
-    ),
-    program(
-        "Sources/Programs/caseagent",
-        uses: ["CCurl", "CaseClient", "Curl", "Primitives", "ArgumentParser"]
     ),
     program(
         "Sources/Programs/casebench",
@@ -365,7 +361,7 @@ let endToEnd = [
         name: "ProcessTests",
         uses: [
             "CaseAPI", "CaseClient", "CaseServer", "Primitives", "ProcessSupport", "RPC",
-            "ShardRuntime", "caseagent", "casebench", "casectl", "casenode", "casenode-control",
+            "ShardRuntime", "casebench", "casectl", "casenode", "casenode-control",
             "NIOCore", "NIOPosix",
         ],
         exclude: ["Python"]

@@ -27,6 +27,8 @@ extension Problem {
         case .queueWithoutAgents:
             t("The queue \(subject) has no agents")
         case .searchIndex: t("Node \(node) can't update its search index")
+        case .embeddings: t("The embedding model has a problem")
+        case .languageModel: t("The language model has a problem")
         case nil: t("There is a problem")
         }
     }

@@ -129,6 +129,9 @@ package final class Features: Sendable {
             await sentCopies.flush()
         }
 
+        let endpoints = ModelEndpoints(accounts: accounts, metrics: metrics, log: log)
+        jobs.append { await endpoints.run() }
+
         AccessService(accounts: accounts, log: log).register(in: &router)
         VisitorService(accounts: accounts, outlooks: ChatOutlooks(assignments)).register(
             in: &router
@@ -157,7 +160,7 @@ package final class Features: Sendable {
         let problems = ProblemReports(
             context: context,
             backup: backup,
-            machine: machineProblems,
+            machine: { machineProblems() + endpoints.problems },
             log: log
         )
         jobs.append { await problems.run() }

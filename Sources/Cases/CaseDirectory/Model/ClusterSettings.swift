@@ -121,6 +121,11 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The maximum size of a visitor's message in bytes.
     package private(set) var visitorLineBytes: Int64 = 4_096
 
+    /// The server that computes embeddings, for better suggestions.
+    package private(set) var embeddings = ModelEndpoint()
+    /// The server of the language model that writes drafts and summaries.
+    package private(set) var languageModel = ModelEndpoint()
+
     /// Creates the default settings.
     package init() {}
 
@@ -136,6 +141,17 @@ package struct ClusterSettings: Hashable, Sendable {
         package var purpose: String
     }
 
+    /// The names of the settings whose values the node seals before it proposes them.
+    package static let secretNames = ["embedding-key", "model-key"]
+
+    /// The settings as the audit log keeps them.
+    var withoutSecrets: ClusterSettings {
+        var settings = self
+        settings.embeddings.dropSecret()
+        settings.languageModel.dropSecret()
+        return settings
+    }
+
     private struct Row: Sendable {
         let description: Description
         /// The first cluster version whose programs know the setting.
@@ -143,6 +159,12 @@ package struct ClusterSettings: Hashable, Sendable {
         let read: @Sendable (ClusterSettings) -> String
         /// Parses and stores a value. Returns false if the value is invalid.
         let write: @Sendable (inout ClusterSettings, String) -> Bool
+
+        /// The value as staff may see it.
+        func shown(in settings: ClusterSettings) -> String {
+            let value = read(settings)
+            return secretNames.contains(description.name) ? ModelEndpoint.mask(value) : value
+        }
     }
 
     /// The maximum length of a time zone name in bytes. The longest name in the zone database has
@@ -375,6 +397,60 @@ package struct ClusterSettings: Hashable, Sendable {
             { assign(span($1, in: chatDelayBounds), to: &$0.chatEmailDelay) }
         ),
         row(
+            "embedding-url",
+            ModelEndpoint.urlForm,
+            "",
+            "A server with OpenAI's embeddings API, for better suggestions. It gets articles and customers' questions. A change removes embedding-key.",
+            since: 5,
+            { $0.embeddings.url },
+            { $0.embeddings.setURL($1) }
+        ),
+        row(
+            "embedding-model",
+            "one line of at most 256 bytes, or nothing",
+            "",
+            "The model's name at embedding-url. A server with one model needs none.",
+            since: 5,
+            { $0.embeddings.model },
+            { assign(line($1), to: &$0.embeddings.model) }
+        ),
+        row(
+            "embedding-key",
+            ModelEndpoint.keyForm(after: "embedding-url"),
+            "",
+            "The API key for embedding-url. It is stored encrypted, and never shown.",
+            since: 5,
+            { $0.embeddings.sealedKeyText },
+            { $0.embeddings.setSealedKey($1) }
+        ),
+        row(
+            "model-url",
+            ModelEndpoint.urlForm,
+            "",
+            "A server with OpenAI's chat API, for drafts and summaries. It gets a case's messages when an agent asks. A change removes model-key.",
+            since: 5,
+            { $0.languageModel.url },
+            { $0.languageModel.setURL($1) }
+        ),
+        row(
+            "model-name",
+            "one line of at most 256 bytes, or nothing",
+            "",
+            "The model's name at model-url. A server with one model needs none.",
+            since: 5,
+            { $0.languageModel.model },
+            { assign(line($1), to: &$0.languageModel.model) }
+        ),
+        row(
+            "model-key",
+            ModelEndpoint.keyForm(after: "model-url"),
+            "",
+            "The API key for model-url. It is stored encrypted, and never shown.",
+            since: 5,
+            { $0.languageModel.sealedKeyText },
+            { $0.languageModel.setSealedKey($1) }
+        ),
+        row(
             "mail-rate",
             "a number from 0 to 1000000",
             "0",
@@ -600,14 +676,15 @@ package struct ClusterSettings: Hashable, Sendable {
         }
     }
 
-    /// Returns a setting's value in the format that `set` accepts, or nil for an unknown name.
+    /// Returns a setting's value in the format that `set` accepts, or nil for an unknown name. A
+    /// secret is masked.
     package func value(of name: String) -> String? {
-        Self.rows.first { TextKey($0.description.name) == TextKey(name) }?.read(self)
+        Self.rows.first { TextKey($0.description.name) == TextKey(name) }?.shown(in: self)
     }
 
-    /// All settings in the format that `set` accepts, in the order of `rows`.
+    /// All settings as `value(of:)` returns them, in the order of `rows`.
     package var rendered: [NamedValue] {
-        Self.rows.map { NamedValue($0.description.name, $0.read(self)) }
+        Self.rows.map { NamedValue($0.description.name, $0.shown(in: self)) }
     }
 }
 

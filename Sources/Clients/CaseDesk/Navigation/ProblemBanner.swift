@@ -37,6 +37,8 @@ enum ProblemBanner {
         case .nodeDown: t("You can keep working, but an admin should start it again.")
         case .queueWithoutAgents: t("Its cases wait until somebody joins its team.")
         case .searchIndex: t("Searches may miss cases until an admin has fixed it.")
+        case .embeddings: t("Articles are suggested without it until it works again.")
+        case .languageModel: t("Drafts and summaries are unavailable until it works again.")
         case nil: t("Please tell an admin.")
         }
     }
@@ -49,6 +51,7 @@ enum ProblemBanner {
         case .relay: problem.subject.isEmpty ? nil : SettingsSection.mailboxes.path
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path
+        case .embeddings, .languageModel: SettingsSection.models.path
         case .disk, .certificate, .nodeDown, .searchIndex, nil: nil
         }
     }

@@ -10,7 +10,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
     case chat, form
     case visitors = "visitor-limits"
     case telephone
-    case backup, audit
+    case models, backup, audit
 
     /// The sections that a user may open. Supervisors manage saved replies, and admins everything.
     static func all(for me: Principal) -> [SettingsSection] {
@@ -37,6 +37,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .form: t("Web form")
         case .visitors: t("Chat and form limits")
         case .telephone: t("Telephone")
+        case .models: t("AI models")
         case .backup: t("Backup")
         case .audit: t("Audit log")
         }
@@ -64,6 +65,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
                 "These stop floods of spam. A refused visitor keeps their text, and sees your email address."
             )
         case .telephone: t("Your phone system reports its calls, and each call gets a case.")
+        case .models: t("Both are optional. Suggestions and the AI agent work without them.")
         case .audit: t("Every change to settings, people and tokens is recorded here.")
         }
     }
@@ -75,7 +77,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .queues: t("Cases")
         case .mailboxes: t("Email")
         case .chat: t("More channels")
-        case .backup: t("System")
+        case .models: t("System")
         default: nil
         }
     }

@@ -18,7 +18,9 @@ import Testing
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
                 "mask-card-numbers=on",
                 "setup-checklist=on",
-                "chat-email-delay=2m", "mail-rate=0", "mail-return-tags=on", "automatic-mails=4",
+                "chat-email-delay=2m", "embedding-url=", "embedding-model=", "embedding-key=",
+                "model-url=", "model-name=", "model-key=",
+                "mail-rate=0", "mail-return-tags=on", "automatic-mails=4",
                 "acknowledgements=200",
                 "trusted-mail-server=", "mail-domains=", "mail-forms=", "erase-after=never",
             ]

@@ -188,7 +188,7 @@ package struct ClusterService: Sendable {
         _ request: SetSettingRequest,
         _ actor: Actor
     ) throws(WireError) -> SystemChange<SetSettingResponse> {
-        let command = try command(setting: [NamedValue(request.name, request.value)])
+        let command = try command(setting: [NamedValue(request.name, request.value)], by: actor)
         return SystemChange(command: command) { [context] _ in
             let settings = context.system.machine.state.settings
             let row = ClusterSettings.descriptions.first { $0.name == request.name }
@@ -210,13 +210,13 @@ package struct ClusterService: Sendable {
         }
         let isChecked = !request.expected.isEmpty && context.clusterVersion >= 5
         return SystemChange(
-            command: try command(setting: request.settings),
+            command: try command(setting: request.settings, by: actor),
             condition: isChecked ? .settings(SettingValues(values: request.expected)) : nil
         ) { [context] _ in GetSettingsResponse(context.system.machine.state.settings) }
     }
 
     /// Returns the command that changes the settings, after the checks that only a node can make.
-    private func command(setting pairs: [NamedValue]) throws(WireError) -> SystemCommand {
+    private func command(setting pairs: [NamedValue], by actor: Actor) throws(WireError) -> SystemCommand {
         for pair in pairs {
             guard !pair.name.isEmpty else { throw WireError.invalid("name", "is required") }
             if pair.name == "zone" { try checkZone(pair.value) }
@@ -228,7 +228,7 @@ package struct ClusterService: Sendable {
             let needed = isFolder ? 5 : ClusterSettings.version(of: pair.name)
             if context.clusterVersion < needed { throw WireError(CaseRefusal.needsVersion(needed)) }
         }
-        return .setSettings(pairs)
+        return .setSettings(try context.sealingSecrets(in: pairs, by: actor))
     }
 
     private func checkZone(_ name: String) throws(WireError) {

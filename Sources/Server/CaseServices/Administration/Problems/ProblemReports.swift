@@ -14,7 +14,7 @@ struct ProblemReports: Sendable {
 
     let context: ServiceContext
     let backup: BackupJobs
-    /// Returns the problems of this node's disk and certificates.
+    /// Returns the problems of this node's disk and certificates, and of the model endpoints.
     let machine: @Sendable () -> [Problem]
     let log: RateLimitedLogger
 

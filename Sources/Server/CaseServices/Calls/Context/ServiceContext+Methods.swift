@@ -29,7 +29,8 @@ extension ServiceContext {
                 proposeSystem(
                     change.command,
                     by: actor,
-                    scope: scope,
+                    // A scope stores a hash of the request, against which a secret can be guessed.
+                    scope: change.command.setsSecret ? nil : scope,
                     condition: change.condition ?? request.condition
                 ) { reply.answer($0, change.answer) }
             }
