@@ -234,8 +234,205 @@ public struct QuestionOutcome: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "has_article", 2: "place", 3: "lead"] }
 }
 
+/// A case to draft a reply for.
+public struct DraftRequest: Hashable, Sendable, CallMessage {
+    /// A case that the caller may read.
+    package var caseIDText: String = ""
+    /// The IDs of at most three public articles to draft from. Without any, the three that match the
+    /// customer's last message best.
+    public var articles: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.articles)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.articles = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "articles"] }
+
+    /// A case that the caller may read.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
+}
+
+/// A case to summarize.
+public struct SummarizeRequest: Hashable, Sendable, CallMessage {
+    /// A case that the caller may read.
+    package var caseIDText: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
+
+    /// A case that the caller may read.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
+}
+
+/// The words of a language model. They may be wrong, and a person must read them before use.
+public struct ModelText: Hashable, Sendable, CallMessage {
+    /// The draft or the summary as plain text, without citations such as `[1]`.
+    public var text: String = ""
+    /// The same text for display, with its citations, and cut where a mark begins or ends.
+    public var parts: [TextPart] = []
+    /// For a draft: the articles that the model was given.
+    public var sources: [DraftSource] = []
+    /// For a summary: the proposed next step. Empty if the model named none.
+    public var nextStep: [TextPart] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(4, self.nextStep)
+        writer.repeated(3, self.sources)
+        writer.repeated(2, self.parts)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.parts = try reader.repeated(2)
+        self.sources = try reader.repeated(3)
+        self.nextStep = try reader.repeated(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "parts", 3: "sources", 4: "next_step"] }
+}
+
+/// A piece of a language model's text.
+public struct TextPart: Hashable, Sendable, CallMessage {
+    /// The piece as the model wrote it.
+    public var text: String = ""
+    /// True for a number, a date, an address or a link that stands in no source.
+    public var isUnsupported: Bool = false
+    /// If the piece is a citation such as `[2]`: the source's number. Else 0.
+    public var source: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.source)
+        writer.plain(2, self.isUnsupported)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.isUnsupported = try reader.plain(2)
+        self.source = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "is_unsupported", 3: "source"] }
+}
+
+/// An article that a draft was made from.
+public struct DraftSource: Hashable, Sendable, CallMessage {
+    /// The number by which the draft cites the article, from 1.
+    public var number: UInt32 = 0
+    /// The article's ID.
+    public var id: String = ""
+    /// The article's title.
+    public var title: String = ""
+    /// The article's version.
+    public var version: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.version)
+        writer.plain(3, self.title)
+        writer.plain(2, self.id)
+        writer.plain(1, self.number)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.number = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.title = try reader.plain(3)
+        self.version = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "id", 3: "title", 4: "version"] }
+}
+
+/// Has no fields.
+public struct TestEndpointsRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The outcome of a test of the model endpoints.
+public struct TestEndpointsResponse: Hashable, Sendable, CallMessage {
+    /// One outcome for each endpoint that is set.
+    public var endpoints: [EndpointTest] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.endpoints)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.endpoints = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "endpoints"] }
+}
+
+/// The outcome of a test of one model endpoint.
+public struct EndpointTest: Hashable, Sendable, CallMessage {
+    /// The setting with the endpoint's URL: `embedding-url` or `model-url`.
+    public var setting: String = ""
+    /// The reason why the request failed, in English. Empty if it succeeded.
+    public var error: String = ""
+    /// The time that the request took, in milliseconds.
+    public var milliseconds: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.milliseconds)
+        writer.plain(2, self.error)
+        writer.plain(1, self.setting)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.setting = try reader.plain(1)
+        self.error = try reader.plain(2)
+        self.milliseconds = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "setting", 2: "error", 3: "milliseconds"] }
+}
+
 /// The methods of `casecluster.v1.Assistant`.
 package enum AssistantMethods {
     package static let suggest = ProtocolMethod<SuggestRequest, Suggestions>(path: "/casecluster.v1.Assistant/Suggest")
     package static let evaluate = ProtocolMethod<EvaluateRequest, EvaluateResponse>(path: "/casecluster.v1.Assistant/Evaluate")
+    package static let draftReply = ProtocolMethod<DraftRequest, ModelText>(path: "/casecluster.v1.Assistant/DraftReply")
+    package static let summarize = ProtocolMethod<SummarizeRequest, ModelText>(path: "/casecluster.v1.Assistant/Summarize")
+    package static let testEndpoints = ProtocolMethod<TestEndpointsRequest, TestEndpointsResponse>(path: "/casecluster.v1.Assistant/TestEndpoints")
 }

@@ -22,6 +22,10 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     case queueWithoutAgents = 7
     /// A node can't write a search index, so its searches are incomplete.
     case searchIndex = 8
+    /// The embedding endpoint fails or is slow, so articles are suggested without it.
+    case embeddings = 9
+    /// The language model's endpoint fails, so there are no drafts and no summaries.
+    case languageModel = 10
 
     public var label: String {
         switch self {
@@ -33,6 +37,8 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .nodeDown: "node-down"
         case .queueWithoutAgents: "queue-without-agents"
         case .searchIndex: "search-index"
+        case .embeddings: "embeddings"
+        case .languageModel: "language-model"
         }
     }
 }

@@ -77,7 +77,11 @@ extension SystemState {
         }
         switch command {
         case .setSettings:
-            return AuditedRow(subject: .settings, name: "", record: .settings(settings.withoutSecrets))
+            return AuditedRow(
+                subject: .settings,
+                name: "",
+                record: .settings(settings.withoutSecrets)
+            )
         case .putBackup, .stopBackup:
             var plan = backup?.plan
             plan?.secret = []

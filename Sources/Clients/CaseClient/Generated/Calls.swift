@@ -840,6 +840,41 @@ extension CaseClient {
         ) async throws(CaseClientError) -> EvaluateResponse {
             try await client.read(AssistantMethods.evaluate, .with { $0.questions = questions }, options.slow)
         }
+
+        /// Has the language model draft a reply from public articles. The model gets no internal note.
+        /// Nothing is stored or sent. For agents and supervisors. Fails with FAILED_PRECONDITION and the
+        /// field `model-url` if no model is set, `articles` if none matches, or `model` if it fails.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func draft(
+            _ request: DraftRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ModelText {
+            try await client.read(AssistantMethods.draftReply, request, options.slow)
+        }
+
+        /// Has the language model summarize a case, internal notes included, and propose a next step.
+        /// Nothing is stored. It fails as DraftReply does.
+        /// - Parameters:
+        ///   - caseID: A case that the caller may read.
+        ///   - options: The deadline and token of this call.
+        public func summarize(
+            _ caseID: CaseID,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ModelText {
+            try await client.read(AssistantMethods.summarize, .with { $0.caseID = caseID }, options.slow)
+        }
+
+        /// Sends a short request from the responding node to each model endpoint that is set. For admins.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: One outcome for each endpoint that is set.
+        public func testEndpoints(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [EndpointTest] {
+            try await client.read(AssistantMethods.testEndpoints, .init(), options.slow).endpoints
+        }
     }
 }
 

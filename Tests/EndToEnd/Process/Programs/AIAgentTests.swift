@@ -50,7 +50,7 @@ struct AIAgentTests {
     @Test func repliesDirectlyIfTheQueueAllowsItAndHandsOver() async throws {
         try await withCase(queue: { $0.aiSendsUnseen = true }) { cast, id in
             try await cast.robot.cases.execute(.assignToMe, on: id)
-            try await cast.robot.cases.execute(.comment(answer), on: id)
+            try await cast.robot.cases.execute(.requestInfo(answer), on: id)
             let answered = try await cast.supervisor.cases.get(id)
             #expect(answered.owner == "robot" && answered.status == .pending)
             var said: [String] = []
@@ -59,7 +59,14 @@ struct AIAgentTests {
             }
             #expect(said == [answer])
             try await cast.kim.cases.execute(.comment("It does not help."), on: id)
-            try await cast.robot.cases.execute(ESCALATE, on: id)
+            try await cast.robot.cases.execute(
+                .escalate(
+                    to: .queue(.init(Cast.queue)),
+                    reason: "The customer wrote again.",
+                    summary: ""
+                ),
+                on: id
+            )
             let handed = try await cast.supervisor.cases.get(id)
             #expect(handed.status == .escalated && handed.owner.isEmpty)
             #expect(handed.escalation?.reason == "The customer wrote again.")
@@ -69,9 +76,11 @@ struct AIAgentTests {
     /// A crashed AI agent cannot release its cases. The cluster releases each one once its customer
     /// has waited too long for a reply.
     @Test func casesOfACrashedAIAgentAreReleased() async throws {
-        try await withCase(queue: { ($0.aiSendsUnseen, $0.absentTime) = (true, "1s") }) { cast, id in
+        try await withCase(queue: { ($0.aiSendsUnseen, $0.absentTime) = (true, "1s") }) {
+            cast,
+            id in
             try await cast.robot.cases.execute(.assignToMe, on: id)
-            try await cast.robot.cases.execute(.comment(answer), on: id)
+            try await cast.robot.cases.execute(.requestInfo(answer), on: id)
             try await cast.kim.cases.execute(.comment("It does not help."), on: id)
             try await eventually {
                 let record = try await cast.supervisor.cases.get(id)

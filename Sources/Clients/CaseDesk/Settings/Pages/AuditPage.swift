@@ -88,7 +88,12 @@ struct AuditLabels {
         let roles = Role.allCases.map { ($0.label, t.word(for: $0)) }
         self.t = t
         self.labels = [
-            "settings": labels(data.generalEditor, data.emailEditor, data.visitorEditor, data.modelsEditor),
+            "settings": labels(
+                data.generalEditor,
+                data.emailEditor,
+                data.visitorEditor,
+                data.modelsEditor
+            ),
             "queue": labels(
                 data.editor(of: queue),
                 data.hoursEditor(of: queue),

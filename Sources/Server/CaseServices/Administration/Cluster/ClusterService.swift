@@ -216,7 +216,10 @@ package struct ClusterService: Sendable {
     }
 
     /// Returns the command that changes the settings, after the checks that only a node can make.
-    private func command(setting pairs: [NamedValue], by actor: Actor) throws(WireError) -> SystemCommand {
+    private func command(
+        setting pairs: [NamedValue],
+        by actor: Actor
+    ) throws(WireError) -> SystemCommand {
         for pair in pairs {
             guard !pair.name.isEmpty else { throw WireError.invalid("name", "is required") }
             if pair.name == "zone" { try checkZone(pair.value) }

@@ -116,9 +116,15 @@ final class EndpointConnections: Sendable {
         }
         let function = unsafeBitCast(progress, to: UnsafeMutableRawPointer.self)
         ccurl_set_pointer(curl, CURLOPT_XFERINFOFUNCTION, function)
-        ccurl_set_pointer(curl, CURLOPT_XFERINFODATA, Unmanaged.passUnretained(abandonment).toOpaque())
+        ccurl_set_pointer(
+            curl,
+            CURLOPT_XFERINFODATA,
+            Unmanaged.passUnretained(abandonment).toOpaque()
+        )
         ccurl_set_number(curl, CURLOPT_NOPROGRESS, 0)
-        defer { withExtendedLifetime(abandonment) { _ = ccurl_set_number(curl, CURLOPT_NOPROGRESS, 1) } }
+        defer {
+            withExtendedLifetime(abandonment) { _ = ccurl_set_number(curl, CURLOPT_NOPROGRESS, 1) }
+        }
 
         var headers = ["content-type: application/json", "expect:"]
         if !request.key.isEmpty { headers.append("authorization: Bearer \(request.key)") }

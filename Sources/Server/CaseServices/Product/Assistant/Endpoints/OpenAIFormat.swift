@@ -74,7 +74,11 @@ enum OpenAIFormat {
         )
         // OpenAI has renamed the limit, and its newer models refuse the name that all others know.
         let isOpenAI = url.hasPrefix("https://api.openai.com") || url.contains(".openai.azure.com")
-        request[keyPath: isOpenAI ? \.maxCompletionTokens : \.maxTokens] = tokensMax
+        if isOpenAI {
+            request.maxCompletionTokens = tokensMax
+        } else {
+            request.maxTokens = tokensMax
+        }
         return encode(request)
     }
 
