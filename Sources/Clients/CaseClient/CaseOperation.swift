@@ -42,6 +42,14 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
+    /// Records with a comment, question or solution the article that it quotes, and those that were
+    /// suggested for it. The reports on the AI agent and its threshold count these records.
+    public func using(_ articles: ArticleUse?) -> CaseOperation {
+        var wire = wire
+        wire.articles = articles
+        return CaseOperation(wire)
+    }
+
     /// Copies a comment, question or solution only to the addresses that `inCopy` added. Use it to
     /// send to exactly the recipients that a person has seen, whatever arrived meanwhile.
     public func withoutOtherCopies() -> CaseOperation {

@@ -84,6 +84,9 @@ package struct Assets: Sendable {
         script = File("\(name).js", in: folder, type: "text/javascript", bundle.text)
     }
 
+    /// The URLs of the two files, for a script that loads them on demand.
+    package var paths: (style: String, script: String) { (style.path, script.path) }
+
     package var styleLink: HTML { #"<link rel="stylesheet" href="\#(style.path)">"# }
 
     package var links: HTML {

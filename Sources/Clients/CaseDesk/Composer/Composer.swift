@@ -42,7 +42,7 @@ struct Composer: Component {
         // Tab leads from the text straight to "Send", so the tools come last in the markup.
         return """
             \(recipients.missing(known: opened.customer?.addresses ?? []))\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
-            novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))
+            novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))\(article)
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
             \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(tools.panels)
@@ -51,6 +51,12 @@ struct Composer: Component {
             <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\
             \(tools.buttons)</footer></form>
             """
+    }
+
+    /// Names the article that the reply quotes: see `ArticleFields`. It is a text field, so that the
+    /// scripts save, restore and clear it with the reply's text.
+    private var article: HTML? {
+        opened.aids?.hasArticles == true ? #"<input name="article" class="as-reply" hidden>"# : nil
     }
 
     private func tab(

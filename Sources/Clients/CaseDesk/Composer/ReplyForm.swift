@@ -48,7 +48,7 @@ struct ReplyForm: Sendable {
             }
         guard let copies else { return operation.attaching(values.files) }
         return operation.attaching(values.files).inCopy(values, adding: copies.cc)
-            .inBlindCopy(to: copies.bcc)
+            .inBlindCopy(to: copies.bcc).using(ArticleFields.use(in: values))
     }
 
     func collisionCheck(by writer: String) -> CollisionCheck {

@@ -22,6 +22,8 @@ struct ConversationLog {
     var customerChangedAt: UInt64 = 0
     /// True if the case is shown within the one that it is merged into.
     var isOfMergedCase = false
+    /// True if replies have links that start or improve an article.
+    var editsArticles = false
 
     /// The sides of a conversation. Each has its own background.
     private enum Side {
@@ -85,6 +87,9 @@ struct ConversationLog {
         var lines: [HTML] = []
         var steps: [Step] = []
         var chat = ChatLines(self)
+        let (articles, handOvers) = (
+            ArticleLinks(self, entries), HandOverCard.all(in: entries, self)
+        )
         for entry in entries[range] {
             let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
             let mark: HTML? =
@@ -98,8 +103,13 @@ struct ConversationLog {
             }
             let event = EventLine(log: self, entry: entry, transition: transitions[entry.version])
             if chat.contains(entry) {
-                lines += folded(steps) + chat.add(entry)
+                lines += folded(steps) + chat.add(entry) + articles.lines(below: entry)
                 steps = []
+            } else if let card = handOvers[entry.version], card.contains(entry) {
+                guard entry.number == card.summary.number else { continue }
+                lines += chat.end() + folded(steps) + [card.html(mark)]
+                steps = []
+                if isFirstUnread { readUpTo = nil }
             } else if let text = event.html {
                 lines += chat.end()
                 let step = Step(entry: entry, text: text)
@@ -111,7 +121,7 @@ struct ConversationLog {
                     steps.append(step)
                 }
             } else if let said = said(entry, mark, reports: reports["\(entry.number)"] ?? []) {
-                lines += chat.end() + folded(steps) + [said]
+                lines += chat.end() + folded(steps) + [said] + articles.lines(below: entry)
                 steps = []
                 if isFirstUnread { readUpTo = nil }
             }
@@ -175,7 +185,7 @@ struct ConversationLog {
         let body = MessageBody(t: t, caseID: record.id, entry: entry)
         return """
             <li class="entry\(side.cssClass)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
-            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(origin)\(warning(entry))\(delivery(of: entry, reports))</header>
+            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(origin)\(warning(entry))\(ArticleLinks.save(entry, in: self))\(delivery(of: entry, reports))</header>
             \(Addressees(entry).markup(t))\(body.html)\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }

@@ -21,6 +21,7 @@ struct Area: Sendable {
         .settings,
         .setup,
         .signIn,
+        .suggestions,
     ]
 
     /// The folders whose styles and scripts every page loads.
@@ -32,6 +33,13 @@ struct Area: Sendable {
 
     init(loads: [String], routes: @escaping @Sendable (DeskRoutes) -> (DeskRouter) -> Void) {
         self.folders = Self.common + loads
+        self.routes = routes
+    }
+
+    /// An area without pages, whose styles and script another area's page loads on demand.
+    init(onDemand folder: String, routes: @escaping @Sendable (DeskRoutes) -> (DeskRouter) -> Void)
+    {
+        self.folders = [folder]
         self.routes = routes
     }
 
@@ -48,7 +56,7 @@ struct Area: Sendable {
             in: "/assets",
             prefixes: prefixes,
             of: Self.sources,
-            styles: Icon.styles
+            styles: folders.starts(with: Self.common) ? Icon.styles : ""
         )
         Self.made.withLock { $0[folders] = assets }
         return assets

@@ -33,6 +33,8 @@ struct Desk: Sendable {
         var replies: [SavedReply]
         /// The definitions of custom fields, by position.
         var fields: [CustomField]
+        /// Nil while the cluster is below version 5.
+        var aids: WritingAids?
         var merged = MergedCases()
     }
 
@@ -143,7 +145,8 @@ struct Desk: Sendable {
             suggestedCustomer: page.suggestedCustomer,
             readers: page.viewers,
             replies: page.replies.replies,
-            fields: page.fields.byPosition
+            fields: page.fields.byPosition,
+            aids: page.aids
         )
     }
 

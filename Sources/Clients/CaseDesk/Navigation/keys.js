@@ -10,6 +10,8 @@ const isOff = () => localStorage.getItem(offName) !== null;
 function nameOf({ key, code, ctrlKey, metaKey, altKey, shiftKey }) {
   // On a Mac, Alt changes the letter.
   if (altKey && !/^\w$/.test(key) && /^Key/.test(code)) key = code.slice(3);
+  // It also changes a digit. Some keyboards need that for "@" or "#".
+  if (altKey && key > "~" && /^Digit/.test(code)) key = code.slice(5);
   const isModified = ctrlKey || metaKey || altKey;
   return [(ctrlKey || metaKey) && "Ctrl", altKey && "Alt", isModified && shiftKey && "Shift", key.length === 1 ? key.toUpperCase() : key]
     .filter(Boolean).join(" ");

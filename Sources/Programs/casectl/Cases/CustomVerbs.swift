@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import CaseLabels
 
 // These case subcommands are written by hand, because their options differ from the fields of their
 // protocol messages. Only their help texts are generated. All other case subcommands are generated
@@ -13,17 +14,55 @@ struct CommentVerb: CaseVerb {
     @Flag(help: "Leave the case open instead of setting it to pending.")
     var keepOpen = false
 
+    @Option(
+        help: .init(
+            "Add this public article's text and link after your own text, which is then optional.",
+            valueName: "name"
+        )
+    )
+    var article: String?
+
     @OptionGroup var attached: FileOptions
     var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
-    @OptionGroup var text: TextOptions<Self>
+    @OptionGroup var text: TextOptions<OwnText>
 
-    func action() throws -> CaseOperation {
-        let text = try text.read()
+    /// An article can stand in for the text, so `validate` checks for it.
+    enum OwnText: TextCommand {
+        static let textHelp = CommentVerb.textHelp
+        static let isTextRequired = false
+    }
+
+    func validate() throws {
+        if article == nil { try text.require() }
+    }
+
+    func action() throws -> CaseOperation { operation(try text.read()) }
+
+    func run() async throws {
+        try await target.perform { session in
+            let said = if let article { try await quoting(article, session) } else { try action() }
+            return try await said.attaching(session.upload(files, for: target.caseID, session.call))
+        }
+    }
+
+    private func operation(_ text: String) -> CaseOperation {
         let said: CaseOperation =
             withoutTaking ? .answerWithoutTaking(text) : .comment(text, keepOpen: keepOpen)
         return said.inCopy(copies)
+    }
+
+    private func quoting(_ name: String, _ session: Session) async throws -> CaseOperation {
+        let article = try await session.client.knowledge.get(name)
+        guard article.isPublic else {
+            throw Failure(.badInput, "the article \(name) is internal: customers must not see it")
+        }
+        let quote = ArticleQuote(try await session.client.cluster.settings()).text(of: article)
+        let own = try text.read()
+        var use = ArticleUse(offered: [], suggested: [], leadThousandths: 0)
+        use.article = ArticleReference(id: name, title: "", version: article.version)
+        return operation(own.isEmpty ? quote : "\(own)\n\n\(quote)").using(use)
     }
 }
 

@@ -22,7 +22,11 @@ struct TextOptions<Command: TextCommand>: ParsableArguments {
         guard argument == nil || option == nil else {
             throw ValidationError("the text is given twice: put a text of several words in quotes")
         }
-        guard argument != nil || option != nil || !Command.isTextRequired else {
+        if Command.isTextRequired { try require() }
+    }
+
+    func require() throws {
+        guard argument != nil || option != nil else {
             throw ValidationError(
                 "the text is missing: give it as the last argument, or - for standard input"
             )

@@ -83,6 +83,12 @@ struct DeskService: Sendable {
         if page.opened != nil {
             page.replies = all.items(CannedReply.self, of: state, into: \.replies)
             page.fields = state.all(CustomFieldRecord.self).map(\.definition)
+            if state.clusterVersion >= 5 {
+                page.aids = .with {
+                    $0.hasArticles = !state.articles.isEmpty
+                    $0.hasLanguageModel = state.settings.languageModel.isSet
+                }
+            }
         }
         return page
     }

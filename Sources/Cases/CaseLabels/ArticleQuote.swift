@@ -1,0 +1,27 @@
+import CaseAPI
+import CommonMark
+import Translations
+
+/// The words with which a person's reply quotes the knowledge base.
+package struct ArticleQuote: Sendable {
+    /// The address under which customers reach the help center. Without one, a quote has no link.
+    private let site: String
+    /// The code of the customers' language, for an article that names none.
+    private let language: String
+
+    /// `fallbackSite` stands in for an empty setting `desk-address`.
+    package init(_ settings: [Setting], fallbackSite: String = "") {
+        func value(_ name: String) -> String { settings.first { $0.name == name }?.value ?? "" }
+        site = value("desk-address").isEmpty ? fallbackSite : value("desk-address")
+        language = value("language")
+    }
+
+    /// Returns the article as plain text. A public article ends with its link.
+    package func text(of article: Article) -> String {
+        let t = Language.named(article.language) ?? Language.named(language) ?? .english
+        let text = Markdown(article.text).plainText(site: site)
+        let link = article.isPublic ? HelpLink.url(of: article.name, at: site) : nil
+        return (text.isEmpty ? article.title : text)
+            + (link.map { "\n\n" + t("Read more: \($0)") } ?? "")
+    }
+}

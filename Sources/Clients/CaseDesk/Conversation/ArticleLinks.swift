@@ -1,0 +1,60 @@
+import CaseClient
+import Translations
+import WebPages
+
+/// The links from a conversation's replies to the knowledge base. They name a message by its
+/// number, so that no URL holds a customer's words.
+struct ArticleLinks {
+    private let log: ConversationLog
+    private let entries: [CaseEntry]
+
+    init(_ log: ConversationLog, _ entries: [CaseEntry]) {
+        (self.log, self.entries) = (log, entries)
+    }
+
+    /// The page on which a person edits a question and adds it. An entry's number must follow.
+    static func questionPath(of article: String, in caseID: CaseID) -> String {
+        "/articles/\(article)/question?case=\(caseID)&entry="
+    }
+
+    /// "Save as article", for a reply that a person wrote without one.
+    static func save(_ entry: CaseEntry, in log: ConversationLog) -> HTML? {
+        guard log.editsArticles, entry.kind == .comment, entry.isByStaff, entry.role != .aiAgent,
+            !entry.isRedacted, !entry.text.isEmpty, entry.articles?.article == nil
+        else { return nil }
+        let t = log.t
+        return """
+            <a class="save" href="/new-article?case=\(log.record.id)&amp;entry=\(entry.number)">\(t("Save as article"))</a>
+            """
+    }
+
+    /// Names the article that a reply quotes. If another was suggested first, the line offers to
+    /// add the customer's question, so that the next suggestion is better.
+    func lines(below entry: CaseEntry) -> [HTML] {
+        guard let use = entry.articles, let article = use.article else { return [] }
+        let t = log.t
+        let title: HTML = """
+            <a class="link" href="/articles/\(article.id)/versions/\(article.version)" translate="no">\
+            \(article.title.isEmpty ? article.id : article.title)</a>
+            """
+        var offer: HTML?
+        if log.editsArticles, entry.role != .aiAgent, use.suggested.first != article.id,
+            let question = entries.last(where: { $0.number < entry.number && $0.isQuestion })
+        {
+            let path = Self.questionPath(of: article.id, in: log.record.id)
+            offer = """
+                 · <a class="link" href="\(path)\(question.number)">\(t("Add this question to the article"))</a>
+                """
+        }
+        let words = t.markup("From the article \(title), version \(article.version)")
+        return [#"<li class="entry event source"><span>\#(words)\#(offer)</span></li>"#]
+    }
+}
+
+extension CaseEntry {
+    /// True for a message in which the customer may have asked something.
+    var isQuestion: Bool {
+        guard !isRedacted, fact("automatic") == nil else { return false }
+        return kind == .created || role == .requester && [.comment, .interaction].contains(kind)
+    }
+}

@@ -1,0 +1,81 @@
+import CaseClient
+import CaseLabels
+import Hummingbird
+import WebPages
+
+extension Area {
+    /// The parts of `SuggestionBar`, which load after their case.
+    static let suggestions = Area(onDemand: "Suggestions", routes: DeskRoutes.addSuggestions)
+}
+
+extension DeskRoutes {
+    /// The number of articles that a search from the composer lists.
+    private static let resultsMax: UInt32 = 6
+
+    fileprivate func addSuggestions(to router: DeskRouter) {
+        page(router, "suggestions/:case") { session, _, context in
+            let caseID = try CaseID(checking: context.parameters.require("case"))
+            let found = try await client.assistant.suggest(
+                .with { ($0.caseID, $0.withText) = (caseID, true) },
+                options: .init(token: session.token)
+            )
+            return html(ArticleList(t: session.t, found: found).html)
+        }
+        // The words may be a customer's, so they stay out of the URL.
+        form(router, "suggestions/:case/search") { session, _, _, values in
+            let found = try await client.assistant.suggest(
+                .with {
+                    ($0.text, $0.limit, $0.withText) = (values["words"], Self.resultsMax, true)
+                },
+                options: .init(token: session.token)
+            )
+            return html(ArticleList(t: session.t, found: found, isSearch: true).html)
+        }
+        page(router, "suggestions/:case/articles/:article") { session, request, context in
+            let caseID = try CaseID(checking: context.parameters.require("case"))
+            let name = try context.parameters.require("article")
+            let origin = "\(isSecure ? "https" : "http")://\(request.head.authority ?? host)"
+            return try await panel(session) { panel, options in
+                async let settings = client.cluster.settings(options: options)
+                let article = try await client.knowledge.get(name, options: options)
+                let quote = ArticleQuote(try await settings, fallbackSite: origin)
+                return panel.article(article, quote: quote.text(of: article), in: caseID)
+            }
+        }
+        for task in ModelTask.allCases {
+            form(router, RouterPath("suggestions/:case/\(task.rawValue)")) {
+                session,
+                _,
+                context,
+                _ in
+                let caseID = try CaseID(checking: context.parameters.require("case"))
+                return try await panel(session) { panel, options in
+                    switch task {
+                    case .draft:
+                        let request = DraftRequest.with { $0.caseID = caseID }
+                        return panel.draft(
+                            try await client.assistant.draft(request, options: options)
+                        )
+                    case .summary:
+                        return panel.summary(
+                            try await client.assistant.summarize(caseID, options: options)
+                        )
+                    }
+                }
+            }
+        }
+    }
+
+    /// Responds with a panel's content, or with the reason why there is none.
+    private func panel(
+        _ session: Session,
+        _ content: (AidPanel, CaseCallOptions) async throws -> HTML
+    ) async throws -> Response {
+        let panel = AidPanel(t: session.t)
+        do {
+            return html(try await content(panel, CaseCallOptions(token: session.token)))
+        } catch let error as CaseClientError {
+            return html(panel.error(error), status: Self.status(of: error))
+        }
+    }
+}
