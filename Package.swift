@@ -199,6 +199,7 @@ let support = [
 ]
 
 let moduleTests = [
+    suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark"]),
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
     suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations"]),
     suite("Tests/Modules/Cases/CaseKnowledgeTests", uses: ["CaseKnowledge", "TestSupport"]),

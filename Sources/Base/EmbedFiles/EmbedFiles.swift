@@ -7,7 +7,7 @@ import PackagePlugin
 /// SwiftPM's `embedInCode` needs a list of the files in two places, and writes array literals that
 /// are slow to compile.
 @main struct EmbedFiles: BuildToolPlugin {
-    static let extensions = ["css", "eml", "js", "po"]
+    static let extensions = ["css", "eml", "js", "md", "po"]
 
     static let script = ######"""
         set -e
@@ -26,7 +26,7 @@ import PackagePlugin
 
     func createBuildCommands(context: PluginContext, target: any Target) -> [Command] {
         let files = (target.sourceModule?.sourceFiles.map(\.url) ?? [])
-            .filter { Self.extensions.contains($0.pathExtension) }
+            .filter { Self.extensions.contains($0.pathExtension) && !$0.path.contains(".docc/") }
         let output = context.pluginWorkDirectoryURL.appending(path: "EmbeddedFiles.swift")
         return [
             .buildCommand(
