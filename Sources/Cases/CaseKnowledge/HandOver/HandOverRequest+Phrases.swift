@@ -98,7 +98,7 @@ extension HandOverRequest {
         reach|contact|kontakta|na|nar|traffa * \(somebody)|person * $
         touch|hold|kontakt|tag _ with|of|med|i|pa _ \(anybody)|\(vague)|you|er
         get|komma in|i touch|kontakt
-        help|answer|reply|response|hear|assistance|handled|helped|svar|hjalp _ from|by|av|fran * \(anybody)|\(vague)
+        help|answer|reply|response|hear|assistance|handled|helped|support|svar|hjalp _ from|by|av|fran * \(anybody)|\(vague)
         can|could|will|would|have|let|kan|lat|be * \(anybody) ? ? help|assist|look|review|check|handle|join|answer|reply|respond|hjalpa|titta|kolla|svara
         \(anybody) ? ? call|contact|phone|ring|reach|ringa|ringer|kontakta|kontaktar ? me|us|mig|mej|oss
         \(anybody) ? ? take|takes|ta|tar over
