@@ -40,12 +40,14 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var sendsEmail: Bool = false
         internal var language: String = ""
         internal var signedAs: String = ""
+        internal var aiAgent: Bool = false
         internal var hasArticles: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(195, self.hasArticles)
+            writer.plain(175, self.aiAgent)
             writer.plain(13, self.signedAs)
             writer.plain(12, self.language)
             writer.plain(11, self.sendsEmail)
@@ -75,6 +77,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
             self.sendsEmail = try reader.plain(11)
             self.language = try reader.plain(12)
             self.signedAs = try reader.plain(13)
+            self.aiAgent = try reader.plain(175)
             self.hasArticles = try reader.plain(195)
         }
     }
@@ -147,6 +150,11 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.signedAs }
         _modify { Box.makeUnique(&box); yield &box.value.signedAs }
     }
+    /// True if the built-in AI agent answers a new chat first, whether or not a person is available.
+    public var aiAgent: Bool {
+        get { box.value.aiAgent }
+        _modify { Box.makeUnique(&box); yield &box.value.aiAgent }
+    }
     /// True if the help center has an article, so that suggestions are worth asking for.
     public var hasArticles: Bool {
         get { box.value.hasArticles }
@@ -164,7 +172,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 3: "colour", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as", 195: "has_articles"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 3: "colour", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as", 175: "ai_agent", 195: "has_articles"] }
 }
 
 /// No options.
