@@ -5,6 +5,8 @@ extension SystemState {
     /// All articles, sorted by name. The internal ones are among them.
     package var articles: [ArticleRecord] { articleTable.sorted }
 
+    package var articleCount: Int { articleTable.count }
+
     /// Grows with every change of an article, so that a node knows when its index is out of date.
     package var articlesVersion: UInt64 { meta.articlesVersion }
 

@@ -1,0 +1,230 @@
+import ArgumentParser
+import CaseClient
+
+/// Commands on the articles of the knowledge base.
+struct ArticleCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "article",
+        abstract: "The knowledge base: write, publish, import and export articles.",
+        discussion: """
+            A new article is internal. Only supervisors and admins make one public, change a \
+            public one, or let the AI agent send it.
+
+            EXAMPLES
+              casectl article add returns --title "Returning a lamp" --text - < returns.md
+              casectl article change returns --public --question "Can I send it back?"
+              casectl article change returns --automatic
+              casectl article import help/
+              casectl article versions returns
+            """,
+        subcommands: [
+            Add.self, Show.self, List.self, Change.self, Remove.self, Versions.self, Import.self,
+            Export.self,
+        ]
+    )
+
+    /// The options that decide who gets an article.
+    struct Switches: ParsableArguments {
+        @Flag(
+            name: .customLong("public"),
+            inversion: .prefixedNo,
+            help: "Show the article to customers, in the help center, the form and the chat."
+        )
+        var isPublic: Bool?
+
+        @Flag(
+            name: .customLong("automatic"),
+            inversion: .prefixedNo,
+            help: "Let the AI agent send the article by itself. It must be public and have a text."
+        )
+        var isAutomatic: Bool?
+
+        @Option(help: "The language as a code, such as sv.") var language: String?
+
+        func apply(to change: inout ArticleChange) {
+            change.isPublic = isPublic ?? change.isPublic
+            change.isAutomatic = isAutomatic ?? (isPublic == false ? false : change.isAutomatic)
+            change.language = language ?? change.language
+        }
+    }
+
+    struct Contents: ParsableArguments {
+        @Argument(
+            help: "The article's name, which is part of its address: a to z, digits, - and _."
+        )
+        var name: String
+
+        @Option(help: "The title. A new article's default is its name.") var title: String?
+        @Option(help: "The text in Markdown. Use - for standard input.") var text: String?
+        @Option(help: "An example question to add. Repeatable.") var question: [String] = []
+        @OptionGroup var switches: Switches
+
+        func change() throws -> ArticleChange {
+            var change = ArticleChange(name: name, defaultTitle: name, questions: question)
+            (change.title, change.text) = (title, try text.map(Texts.read))
+            switches.apply(to: &change)
+            return change
+        }
+    }
+
+    struct Add: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Add an article.")
+
+        @OptionGroup var contents: Contents
+        @OptionGroup var keyOption: KeyOption
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            let article = try contents.change().applied(to: nil)
+            try await Session.run(global, key: keyOption.key) { session in
+                let version = try await session.client.knowledge.put(
+                    article,
+                    onlyNew: true,
+                    options: session.call
+                )
+                try session.show(article: article.name, version: version, "is added")
+            }
+        }
+    }
+
+    struct Change: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Change an article; options that are not given keep their values.",
+            aliases: ["set"]
+        )
+
+        @OptionGroup var contents: Contents
+        @Option(help: "An example question to remove. Repeatable.") var removeQuestion: [String] =
+            []
+
+        @Option(help: "Begin with the title, text, language and questions of this earlier version.")
+        var restore: UInt64?
+
+        @Option(help: "Fail unless the article has this version.") var expectVersion: UInt64?
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let (knowledge, change) = (session.client.knowledge, try contents.change())
+            var article = try await knowledge.get(change.name)
+            let before = article.version
+            if let restore {
+                article.restore(try await knowledge.get(change.name, version: restore))
+            }
+            if let unknown = removeQuestion.first(where: { !article.questions.contains($0) }) {
+                throw Failure(.notFound, "\(change.name) has no such question: \(unknown)")
+            }
+            article.questions.removeAll(where: removeQuestion.contains)
+            article.version = expectVersion ?? before
+            let version = try await knowledge.put(change.applied(to: article))
+            let outcome = version == before ? "is as it was" : "is changed"
+            try session.show(article: change.name, version: version, outcome)
+        }
+    }
+
+    struct Show: SessionCommand {
+        static let configuration = CommandConfiguration(abstract: "Show an article.")
+
+        @Argument(help: "The article's name.") var name: String
+        @Option(help: "An earlier version to show.") var atVersion: UInt64?
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let article = try await session.client.knowledge.get(name, version: atVersion ?? 0)
+            var lines = FieldLines()
+            lines.add("name", article.name)
+            lines.add("title", article.title)
+            lines.add("language", article.language)
+            lines.add("public", article.isPublic ? "yes" : "no")
+            lines.add("automatic", article.isAutomatic ? "yes" : "no")
+            lines.add("version", "\(article.version)")
+            lines.add("changed", Times.text(article.changedAtMs))
+            lines.add("changed by", article.changedBy)
+            for question in article.questions { lines.add("question", question) }
+            let text = article.text.isEmpty ? "" : "\n\(article.text)\n"
+            try session.show(article.whole, lines.text + printable(text, keepLines: true))
+        }
+    }
+
+    struct List: SessionCommand {
+        static let configuration = CommandConfiguration(abstract: "List articles.")
+
+        @Argument(help: "List only the articles that have these words.") var words: [String] = []
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.knowledge.list(words: words.joined(separator: " ")),
+                columns: ["name", "public", "automatic", "language", "question_count", "title"]
+            )
+        }
+    }
+
+    struct Versions: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List the versions of an article that are kept, the latest first.",
+            discussion: "Read one with show --at-version, and bring it back with change --restore."
+        )
+
+        @Argument(help: "The article's name.") var name: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.knowledge.versions(of: name),
+                columns: [
+                    "version", "changed_at", "changed_by", "public", "automatic", "text_bytes",
+                    "question_count", "title",
+                ]
+            )
+        }
+    }
+
+    struct Remove: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Permanently remove an article, with all its versions."
+        )
+
+        @Argument(help: "The article's name.") var name: String
+        @OptionGroup var keyOption: KeyOption
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global, key: keyOption.key) { session in
+                try await session.client.knowledge.remove(name, options: session.call)
+                try session.show(["name": name], "\(name) is removed\n")
+            }
+        }
+    }
+}
+
+extension Session {
+    fileprivate func show(article name: String, version: UInt64, _ outcome: String) throws {
+        try show(["name": name, "version": version], "\(name) \(outcome) (version \(version))\n")
+    }
+}
+
+/// The parts of an article that a command line or a file gives. The others keep their values.
+struct ArticleChange {
+    let name: String
+    /// The title of a new article, if `title` is nil.
+    let defaultTitle: String
+    /// Example questions to add. Those that staff have added at the desk stay.
+    var questions: [String] = []
+    var title: String?
+    var text: String?
+    var language: String?
+    var isPublic: Bool?
+    var isAutomatic: Bool?
+
+    /// Returns `stored` after the change, or a new article.
+    func applied(to stored: Article?) -> Article {
+        var article = stored ?? .with { ($0.name, $0.title) = (name, defaultTitle) }
+        article.title = title ?? article.title
+        article.text = text ?? article.text
+        article.language = language ?? article.language
+        article.isPublic = isPublic ?? article.isPublic
+        article.isAutomatic = isAutomatic ?? (article.isAutomatic && article.isPublic)
+        article.questions += questions
+        return article
+    }
+}
