@@ -222,7 +222,7 @@ struct NaiveShard {
                 case .close: .closeByTimer(asOf: asOf)
                 case .remind: .remind
                 case .call: .reportCall(CallReport(event: .timeout, at: asOf))
-                case .noReply: .noAnswer
+                case .noReply, .assistant: .noAnswer
                 case .emailReplies: .emailReplies
                 case .decline: .decline(reason: "")
                 case .answer: .serviceLevel(.answer)

@@ -903,10 +903,12 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var silenceSolves: Bool = false
         internal var silenceMessage: String = ""
         internal var helpers: [String] = []
+        internal var aiAgent: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(170, self.aiAgent)
             writer.plain(65, self.keepsOpen)
             writer.repeated(26, self.helpers)
             writer.plain(25, self.silenceMessage)
@@ -958,6 +960,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.silenceMessage = try reader.plain(25)
             self.helpers = try reader.repeated(26)
             self.keepsOpen = try reader.plain(65)
+            self.aiAgent = try reader.plain(170)
         }
     }
 
@@ -1113,6 +1116,12 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.helpers }
         _modify { Box.makeUnique(&box); yield &box.value.helpers }
     }
+    /// If true, the built-in AI agent gets the new emails and chats first. It quotes an article that
+    /// may be sent automatically, or escalates to the queue's agents. Needs cluster version 5.
+    public var aiAgent: Bool {
+        get { box.value.aiAgent }
+        _modify { Box.makeUnique(&box); yield &box.value.aiAgent }
+    }
 
     public init(
     ) {
@@ -1125,7 +1134,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 65: "keeps_open", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 65: "keeps_open", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers", 170: "ai_agent"] }
 }
 
 /// A text that staff send often.

@@ -537,6 +537,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var service: QueueService
         internal var absentTime: TimeSpan
         internal var helpers: [PrincipalID]
+        internal var hasAssistant: Bool
 
         internal init(
             id: QueueID,
@@ -552,7 +553,8 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             signature: String = "",
             service: QueueService = QueueService(),
             absentTime: TimeSpan = SystemLimits.absentTimeDefault,
-            helpers: [PrincipalID] = []
+            helpers: [PrincipalID] = [],
+            hasAssistant: Bool = false
         ) {
             self.id = id
             self.title = title
@@ -568,9 +570,11 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.service = service
             self.absentTime = absentTime
             self.helpers = helpers
+            self.hasAssistant = hasAssistant
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(170, self.hasAssistant)
             writer.repeated(14, self.helpers)
             writer.plain(13, self.absentTime)
             writer.plain(12, self.service)
@@ -602,6 +606,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.service = try reader.plain(12)
             self.absentTime = try reader.plain(13)
             self.helpers = try reader.repeated(14)
+            self.hasAssistant = try reader.plain(170)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -619,12 +624,14 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.service == right.service else { return false }
             guard left.absentTime == right.absentTime else { return false }
             guard left.helpers == right.helpers else { return false }
+            guard left.hasAssistant == right.hasAssistant else { return false }
             return true
         }
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
             needed = max(needed, self.service.versionNeeded)
+            if !self.hasAssistant.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -705,6 +712,11 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.helpers }
         _modify { Box.makeUnique(&box); yield &box.value.helpers }
     }
+    /// If true, the built-in AI agent gets the new cases that it may answer.
+    package var hasAssistant: Bool {
+        get { box.value.hasAssistant }
+        _modify { Box.makeUnique(&box); yield &box.value.hasAssistant }
+    }
 
     package init(
         id: QueueID,
@@ -720,9 +732,10 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         signature: String = "",
         service: QueueService = QueueService(),
         absentTime: TimeSpan = SystemLimits.absentTimeDefault,
-        helpers: [PrincipalID] = []
+        helpers: [PrincipalID] = [],
+        hasAssistant: Bool = false
     ) {
-        box = Box(Fields(id: id, title: title, team: team, recipients: recipients, requiredSkills: requiredSkills, commentPends: commentPends, aiSendsUnseen: aiSendsUnseen, isAIFirst: isAIFirst, offerTime: offerTime, acknowledges: acknowledges, signature: signature, service: service, absentTime: absentTime, helpers: helpers))
+        box = Box(Fields(id: id, title: title, team: team, recipients: recipients, requiredSkills: requiredSkills, commentPends: commentPends, aiSendsUnseen: aiSendsUnseen, isAIFirst: isAIFirst, offerTime: offerTime, acknowledges: acknowledges, signature: signature, service: service, absentTime: absentTime, helpers: helpers, hasAssistant: hasAssistant))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

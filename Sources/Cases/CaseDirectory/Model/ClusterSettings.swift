@@ -49,6 +49,8 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var reopenWindow = TimeSpan.days(7)
     /// How long a chat's replies wait for the visitor to see them before they leave by email.
     package private(set) var chatEmailDelay = TimeSpan.seconds(120)
+    /// How long a chat's visitor waits for the built-in AI agent before the chat rings.
+    package private(set) var aiChatWait = TimeSpan.seconds(3)
     /// The schedule of the nightly job that archives closed cases.
     package private(set) var night = NightSchedule.daily(minute: 120)
     /// The cluster's time zone, by its name in the zone database.
@@ -176,6 +178,7 @@ package struct ClusterSettings: Hashable, Sendable {
     private static let yearBounds: ClosedRange<UInt32> = 1...100
     package static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
     package static let chatDelayBounds = TimeSpan.seconds(1)...TimeSpan.seconds(3_600)
+    package static let aiWaitBounds = TimeSpan.seconds(1)...CaseLimits.assistantTimeMax
     package static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
     private static let rateBounds: ClosedRange<Int64> = 1...1_000_000
     package static let lineBounds: ClosedRange<Int64> = 100...65_536
@@ -395,6 +398,15 @@ package struct ClusterSettings: Hashable, Sendable {
             since: 5,
             { $0.chatEmailDelay.description },
             { assign(span($1, in: chatDelayBounds), to: &$0.chatEmailDelay) }
+        ),
+        row(
+            "ai-chat-wait",
+            "a duration from 1s to 1m",
+            "3s",
+            "How long a chat's visitor waits for the built-in AI agent before the chat goes to people.",
+            since: 5,
+            { $0.aiChatWait.description },
+            { assign(span($1, in: aiWaitBounds), to: &$0.aiChatWait) }
         ),
         row(
             "embedding-url",

@@ -107,7 +107,8 @@ extension CommandContext {
         let isOwners = actor.role.isPerson && (record.owner ?? actor.id) == actor.id
         return ChatReply(
             emailAt: at + (command.chat ?? ChatFacts()).emailDelay,
-            mailDomain: command.mail?.domain ?? "",
+            // The address may only have been typed, so the built-in AI agent's lines stay in the chat.
+            mailDomain: actor.id == .assistant ? "" : command.mail?.domain ?? "",
             setsPending: isOwners && asksForPending
         )
     }

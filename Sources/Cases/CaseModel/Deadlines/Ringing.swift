@@ -24,6 +24,8 @@ extension CaseRecord {
         switch action {
         case .create, .transferToQueue, .transferToAgent, .reassign, .escalate, .release:
             return isLively ? at + CaseLimits.chatRingTime : ringsUntil
+        case .noAnswer where assistant != nil, .rejectSolution where assistant != nil:
+            return isLively ? at + CaseLimits.chatRingTime : ringsUntil
         default: return ringsUntil
         }
     }

@@ -30,13 +30,16 @@ package struct CaseTimer: Hashable, Sendable {
         case emailReplies = 12
         /// Ends the phone calls whose hangup was never reported.
         case call = 13
+        /// Escalates a case that the built-in AI agent has not answered.
+        case assistant = 14
 
         /// True if the due time depends on the queue's settings, which may change before the timer
         /// fires.
         package var isByQueue: Bool {
             switch self {
             case .answer, .solution, .remind, .noReply: true
-            case .close, .resume, .decline, .urgent, .erase, .forget, .settle, .emailReplies, .call:
+            case .close, .resume, .decline, .urgent, .erase, .forget, .settle, .emailReplies, .call,
+                .assistant:
                 false
             }
         }
@@ -65,7 +68,7 @@ package struct CaseTimer: Hashable, Sendable {
         case .forget, .settle: nil
         case .remind: .remind
         case .call: .reportCall(CallReport(event: .timeout, at: sweep))
-        case .noReply: .noAnswer
+        case .noReply, .assistant: .noAnswer
         case .emailReplies: .emailReplies
         }
     }
@@ -101,6 +104,7 @@ extension CaseRecord {
             (dueAt, kind), (answerClock?.nextAt, .answer), (solutionClock?.nextAt, .solution),
             (isUrgent ? queuedAt : nil, .urgent), (noReply?.remindAt, .remind),
             (moved?.standsAt, .settle), (chat?.emailAt, .emailReplies), (calls?.timeoutAt, .call),
+            (assistant?.dueAt, .assistant),
         ]
         return times.compactMap { at, kind in at.map { CaseTimer(at: $0, kind: kind) } }
     }

@@ -131,6 +131,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var chat: LiveChatRecord?
         internal var ringsUntil: Timestamp?
         internal var calls: CaseCalls?
+        internal var assistant: AssistantTurn?
+        internal var hasAIAnswer: Bool
         internal var merge: CaseMerge?
         internal var mergeSources: [MergeSource]
         internal var assistance: Assistance?
@@ -212,6 +214,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             chat: LiveChatRecord? = nil,
             ringsUntil: Timestamp? = nil,
             calls: CaseCalls? = nil,
+            assistant: AssistantTurn? = nil,
+            hasAIAnswer: Bool = false,
             merge: CaseMerge? = nil,
             mergeSources: [MergeSource] = [],
             assistance: Assistance? = nil
@@ -292,6 +296,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.chat = chat
             self.ringsUntil = ringsUntil
             self.calls = calls
+            self.assistant = assistant
+            self.hasAIAnswer = hasAIAnswer
             self.merge = merge
             self.mergeSources = mergeSources
             self.assistance = assistance
@@ -299,6 +305,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.optional(190, self.assistance)
+            writer.plain(171, self.hasAIAnswer)
+            writer.optional(170, self.assistant)
             writer.repeated(141, self.mergeSources)
             writer.optional(140, self.merge)
             writer.optional(105, self.calls)
@@ -458,6 +466,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.calls = try reader.optional(105)
             self.merge = try reader.optional(140)
             self.mergeSources = try reader.repeated(141)
+            self.assistant = try reader.optional(170)
+            self.hasAIAnswer = try reader.plain(171)
             self.assistance = try reader.optional(190)
         }
 
@@ -538,6 +548,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.chat == right.chat else { return false }
             guard left.ringsUntil == right.ringsUntil else { return false }
             guard left.calls == right.calls else { return false }
+            guard left.assistant == right.assistant else { return false }
+            guard left.hasAIAnswer == right.hasAIAnswer else { return false }
             guard left.merge == right.merge else { return false }
             guard left.mergeSources == right.mergeSources else { return false }
             guard left.assistance == right.assistance else { return false }
@@ -559,6 +571,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if self.chat != nil { needed = max(needed, 5) }
             if self.ringsUntil != nil { needed = max(needed, 5) }
             if self.calls != nil { needed = max(needed, 5) }
+            if self.assistant != nil { needed = max(needed, 5) }
+            if !self.hasAIAnswer.isProtoDefault { needed = max(needed, 5) }
             if self.merge != nil { needed = max(needed, 5) }
             if !self.mergeSources.isEmpty { needed = max(needed, 5) }
             if self.assistance != nil { needed = max(needed, 5) }
@@ -971,6 +985,16 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.calls }
         _modify { Box.makeUnique(&box); yield &box.value.calls }
     }
+    /// Set if the case began with the built-in AI agent.
+    package var assistant: AssistantTurn? {
+        get { box.value.assistant }
+        _modify { Box.makeUnique(&box); yield &box.value.assistant }
+    }
+    /// True if an AI agent has answered. That is no first response.
+    package var hasAIAnswer: Bool {
+        get { box.value.hasAIAnswer }
+        _modify { Box.makeUnique(&box); yield &box.value.hasAIAnswer }
+    }
     /// The latest merge of this case into another one. It alone decides whether the case is merged.
     package var merge: CaseMerge? {
         get { box.value.merge }
@@ -1065,11 +1089,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         chat: LiveChatRecord? = nil,
         ringsUntil: Timestamp? = nil,
         calls: CaseCalls? = nil,
+        assistant: AssistantTurn? = nil,
+        hasAIAnswer: Bool = false,
         merge: CaseMerge? = nil,
         mergeSources: [MergeSource] = [],
         assistance: Assistance? = nil
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, merge: merge, mergeSources: mergeSources, assistance: assistance))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1394,6 +1420,39 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
             isOver: isOver,
             seenThrough: seenThrough
         )
+    }
+}
+
+/// The deadline of the built-in AI agent. It is a timer of the case, so that people get the case even
+/// if the AI agent does not run at all.
+package struct AssistantTurn: Hashable, Sendable, ProtoMessage {
+    /// The time that the AI agent has for each message.
+    package var limit: TimeSpan
+    /// The time at which the case is escalated. Nil after an answer, and once people have the case.
+    package var dueAt: Timestamp?
+    /// True while the visitor has not reacted to the titles that the AI agent offered.
+    package var awaitsChoice: Bool
+
+    package init(
+        limit: TimeSpan,
+        dueAt: Timestamp? = nil,
+        awaitsChoice: Bool = false
+    ) {
+        self.limit = limit
+        self.dueAt = dueAt
+        self.awaitsChoice = awaitsChoice
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.awaitsChoice)
+        writer.optional(2, self.dueAt)
+        writer.plain(1, self.limit)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.limit = try reader.plain(1)
+        self.dueAt = try reader.optional(2)
+        self.awaitsChoice = try reader.plain(3)
     }
 }
 

@@ -1534,6 +1534,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var visitor: Visitor?
         internal var chatWidget: String
         internal var call: CallReport?
+        internal var assistantLimit: TimeSpan?
 
         internal init(
             title: String = "",
@@ -1554,7 +1555,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isSample: Bool = false,
             visitor: Visitor? = nil,
             chatWidget: String = "",
-            call: CallReport? = nil
+            call: CallReport? = nil,
+            assistantLimit: TimeSpan? = nil
         ) {
             self.title = title
             self.requester = requester
@@ -1575,9 +1577,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.visitor = visitor
             self.chatWidget = chatWidget
             self.call = call
+            self.assistantLimit = assistantLimit
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(170, self.assistantLimit)
             writer.optional(105, self.call)
             writer.plain(95, self.chatWidget)
             writer.optional(90, self.visitor)
@@ -1619,6 +1623,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.visitor = try reader.optional(90)
             self.chatWidget = try reader.plain(95)
             self.call = try reader.optional(105)
+            self.assistantLimit = try reader.optional(170)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1641,6 +1646,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.visitor == right.visitor else { return false }
             guard left.chatWidget.hasSameBytes(as: right.chatWidget) else { return false }
             guard left.call == right.call else { return false }
+            guard left.assistantLimit == right.assistantLimit else { return false }
             return true
         }
 
@@ -1655,6 +1661,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.chatWidget.isProtoDefault { needed = max(needed, 5) }
             if self.call != nil { needed = max(needed, 5) }
             if let item = self.call { needed = max(needed, item.versionNeeded) }
+            if self.assistantLimit != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -1754,6 +1761,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.call }
         _modify { Box.makeUnique(&box); yield &box.value.call }
     }
+    /// If set, the built-in AI agent takes the case at once. See `AssistantTurn.limit`.
+    package var assistantLimit: TimeSpan? {
+        get { box.value.assistantLimit }
+        _modify { Box.makeUnique(&box); yield &box.value.assistantLimit }
+    }
 
     package init(
         title: String = "",
@@ -1774,9 +1786,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isSample: Bool = false,
         visitor: Visitor? = nil,
         chatWidget: String = "",
-        call: CallReport? = nil
+        call: CallReport? = nil,
+        assistantLimit: TimeSpan? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget, call: call))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget, call: call, assistantLimit: assistantLimit))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -121,7 +121,9 @@ package enum CaseMachine {
             (report.target, report.action) = (id, .reportCall(call))
             return events + (try decide(record, report, at: at, facts: facts, newID: id).get())
         }
-        guard row.effects.contains(.takes), case .status(let status) = row.to else { return events }
+        guard row.effects.contains(.takes), case .status(let status) = row.to else {
+            return events + new.assistantEvents
+        }
         events.append(.ownerChanged(from: nil, to: command.actor.id, role: role))
         // An email that starts a case waits for the customer, as any reply does.
         let pends =
@@ -235,8 +237,9 @@ package enum CaseMachine {
             }
             throw refusal(action, to: actor)
         }
-        // The lines of a chat cross all the time, so none makes the agent's next one stale.
-        let isChatLine = action == .comment && record.isLiveChat
+        // The lines of a chat cross all the time, so none makes the agent's next one stale. The
+        // built-in AI agent relies on the version to answer only once.
+        let isChatLine = action == .comment && record.isLiveChat && actor.id != .assistant
         if actor.role.isStaff || actor.role == .system, !isChatLine,
             let expected = context.command.expectedVersion,
             !(record.changeVersion...record.version).contains(expected)

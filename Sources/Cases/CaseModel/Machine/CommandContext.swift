@@ -36,7 +36,8 @@ struct CommandContext {
         case .aiAgentOwns: record.ownerRole == .aiAgent
         case .solutionStands: record.answeredSolution != nil
         case .isUnansweredFollowUp:
-            record.firstResponseAt == nil && record.links.contains { $0.kind == .followUpOf }
+            record.firstResponseAt == nil && !record.hasAIAnswer
+                && record.links.contains { $0.kind == .followUpOf }
         }
     }
 
@@ -198,7 +199,9 @@ struct CommandContext {
             try demand(boundary, by: at)
         case (_, .emailReplies): try demand(record.chat?.emailAt, by: at)
         case (_, .remind): try demand(record.noReply?.remindAt, by: at)
-        case (_, .noAnswer): try demand(record.noReply == nil ? nil : record.dueAt, by: at)
+        case (_, .noAnswer):
+            let times = [record.noReply == nil ? nil : record.dueAt, record.assistant?.dueAt]
+            try demand(times.compactMap(\.self).min(), by: at)
         case (_, .resume): try demand(record.noReply == nil ? record.dueAt : nil, by: at)
         case (_, .serviceLevel(let goal)):
             try demand(record.clock(goal)?.nextAt, by: at)

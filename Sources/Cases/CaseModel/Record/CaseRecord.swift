@@ -84,7 +84,7 @@ extension CaseRecord {
     var statusOutsideTrash: CaseStatus { deletion?.from ?? status }
 
     /// True if the customer has received a reply, in writing or by phone.
-    package var isAnswered: Bool { firstResponseAt != nil || hasSpoken }
+    package var isAnswered: Bool { firstResponseAt != nil || hasSpoken || hasAIAnswer }
 
     /// True if the case can be solved without a message: the customer has received a reply or has
     /// phoned, and has not just rejected a solution. A caller may have no address to write to.

@@ -27,11 +27,14 @@ extension CaseRecord {
         assert(!events.isEmpty, "an accepted command changes something")
         var next = self
         for (number, event) in zip((entryCount + 1)..., events) {
-            next.apply(event, by: actor, action: action, at: at)
+            next.apply(event, by: actor, action: action, at: at, under: rules)
             next.applyToChat(event, number: number, by: actor, at: at)
             if rules >= 5 { next.applySinceVersion5(event, by: actor, at: at) }
         }
         if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
+        next.setAssistantTurn(after: events, by: actor, at: at)
+        // The customer was not silent if the AI agent was late.
+        if action == .noAnswer, awaitsAssistant { next.isUnanswered = false }
         if rules >= 5 { next.trackAssistance(events, by: actor, action: action) }
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
@@ -57,7 +60,8 @@ extension CaseRecord {
         _ event: CaseEvent,
         by actor: Actor,
         action: ActionName,
-        at: Timestamp
+        at: Timestamp,
+        under rules: ClusterVersion
     ) {
         switch event {
         case .created(let new):
@@ -102,7 +106,7 @@ extension CaseRecord {
             }
         case .commentAdded(let message, let byThirdParty):
             isUnanswered = isUnanswered && actor.role == .system
-            if !byThirdParty { take(message, by: actor.role, action, at: at) }
+            if !byThirdParty { take(message, by: actor.role, action, at: at, under: rules) }
             // Mail from the customer or a human agent updates the Cc list. Automatic mail goes only
             // to the customer and leaves the list unchanged.
             if let mail = message.interaction, mail.channel == .email, !byThirdParty,
@@ -240,9 +244,13 @@ extension CaseRecord {
         _ message: CaseMessage,
         by role: Role,
         _ action: ActionName,
-        at: Timestamp
+        at: Timestamp,
+        under rules: ClusterVersion
     ) {
-        if role.isStaff {
+        if role == .aiAgent, rules >= 5 {
+            draftEntry = 0
+            if !message.offersTitles { (hasAIAnswer, waitsSince) = (true, nil) }
+        } else if role.isStaff {
             draftEntry = 0
             if firstResponseAt == nil { firstResponseAt = at }
             if role.isPerson {
@@ -304,6 +312,7 @@ extension CaseRecord {
         alsoFor = new.alsoFor
         isSample = new.isSample
         visitor = new.visitor
+        assistant = new.assistantLimit.map { AssistantTurn(limit: $0) }
     }
 
     /// Changes the status and clears the old status's fields. Later events of the same command set

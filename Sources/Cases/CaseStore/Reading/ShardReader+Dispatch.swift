@@ -50,6 +50,27 @@ extension ShardReader {
         )
     }
 
+    /// Returns up to `limit` cases that wait for the built-in AI agent, the most pressing first.
+    package func awaitingAssistant(at now: Timestamp, limit: Int) throws(StoreError) -> [CaseRecord]
+    {
+        // The margin covers a shard's clock that is ahead of this node's.
+        let horizon = now + CaseLimits.assistantTimeMax + .seconds(10)
+        let select = try sql.statement(
+            """
+            SELECT record FROM timers CROSS JOIN cases ON cases.id = timers.case_id
+            WHERE timers.at <= ? AND timers.kind = ? ORDER BY timers.at
+            """,
+            [horizon, CaseTimer.Kind.assistant.rawValue]
+        )
+        defer { select.reset() }
+        var found: [CaseRecord] = []
+        while found.count < limit, try select.step() {
+            let record: CaseRecord = try select.value(0)
+            if record.awaitsAssistant { found.append(record) }
+        }
+        return found
+    }
+
     private func dispatchable(after: CaseID?, limit: Int) throws(StoreError) -> [CaseRecord] {
         let select = "SELECT record FROM cases WHERE id > ? AND status <= 4 ORDER BY id LIMIT ?"
         let last = after.map { Int64($0.rawValue) } ?? -1

@@ -49,6 +49,15 @@ private struct QueueOptions: EntryOptions {
     @Flag(
         inversion: .prefixedNo,
         help: """
+            Let the built-in AI agent answer new emails and chats first, by quoting articles that \
+            may be sent automatically.
+            """
+    )
+    var aiAgent: Bool?
+
+    @Flag(
+        inversion: .prefixedNo,
+        help: """
             Leave new cases to the queue's AI agents for the offer time. Needs \
             --ai-sends-unseen.
             """
@@ -144,6 +153,7 @@ private struct QueueOptions: EntryOptions {
         if let signature { entry.signature = signature }
         if !skill.isEmpty { entry.skills = skill.given }
         if let offerTime { entry.offerTime = offerTime }
+        if let aiAgent { entry.aiAgent = aiAgent }
         if let aiFirst { entry.aiFirst = aiFirst }
         if let aiSendsUnseen { entry.aiSendsUnseen = aiSendsUnseen }
         if !serviceLevel.isEmpty { entry.serviceLevels = serviceLevel.given }

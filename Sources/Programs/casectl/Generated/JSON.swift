@@ -537,6 +537,7 @@ extension Queue: JSONConvertible {
             "signature": JSONValue.optional(signature),
             "skills": skills,
             "offer_time": offerTime,
+            "ai_agent": aiAgent,
             "ai_first": aiFirst,
             "ai_sends_unseen": aiSendsUnseen,
             "service_levels": serviceLevels,

@@ -21,7 +21,8 @@ extension SettingsData {
                 : [
                     .init(properties: basics), .init(title: t("Replies"), properties: replying),
                     .init(title: t("Assignment"), properties: assignment),
-                    .init(title: t("AI agents"), isFolded: true, properties: aiAgents),
+                    .init(title: t("AI agent"), properties: [builtInAIAgent]),
+                    .init(title: t("Other AI agents"), isFolded: true, properties: aiAgents),
                 ],
             finish: { changed, form in
                 form.rejectDuplicate(changed.title, was: queue?.title, among: queues.map(\.title))
@@ -219,6 +220,17 @@ extension SettingsData {
                 hint: t("This applies while the customer waits. Only business hours count.")
             ),
         ]
+    }
+
+    private var builtInAIAgent: Property<Queue> {
+        Property(
+            "ai-agent",
+            t("Let the AI agent answer first"),
+            \.aiAgent,
+            hint: t(
+                "It answers new emails and chats only by quoting articles that may be sent automatically. It escalates everything else to this queue's agents."
+            )
+        )
     }
 
     private var aiAgents: [Property<Queue>] {

@@ -138,6 +138,12 @@ extension SettingsData {
                 hint: t("Replies that the visitor has not seen by then are sent as one email.")
             ),
             setting(
+                "ai-chat-wait",
+                t("Ring if the AI agent is silent for"),
+                DurationControl(units: [.seconds], range: ClusterSettings.aiWaitBounds),
+                hint: t("A chat then goes to your agents.")
+            ),
+            setting(
                 "night",
                 t("Archive closed cases every night at"),
                 TimeOfDay(),

@@ -111,6 +111,7 @@ extension Queue {
         signature = queue.signature
         skills = queue.requiredSkills
         offerTime = "\(queue.offerTime)"
+        aiAgent = queue.hasAssistant
         aiFirst = queue.isAIFirst
         aiSendsUnseen = queue.aiSendsUnseen
         serviceLevels = queue.service.levels.map(\.text)

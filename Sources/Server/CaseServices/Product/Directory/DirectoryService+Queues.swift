@@ -45,7 +45,8 @@ extension DirectoryService {
                 signature: found.signature,
                 service: try service(found),
                 absentTime: absentTime,
-                helpers: found.helpers.map { PrincipalID($0) }
+                helpers: found.helpers.map { PrincipalID($0) },
+                hasAssistant: found.aiAgent
             )
         )
     }
