@@ -1,0 +1,229 @@
+import CaseDirectory
+import CaseKnowledge
+import CaseLabels
+import CaseModel
+import CaseRuntime
+import CaseStore
+import CommonMark
+import Mail
+import Primitives
+import ShardRuntime
+import Translations
+
+/// One step of the built-in AI agent on one version of a case: it reads the conversation, lets
+/// `AgentConversation` decide, and sends one command.
+struct AssistantStep: Sendable {
+    /// The longest history that is read. Two tries need far fewer entries.
+    private static let entriesMax = 100
+    /// The summary repeats this many of the customer's questions, with this many bytes of each.
+    private static let (questionsMax, questionBytesMax) = (3, 300)
+
+    private let record: CaseRecord
+    private let shard: GroupRoute<ShardMachine>
+    private let context: ServiceContext
+    private var state: SystemState { context.system.machine.state }
+
+    init(_ record: CaseRecord, in shard: GroupRoute<ShardMachine>, _ context: ServiceContext) {
+        (self.record, self.shard, self.context) = (record, shard, context)
+    }
+
+    /// Returns once the case needs no step at this version. Throws if the step must be repeated.
+    func run() async throws {
+        let entries = try await context.read(shard) { [id = record.id] in
+            try $0.entries(of: id, limit: Self.entriesMax, includeStaff: true)
+        }
+        let conversation = AgentConversation(entries.compactMap(line), isChat: record.isLiveChat)
+        var reason = obstacle(hasWholeHistory: entries.last?.number ?? 0 >= record.entryCount)
+        if reason == nil {
+            // The switch can be off only for a case that does not wait, if it was on a moment ago.
+            guard record.awaitsAssistant else { return }
+            reason = try await answer(conversation)
+        }
+        guard let reason else { return }
+        let t = state.language(preferring: nil)
+        let action = CaseAction.escalate(
+            reason: reason.label(t),
+            target: .queue(record.queue),
+            summary: summary(of: conversation, reason, t)
+        )
+        if let refusal = try await send(action, { $0.handOver = reason }) {
+            throw WireError(refusal)
+        }
+    }
+
+    private func line(_ entry: HistoryEntry) -> AgentConversation.Line? {
+        func article(_ named: ArticleReference) -> AgentConversation.Article {
+            .init(id: named.id, title: named.title)
+        }
+        func asked(_ text: String) -> AgentConversation.Line {
+            let isIdle = ChatTitle.of(text) == nil || AgentConversation.isThanks(text)
+            return .asked(text, isSmallTalk: record.chat != nil && isIdle)
+        }
+        switch entry.event {
+        case .created(let new):
+            let text = new.firstMessage.text
+            // A chat's title, and that of an email without a subject, repeat the text.
+            let isRepeat = record.chat != nil || text.hasPrefix(new.title)
+            return asked(isRepeat ? text : new.title + "\n" + text)
+        case .commentAdded(let message, _) where entry.by == .assistant:
+            guard let use = message.articles else { return nil }
+            return use.article.map { .quoted(article($0)) } ?? .offered(use.offered.map(article))
+        case .commentAdded(let message, let byThirdParty):
+            return byThirdParty || entry.role == .requester ? asked(message.text) : nil
+        default: return nil
+        }
+    }
+
+    /// Returns the reason to hand the case over whatever the customer has written, if there is one.
+    private func obstacle(hasWholeHistory: Bool) -> HandOverReason? {
+        guard record.isSample || state.queue(record.queue)?.hasAssistant == true else {
+            return .unavailable
+        }
+        if record.priority == .urgent { return .urgent }
+        if record.answers > 0 || !record.mergeSources.isEmpty || record.publicAfter > 0 {
+            return .takenOver
+        }
+        if record.chat != nil, !record.isLiveChat { return .emailReply }
+        if record.isForged || record.hasUnsignedVisitor && !record.isLiveChat {
+            return .noSafeAddress
+        }
+        return hasWholeHistory ? nil : .other
+    }
+
+    // MARK: Answering
+
+    /// Answers, or returns the reason why people must.
+    private func answer(_ conversation: AgentConversation) async throws -> HandOverReason? {
+        let question = conversation.question
+        let found =
+            question.isEmpty ? Suggestions() : try await context.suggest(question, to: .customers)
+        let starters = question.isEmpty ? state.articles.filter(\.isAutomatic) : []
+        let decision = conversation.decide(
+            matches: found.articles.map {
+                .init(id: $0.id, title: $0.title, isSendable: $0.isSendable)
+            },
+            isConfident: found.lead >= found.threshold,
+            starters: starters.map { .init(id: $0.name, title: $0.title) }
+        )
+        var use = ArticleUse(suggested: found.articles.map(\.id), leadThousandths: found.lead)
+        use.scoring = question.isEmpty ? nil : found.scoring
+        let text: String
+        switch decision {
+        case .handOver(let reason): return HandOverReason(reason)
+        case .wait:
+            let t = state.language(preferring: nil)
+            let note = t("The customer said thanks, so the AI agent did not reply.")
+            return try await send(.note(note)) == nil ? nil : .unavailable
+        case .quote(let id):
+            guard let article = sendable(id) else { return .notApproved }
+            guard try await isWithinMailLimit() else { return .noSafeAddress }
+            (use.article, text) = (ArticleReference(article), quotation(of: article))
+        case .offer(let ids):
+            use.offered = ids.compactMap(sendable).map(ArticleReference.init)
+            guard !use.offered.isEmpty else { return .notApproved }
+            text = use.offered.map(\.title).joined(separator: "\n")
+        }
+        let refusal = try await send(.comment(CaseMessage(text: text))) { $0.articles = use }
+        return refusal == nil ? nil : .unavailable
+    }
+
+    /// The only source of the words that customers get.
+    private func sendable(_ id: String) -> ArticleRecord? {
+        state.article(id).flatMap { $0.isPublic && $0.isAutomatic ? $0 : nil }
+    }
+
+    /// The widget formats Markdown and adds the link itself.
+    private func quotation(of article: ArticleRecord) -> String {
+        guard !record.isLiveChat else { return article.text }
+        let site = state.settings.deskAddress
+        let link = HelpLink.url(of: article.name, at: site).map { "\n\n" + $0 } ?? ""
+        return Markdown(article.text).plainText(site: site) + link
+    }
+
+    /// Counts an email against `automatic-mails`. The limit ends a loop with an autoresponder that
+    /// does not declare itself, and a flood in a victim's name.
+    private func isWithinMailLimit() async throws -> Bool {
+        guard !record.isLiveChat, let uri = record.mailAddress.flatMap(ContactURI.mail) else {
+            return true
+        }
+        let name = "\(PrincipalID.assistant) \(uri)"
+        let counter = IdempotencyScope(
+            principal: PrincipalID(name),
+            method: "automatic",
+            key: "",
+            requestHash: .zero
+        )
+        let perHour = UInt32(clamping: state.settings.automaticMails)
+        return try await context.propose(
+            .allowAutomatic(address: name, perHour: perHour),
+            to: context.shard(of: counter)
+        ) == .success(.granted)
+    }
+
+    /// Returns the refusal, or nil if the command was accepted or the case has changed meanwhile.
+    private func send(
+        _ action: CaseAction,
+        _ complete: (inout CaseCommand) -> Void = { _ in }
+    ) async throws -> CaseRefusal? {
+        let queues = [record.queue]
+        let actor = Actor(id: .assistant, role: .aiAgent, queues: queues, sendsIn: queues)
+        var command = context.command(
+            actor,
+            target: record.id,
+            action: action,
+            expectedVersion: record.version
+        )
+        complete(&command)
+        let scope = IdempotencyScope(
+            principal: .assistant,
+            method: action.name.label,
+            key: "\(record.id) \(record.version)",
+            requestHash: .zero
+        )
+        switch try await context.propose(.onCase(command, scope), to: shard) {
+        case .success, .failure(.staleVersion), .failure(.notFound), .failure(.wrongTeam):
+            return nil
+        case .failure(let refusal): return refusal
+        }
+    }
+
+    // MARK: Handing over
+
+    private func summary(
+        of conversation: AgentConversation,
+        _ reason: HandOverReason,
+        _ t: Language
+    ) -> String {
+        var lines = conversation.questions.prefix(Self.questionsMax).map { question in
+            let whole = TextHygiene.line(question, bytesMax: 2 * Self.questionBytesMax)
+            let start = TextHygiene.prefix(of: whole, bytesMax: Self.questionBytesMax)
+            return t("Asked: “\(start == whole ? start : start + "…")”")
+        }
+        let offered = conversation.offered.map(\.title).joined(separator: "; ")
+        if !offered.isEmpty { lines.append(t("Titles offered: \(offered)")) }
+        lines += conversation.quoted.map { t("Article sent: \($0.title)") }
+        if offered.isEmpty, conversation.quoted.isEmpty { lines.append(t("No article was shown.")) }
+        return (lines + [t("Why it was handed over: \(reason.label(t))")]).joined(separator: "\n")
+    }
+}
+
+extension ArticleReference {
+    fileprivate init(_ article: ArticleRecord) {
+        self.init(id: article.name, title: article.title, version: article.version)
+    }
+}
+
+extension HandOverReason {
+    fileprivate init(_ reason: AgentDecision.Reason) {
+        switch reason {
+        case .requested(.person): self = .askedForPerson
+        case .requested(.urgent): self = .urgent
+        case .requested(.legal): self = .legal
+        case .noMatch: self = .noMatch
+        case .notApproved: self = .notApproved
+        case .triedTwice: self = .triedTwice
+        case .replied: self = .emailReply
+        case .silence: self = .silence
+        }
+    }
+}
