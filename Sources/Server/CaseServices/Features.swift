@@ -147,6 +147,9 @@ package final class Features: Sendable {
         MailboxService(accounts: accounts).register(in: &router)
         jobs.append { await mailboxes.run() }
 
+        let assistant = AssistantJob(context: context, log: log)
+        jobs.append { await assistant.run() }
+
         cluster.register(in: &router)
 
         let upgrades = Upgrades(context: context, log: log)
@@ -170,7 +173,7 @@ package final class Features: Sendable {
         intake.register(in: &router)
         context.serve(&router, CasesMethods.upload, FilesService(cases: cases).upload)
 
-        listeners = [watch, mail]
+        listeners = [watch, mail, assistant]
         self.jobs = jobs
     }
 

@@ -16,6 +16,12 @@ extension CaseRecord {
         status == .open && assistant?.dueAt != nil && assistant?.awaitsChoice == false
     }
 
+    /// The latest deadline that a case waiting for the built-in AI agent can have. The margin covers
+    /// a shard's clock that is ahead of the node's.
+    package static func assistantHorizon(at now: Timestamp) -> Timestamp {
+        now + CaseLimits.assistantTimeMax + .seconds(10)
+    }
+
     /// Starts or stops the built-in AI agent's timer after a command's events.
     mutating func setAssistantTurn(after events: [CaseEvent], by actor: Actor, at: Timestamp) {
         guard var turn = assistant, status != .deleted else { return }
@@ -31,6 +37,10 @@ extension CaseRecord {
                 // Titles are no answer, so a visitor who chooses none must not wait for days.
                 turn.awaitsChoice = message.offersTitles
                 turn.dueAt = turn.awaitsChoice ? at + CaseLimits.chatIdleTime : nil
+                return
+            case .noteAdded where actor.id == .assistant:
+                // The AI agent notes that the last message needs no reply.
+                (turn.dueAt, waitsSince) = (nil, nil)
                 return
             case .commentAdded: isNeeded = isNeeded || actor.role != .system
             case .repliesUnseen: isNeeded = true

@@ -70,7 +70,7 @@ extension CommandContext {
     private var reasonOfMove: String {
         switch command.action {
         case .park, .waitForExternal, .escalate, .erase, .rejectSolution: ""
-        case .noAnswer: "No answer came."
+        case .noAnswer: record.awaitsAssistant ? "" : "No answer came."
         default: command.action.reason
         }
     }
@@ -337,6 +337,14 @@ extension CommandContext {
         switch (status, command.action) {
         case (.escalated, .escalate(let reason, let target, _)):
             events.append(escalation(reason, to: target))
+        case (.escalated, .noAnswer) where record.awaitsAssistant:
+            let reason = "The AI agent did not answer in time."
+            let target = EscalationTarget.queue(record.queue)
+            events.append(
+                .escalated(
+                    Escalation(by: actor.id, reason: reason, target: target, cause: .late)
+                )
+            )
         case (.escalated, .noAnswer):
             let reason = "The customer has not replied to the AI agent."
             events.append(escalation(reason, to: .queue(record.queue)))

@@ -31,8 +31,8 @@ extension CaseRecord {
             next.applyToChat(event, number: number, by: actor, at: at)
             if rules >= 5 { next.applySinceVersion5(event, by: actor, at: at) }
         }
-        if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
         next.setAssistantTurn(after: events, by: actor, at: at)
+        if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
         // The customer was not silent if the AI agent was late.
         if action == .noAnswer, awaitsAssistant { next.isUnanswered = false }
         if rules >= 5 { next.trackAssistance(events, by: actor, action: action) }

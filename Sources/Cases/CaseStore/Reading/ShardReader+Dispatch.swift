@@ -53,14 +53,12 @@ extension ShardReader {
     /// Returns up to `limit` cases that wait for the built-in AI agent, the most pressing first.
     package func awaitingAssistant(at now: Timestamp, limit: Int) throws(StoreError) -> [CaseRecord]
     {
-        // The margin covers a shard's clock that is ahead of this node's.
-        let horizon = now + CaseLimits.assistantTimeMax + .seconds(10)
         let select = try sql.statement(
             """
             SELECT record FROM timers CROSS JOIN cases ON cases.id = timers.case_id
             WHERE timers.at <= ? AND timers.kind = ? ORDER BY timers.at
             """,
-            [horizon, CaseTimer.Kind.assistant.rawValue]
+            [CaseRecord.assistantHorizon(at: now), CaseTimer.Kind.assistant.rawValue]
         )
         defer { select.reset() }
         var found: [CaseRecord] = []

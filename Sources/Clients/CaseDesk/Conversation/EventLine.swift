@@ -107,6 +107,9 @@ struct EventLine {
     }
 
     private var escalation: HTML {
+        if isAutomatic, entry.handOver == .late {
+            return t.markup("Escalated because the AI agent did not answer in time")
+        }
         if isAutomatic { return t.markup("Escalated because no reply came") }
         let parts = entry.to.split(separator: ":", maxSplits: 1).map(String.init)
         guard parts.count == 2 else { return t.markup("Escalated to a supervisor by \(actor)") }

@@ -1,6 +1,7 @@
 import CaseClient
 import Hummingbird
 import NIOCore
+import Primitives
 import Translations
 import WebPages
 
@@ -176,7 +177,8 @@ struct LiveUpdates: Sendable {
     ///
     /// A user is alerted when a case is assigned to them, needs their help or gets a customer
     /// reply. Agents who pick cases manually are also alerted to new cases. Supervisors who pick
-    /// cases manually are also alerted to escalated cases.
+    /// cases manually are also alerted to escalated cases. A hand-over by the built-in AI agent
+    /// counts as a new case.
     private func alerts(_ events: [WatchEvent], _ session: Session) -> [String: String] {
         let (me, t) = (session.me, session.t)
         var found: [String: String] = [:]
@@ -191,12 +193,20 @@ struct LiveUpdates: Sendable {
                     found[event.caseIDText] = t("A customer has replied")
                 }
             } else if let before = event.before, before.status != event.status,
-                event.status == (me.role == .agent ? .new : .escalated),
+                me.role == .agent
+                    ? event.status == .new || event.isHandOver
+                    : event.status == .escalated && !event.isHandOver,
                 !me.takesCases, session.hasView(ofTeam: event.team)
             {
                 found[event.caseIDText] = t("New unassigned case")
             }
         }
         return found
+    }
+}
+
+extension WatchEvent {
+    fileprivate var isHandOver: Bool {
+        status == .escalated && before?.owner == PrincipalID.assistant.rawValue
     }
 }

@@ -106,6 +106,19 @@ extension ServiceContext {
         }
     }
 
+    /// Reads this node's replica of a shard, linearizably. For the jobs of a shard's leader.
+    func read<Value: Sendable>(
+        _ shard: GroupRoute<ShardMachine>,
+        _ body: @escaping @Sendable (ShardReader) throws -> Value
+    ) async throws -> Value {
+        try await withCheckedThrowingContinuation { waiter in
+            shard.read { [self] failure in
+                if let failure { return waiter.resume(throwing: wireError(failure)) }
+                readStore(shard, for: nil, body) { waiter.resume(with: $0) }
+            }
+        }
+    }
+
     private func readStore<Value: Sendable>(
         _ shard: GroupRoute<ShardMachine>,
         for call: RPCContext?,

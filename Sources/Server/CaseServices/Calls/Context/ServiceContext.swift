@@ -149,7 +149,12 @@ package final class ServiceContext: Sendable {
         switch action {
         case .escalate(_, .queue(let queue), _):
             command.escalationQueue = version.state.queueFacts(queue)
-        case .create(let new): command.setsPending = new.sendsMessage
+        case .create(var new):
+            command.setsPending = new.sendsMessage
+            if let limit = version.state.assistantLimit(for: new, by: actor) {
+                new.assistantLimit = limit
+                command.action = .create(new)
+            }
         case .comment where actor.role.isPerson:
             if version.state.clusterVersion >= 5 {
                 command.setsPending = !keepsOpen

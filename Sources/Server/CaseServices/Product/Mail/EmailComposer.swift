@@ -187,6 +187,8 @@ struct EmailComposer {
         guard var answered = message.answered else { return [] }
         // A reminder quotes staff's question. An AI agent's reply would quote the visitor.
         if withholdsVisitorsWords, message.notice != nil { return [] }
+        // The built-in AI agent sends nothing but the article, since a sender can be made up.
+        if message.by == .assistant { return [] }
         // The customer may have pasted a link, and will pass this email on in their reply.
         let whole = LinkSecrets.blanked(answered.text)
         answered.text = TextHygiene.prefix(of: whole, bytesMax: Self.answeredBytesMax)

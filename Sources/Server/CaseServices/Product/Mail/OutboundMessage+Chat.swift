@@ -50,6 +50,8 @@ extension ReadOutboundMessage {
             guard let last = page.last else { break }
             after = last.number
             for reply in page where reply.number < entry && reply.isChatReply {
+                // The built-in AI agent's lines stay in the chat, also beside a person's.
+                guard reply.by != .assistant else { continue }
                 found.append(reply)
                 bytes += reply.event.message.utf8.count
                 while bytes > Self.repliesBytesMax {

@@ -120,6 +120,12 @@ extension VisitorService {
                 state
             )
             new.links = [CaseLinkRecord(kind: .followUpOf, other: closed)]
+            // A new question after "That helped" is for the AI agent again.
+            if old.owner == .assistant, state.assistantServes(new.queue.id),
+                ChatTitle.of(message.text) != nil
+            {
+                new.assistantLimit = state.settings.aiChatWait
+            }
             // A visitor may close their own case, so a follow-up counts as any new case does.
             try count(new, as: scope, from: network)
             var command = context.command(

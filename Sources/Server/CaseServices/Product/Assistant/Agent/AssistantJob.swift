@@ -96,7 +96,10 @@ final class AssistantJob: ShardListener {
     }
 
     /// Hands over the cases of the queues whose AI agent has been switched off.
-    private func releaseAll(in shard: GroupRoute<ShardMachine>, except queues: [QueueID])
+    private func releaseAll(
+        in shard: GroupRoute<ShardMachine>,
+        except queues: [QueueID]
+    )
         async throws
     {
         var query = CaseQuery(scope: nil)

@@ -35,14 +35,14 @@ struct AssistantStep: Sendable {
         let conversation = AgentConversation(entries.compactMap(line), isChat: record.isLiveChat)
         var reason = obstacle(hasWholeHistory: entries.last?.number ?? 0 >= record.entryCount)
         if reason == nil {
-            // The switch can be off only for a case that does not wait, if it was on a moment ago.
+            // The case was listed because the switch was off, and it is on again.
             guard record.awaitsAssistant else { return }
             reason = try await answer(conversation)
         }
         guard let reason else { return }
         let t = state.language(preferring: nil)
         let action = CaseAction.escalate(
-            reason: reason.label(t),
+            reason: t.word(for: reason),
             target: .queue(record.queue),
             summary: summary(of: conversation, reason, t)
         )
@@ -203,7 +203,9 @@ struct AssistantStep: Sendable {
         if !offered.isEmpty { lines.append(t("Titles offered: \(offered)")) }
         lines += conversation.quoted.map { t("Article sent: \($0.title)") }
         if offered.isEmpty, conversation.quoted.isEmpty { lines.append(t("No article was shown.")) }
-        return (lines + [t("Why it was handed over: \(reason.label(t))")]).joined(separator: "\n")
+        return (lines + [t("Why it was handed over: \(t.word(for: reason))")]).joined(
+            separator: "\n"
+        )
     }
 }
 
@@ -223,7 +225,9 @@ extension HandOverReason {
         case .notApproved: self = .notApproved
         case .triedTwice: self = .triedTwice
         case .replied: self = .emailReply
-        case .silence: self = .silence
+        case .undelivered: self = .undelivered
+        case .unsure: self = .unsure
+        case .noQuestion: self = .other
         }
     }
 }

@@ -11,15 +11,20 @@ package enum AgentDecision: Hashable, Sendable {
 
     package enum Reason: Hashable, Sendable {
         case requested(HandOverRequest)
-        /// No article that has not been shown yet is close enough.
+        /// No article resembles the question.
         case noMatch
+        /// No article has a clear lead, and there are no new titles to offer.
+        case unsure
+        /// The visitor has written, but named no topic.
+        case noQuestion
         /// The best article may not be sent automatically.
         case notApproved
         case triedTwice
         /// The customer wrote again, outside a chat.
         case replied
-        /// The customer has not reacted to the last message, or has not got it.
-        case silence
+        /// The case needs attention although the customer has not written: they have not got the
+        /// last message.
+        case undelivered
     }
 }
 
@@ -94,17 +99,18 @@ package struct AgentConversation: Sendable {
         if let request = unanswered.lazy.compactMap({ HandOverRequest(in: $0.text) }).first {
             return .handOver(.requested(request))
         }
-        guard !unanswered.isEmpty || choice != nil else { return .handOver(.silence) }
+        guard !unanswered.isEmpty || choice != nil else { return .handOver(.undelivered) }
         guard isChat || quoted.isEmpty && unanswered.count == 1 else { return .handOver(.replied) }
         guard !question.isEmpty else { return withoutQuestion(starters) }
         guard tries < Self.triesMax else { return .handOver(.triedTwice) }
+        guard let best = matches.first else { return .handOver(.noMatch) }
         // A visitor who asks for the same article again has not been helped by it.
-        guard let best = matches.first, !wasQuoted(best) else { return .handOver(.noMatch) }
-        guard best.isSendable else { return .handOver(isConfident ? .notApproved : .noMatch) }
+        guard !wasQuoted(best) else { return .handOver(.triedTwice) }
+        guard best.isSendable else { return .handOver(isConfident ? .notApproved : .unsure) }
         if isConfident { return .quote(best.id) }
         let titles = matches.filter { $0.isSendable && !wasQuoted($0) }.prefix(Self.titlesMax)
         guard isChat, !titles.allSatisfy(offered.contains) || tries == 0 else {
-            return .handOver(.noMatch)
+            return .handOver(.unsure)
         }
         return .offer(titles.map(\.id))
     }
@@ -113,7 +119,7 @@ package struct AgentConversation: Sendable {
         if let choice { return .quote(choice.id) }
         if !quoted.isEmpty, unanswered.allSatisfy({ Self.isThanks($0.text) }) { return .wait }
         guard isChat, quoted.isEmpty, offered.isEmpty, !starters.isEmpty else {
-            return .handOver(.noMatch)
+            return .handOver(.noQuestion)
         }
         return .offer(starters.prefix(Self.titlesMax).map(\.id))
     }
