@@ -33,6 +33,7 @@ struct ChatFrame: Component {
         let values: KeyValuePairs = [
             "widget": facts.name, "colour": facts.colour, "company": company,
             "replies-now": facts.repliesNow ? "yes" : "",
+            "ai-agent": facts.aiAgent ? "yes" : "", "has-articles": facts.hasArticles ? "yes" : "",
             "line-bytes-max": "\(facts.lineBytesMax)", "file-bytes-max": "\(Attachment.bytesMax)",
             "greeting": defaultGreeting,
             "you": t("You"),
@@ -49,6 +50,11 @@ struct ChatFrame: Component {
             "closed": t("This conversation is closed. Write again if you need more help."),
             "merged": t("We handle this together with another case. Write here to keep chatting."),
             "over": t("This chat has ended here, or continues by email. Write to start a new one."),
+            "ai-notice": t("The AI agent is a program, not a person. It quotes our help articles."),
+            "offer": t("Is your question about one of these? If not, try other words."),
+            "ringing": t("We are getting a person for you. They can read this chat."),
+            "nobody": t("Nobody is available right now. We will reply as soon as we can."),
+            "no-article": t("The article could not be loaded. Please try again."),
             "sample-question": t("Can I still change my order?"),
             "sample-reply": t("Of course! What would you like to change?"),
         ]
@@ -63,9 +69,10 @@ struct ChatFrame: Component {
         let later =
             opening.map { t.markup("We are away. Back: \($0)") }
             ?? "\(t("We reply as soon as we can"))"
+        let program: HTML = #"<p id="ai">\#(t("Our AI agent replies first"))</p>"#
         return """
             <header><span class="avatar" aria-hidden="true"></span>\
-            <div><h1 translate="no">\(company)</h1>\(now)<p id="later">\(later)</p>\
+            <div><h1 translate="no">\(company)</h1>\(program)\(now)<p id="later">\(later)</p>\
             <p id="company" translate="no">\(company)</p></div>\
             \(button("close", t("Close the chat"), .close, "hidden"))</header>
             """
@@ -80,7 +87,8 @@ struct ChatFrame: Component {
             <p id="progress"><small id="sending">\(t("Sending…"))</small><small id="sent">\(t("Sent"))</small></p>\
             <div id="typing" class="line theirs" hidden><span class="avatar" aria-hidden="true"></span>\
             <p class="bubble" role="img" aria-label="\(t("Typing…"))"><i></i><i></i><i></i></p></div>\
-            \(contact)\(question)\(rating)</div></main>
+            <p id="hand-over" class="note" role="status"></p>\
+            \(contact)\(suggestions)\(question)\(rating)</div></main>
             """
     }
 
@@ -95,6 +103,13 @@ struct ChatFrame: Component {
         <div class="row"><input id="address" name="address" type="email" autocomplete="email" maxlength="254" \
         aria-describedby="address-error" \(labelled(t("Email address")))>\
         <button class="primary">\(t("Save"))</button></div><p id="address-error" role="alert"></p></form>
+        """
+    }
+
+    private var suggestions: HTML {
+        """
+        <section id="suggestions" aria-live="polite" hidden><h2>\(t("These articles may help"))</h2>\
+        <div class="choices"></div></section>
         """
     }
 
@@ -130,6 +145,8 @@ struct ChatFrame: Component {
             : #"<small id="privacy"><a href="\#(facts.privacyLink)" target="_blank" rel="noreferrer">\#(t("Privacy policy"))</a></small>"#
         return """
             <footer><p id="trouble" role="status"></p><p id="alert" role="alert"></p>\
+            <div id="quick"><form id="helped" hidden><button name="solved" value="yes">\(t("That helped"))</button></form>\
+            <button id="person" type="button" hidden>\(t("Talk to a person"))</button></div>\
             <form id="composer"><ul id="chips"></ul>\
             <textarea id="text" rows="1" dir="auto" enterkeyhint="send" aria-label="\(t("Message"))" \
             placeholder="\(t("Write a message…"))"></textarea>\
@@ -144,6 +161,8 @@ struct ChatFrame: Component {
         <template id="line-template"><div class="line"><span class="avatar" aria-hidden="true"></span>\
         <p class="author"><b translate="no"></b> <span class="tag">\(t("AI agent"))</span> <time></time></p>\
         <div class="bubble" dir="auto"></div></div></template>\
+        <template id="article-template"><article class="rich" dir="auto" tabindex="-1"><h2></h2>\
+        <p><a>\(t("Open in the help center"))</a></p></article></template>\
         <template id="file-template"><button class="file" type="button">\(ChatIcon.file)<b></b><small></small></button></template>\
         <template id="chip-template"><li aria-busy="true"><span></span>\
         <button class="round" type="button">\(ChatIcon.close)</button></li></template>

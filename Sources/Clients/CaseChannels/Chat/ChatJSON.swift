@@ -1,4 +1,5 @@
 import CaseClient
+import CommonMark
 import Foundation
 import Hummingbird
 import NIOCore
@@ -39,6 +40,10 @@ struct ChatLineEvent: ChatEvent {
     /// A formatted reply, as HTML that is safe to embed. Otherwise empty.
     let html: String
     let files: [File]
+    /// The article that an AI agent quotes. `html` is its text.
+    var article: ChatArticle?
+    /// The titles that an AI agent offers. The visitor chooses one by sending it as a line.
+    var titles: [String] = []
 
     /// Nil for an entry that is no message.
     init?(_ entry: CaseEntry) {
@@ -47,13 +52,36 @@ struct ChatLineEvent: ChatEvent {
         else { return nil }
         (number, version, at, text) = (entry.number, entry.version, entry.atMs, entry.text)
         mine = entry.role == .requester || entry.kind == .created
-        (name, html) = mine ? ("", "") : (entry.actorName, entry.html)
         isAI = entry.role == .aiAgent
+        name = mine || entry.actor == PrincipalID.assistant.rawValue ? "" : entry.actorName
+        if isAI, !entry.isRedacted, let use = entry.articles {
+            article = use.article.map { ChatArticle(id: $0.id, title: $0.title) }
+            titles = use.offered.map(\.title)
+        }
+        html = mine ? "" : article == nil ? entry.html : ChatArticle.html(of: text)
         files = entry.attachments.map {
             let isPicture = $0.mediaType.hasPrefix("image/") && $0.byteCount <= Self.pictureBytesMax
             return File(name: $0.fileName, bytes: $0.byteCount, isPicture: isPicture)
         }
     }
+}
+
+/// A public article, as the frame lists or shows it.
+struct ChatArticle: Encodable {
+    let id: String
+    let title: String
+    /// The path of its page in the help center.
+    let path: String
+    /// Its text as HTML that is safe to embed, if the visitor has asked to read it.
+    let html: String?
+
+    init(id: String, title: String, text: String? = nil) {
+        (self.id, self.title, path) = (id, title, HelpLink.path(of: id))
+        html = text.map(Self.html)
+    }
+
+    /// The article's title is the frame's second level of headings.
+    static func html(of markdown: String) -> String { Markdown(markdown).html(topHeading: 3) }
 }
 
 /// The facts of a case that decide which questions the frame asks.
@@ -62,6 +90,10 @@ struct ChatStateEvent: ChatEvent {
     let hasEnded: Bool
     let isMerged: Bool
     let hasAddress: Bool
+    /// True while the built-in AI agent has the chat.
+    let isWithAI: Bool
+    /// True if the chat has an owner, or somebody is available to take it. Nil if unknown.
+    var isStaffed: Bool?
     /// The visitor's possible actions, by their casectl names.
     let actions: [String]
 
@@ -69,6 +101,8 @@ struct ChatStateEvent: ChatEvent {
         hasEnded = record.status == .closed || record.status == .archived
         isMerged = record.isMerged
         hasAddress = !record.requester.address.isEmpty
+        isWithAI = !hasEnded && record.owner == PrincipalID.assistant.rawValue
+        isStaffed = record.owner.isEmpty ? nil : true
         actions = record.actions
     }
 }

@@ -26,6 +26,8 @@ extension ChannelRoutes {
     /// Fits the longest line that the settings allow, if percent-encoding triples each byte, and a
     /// JWT.
     private static let chatFormBytesMax = 224 << 10
+    /// `Help.Search` reads no more of a question.
+    private static let questionBytesMax = 4_096
 
     private typealias ChatRoute = @Sendable (Request, Parameters) async throws -> Response
 
@@ -33,6 +35,7 @@ extension ChannelRoutes {
         addChatPages(router)
         addLines(router)
         addAnswers(router)
+        addArticles(router)
         addChatFiles(router)
     }
 
@@ -60,7 +63,9 @@ extension ChannelRoutes {
                 try await client.visitors.send(form["text"], files: form.files, options: options)
             )
         }
-        route(router, .get, "events") { request, _ in try await events(request) }
+        route(router, .get, "events") { request, path in
+            try await events(request, widget: path.require("widget"))
+        }
         post(router, "typing") { visitor, _ in
             try await client.cases.typing(in: visitor.caseID, options: visitor.options())
             return [String: String]()
@@ -84,6 +89,26 @@ extension ChannelRoutes {
                 try await client.cases.execute(action(form), on: visitor.caseID, options: options)
                 return [String: String]()
             }
+        }
+    }
+
+    /// These need no token. A question is posted, so that no proxy's log has it.
+    private func addArticles(_ router: ChannelRouter) {
+        route(router, .post, "suggestions") { request, _ in
+            let text = try await chatForm(request)["text"].utf8.prefix(Self.questionBytesMax)
+            let found = try await client.help.search(
+                String(decoding: text, as: UTF8.self),
+                options: .forVisitor()
+            )
+            let articles = found.articles.map { ChatArticle(id: $0.id, title: $0.title) }
+            return try Response(json: ["articles": articles])
+        }
+        route(router, .post, "article") { request, _ in
+            let found = try await client.help.read(chatForm(request)["id"], options: .forVisitor())
+            let article = found.articles.first.map {
+                ChatArticle(id: $0.id, title: $0.title, text: $0.text)
+            }
+            return try Response(json: ["article": article])
         }
     }
 
@@ -144,7 +169,7 @@ extension ChannelRoutes {
         )
     }
 
-    private func events(_ request: Request) async throws -> Response {
+    private func events(_ request: Request, widget: String) async throws -> Response {
         let visitor = try await visitor(request)
         // Only the case shows that the token has ended, and the status must say so.
         _ = try await client.cases.get(visitor.caseID, options: visitor.options())
@@ -155,7 +180,7 @@ extension ChannelRoutes {
         let body = ResponseBody { [watches] writer in
             let client = try watches.take()
             defer { watches.giveBack(client) }
-            var stream = ChatStream(client: client, visitor: visitor, after: UInt64(after))
+            var stream = ChatStream(client: client, visitor: visitor, widget: widget, after: UInt64(after))
             try await request.body.consumeWithCancellationOnInboundClose { _ in
                 try await stream.follow(&writer)
             }

@@ -9,6 +9,7 @@ import NIOCore
 struct ChatStream {
     let client: CaseClient
     let visitor: ChatVisitor
+    let widget: String
     /// The number of the last entry that was read.
     var after: UInt64
 
@@ -18,6 +19,7 @@ struct ChatStream {
         var watch = try client.cases.watch(request, includesHeartbeats: true, token: visitor.token)
         watch.relayedFor = visitor.network
         var status: CaseStatus?
+        var isWithAI = false
         // The watch begins with a heartbeat. Reading only after it leaves no gap before the watch.
         for try await event in watch {
             if let hint = event.hint {
@@ -28,11 +30,18 @@ struct ChatStream {
                 try await send([ChatSignal(type: "ping")], &writer)
             } else {
                 try await sendLines(&writer)
-                // Most changes are lines, which leave the state as it is.
-                guard event.action != "comment" || event.status != status else { continue }
+                // Most changes are lines, which leave the state as it is. An AI agent's answer
+                // does not: the visitor may accept it.
+                guard event.action != "comment" || event.status != status || isWithAI else {
+                    continue
+                }
                 let record = try await client.cases.get(visitor.caseID, options: visitor.options())
-                status = record.status
-                try await send([ChatStateEvent(record)], &writer)
+                var state = ChatStateEvent(record)
+                (status, isWithAI) = (record.status, state.isWithAI)
+                if status == .escalated {
+                    state.isStaffed = try await client.visitors.describe(widget: widget).repliesNow
+                }
+                try await send([state], &writer)
             }
         }
     }

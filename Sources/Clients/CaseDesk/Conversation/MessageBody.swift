@@ -1,4 +1,5 @@
 import CaseClient
+import CommonMark
 import Foundation
 import Translations
 import WebPages
@@ -25,6 +26,7 @@ struct MessageBody {
         guard !entry.isRedacted else {
             return #"<p class="text soft"><i>\#(t("This message was removed."))</i></p>"#
         }
+        if let articles { return #"<section class="text rich articles">\#(articles)</section>"# }
         guard entry.html.isEmpty else {
             let remote: HTML =
                 entry.html.contains("<img data-src=")
@@ -38,6 +40,15 @@ struct MessageBody {
         }
         let quotation = entry.fact("folded").map { _ in fold(t("Show quoted text")) }
         return #"<p class="text">\#(Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
+    }
+
+    /// An AI agent's chat line as the visitor reads it: a quoted article, or titles to choose from.
+    private var articles: HTML? {
+        guard entry.role == .aiAgent, entry.fact("channel") != "email", let use = entry.articles
+        else { return nil }
+        if use.article != nil { return HTML(stringLiteral: Markdown(entry.text).html(topHeading: 3, opensNewTab: true)) }
+        let titles = use.offered.map { article -> HTML in #"<li dir="auto">\#(article.title)</li>"# }
+        return titles.isEmpty ? nil : "<p>\(t("These articles may help"))</p><ul>\(titles)</ul>"
     }
 
     /// Renders a long text as several blocks, which end at line breaks where there are any. A browser

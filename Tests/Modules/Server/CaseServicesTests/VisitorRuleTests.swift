@@ -10,7 +10,7 @@ struct ChatTitleTests {
     @Test(arguments: [
         "Hi", "hello!!", "Hi there 👋", "Hej Eva", "Dear Mr van Dyk,", "Is anybody there?",
         "Hi, I have a question", "Hej! Är det någon där?", "4711", "+46 70-123 45 67", "???",
-        "ann@example.com", "",
+        "ann@example.com", "", "Talk to a person",
     ])
     func aGreetingOrANumberIsNoTitle(text: String) { #expect(ChatTitle.of(text) == nil) }
 

@@ -1,10 +1,11 @@
-// The questions below the conversation: the email address, whether the solution works, and the rating.
+// The questions below the conversation: the email address, whether the solution or the AI agent's answer works, and the rating.
 import { box, complain } from "./composer.js";
 import { insist, makeKey } from "./requests.js";
 import { outlivesPage, read } from "./storage.js";
 import { find, appendNote, scrollToEnd, texts } from "./thread.js";
 
 const contact = find("#contact"), address = find("#address"), question = find("#question"), rating = find("#rating");
+const helped = find("#helped");
 // The visitor's own choice to show or hide the question for the address.
 let wantsContact;
 // The cards that were answered since the last state. They stay hidden until the next one.
@@ -27,13 +28,14 @@ let shown = {};
 // `state` is the stream's latest, if any.
 export function showCards(now = shown) {
   if (now.state !== shown.state) answered.clear();
-  const { hasChat, state, isSigned, hasReply } = shown = now, may = action => Boolean(state?.actions.includes(action));
+  const { hasChat, state, isSigned, hasReply, isWithAI, hasQuote } = shown = now, may = action => Boolean(state?.actions.includes(action));
   const lacksAddress = hasChat ? may("comment") && !state.hasAddress && !answered.has(contact) : !isSigned;
-  const asks = address.value || (hasChat ? !hasReply || !outlivesPage() : !texts.repliesNow);
+  const asks = address.value || (!isWithAI && (hasChat ? !hasReply || !outlivesPage() : !texts.repliesNow));
   find("#fleeting").hidden = outlivesPage();
   find("#by-email").hidden = !lacksAddress;
   for (const [card, isShown] of [
-    [contact, lacksAddress && (wantsContact ?? asks)], [question, may("accept-solution")], [rating, may("submit-survey")],
+    [contact, lacksAddress && (wantsContact ?? asks)], [rating, may("submit-survey")],
+    [question, may("accept-solution") && !isWithAI], [helped, may("accept-solution") && isWithAI && hasQuote],
   ]) {
     const hides = !isShown || answered.has(card);
     if (hides && card.contains(document.activeElement)) box.focus();
@@ -71,9 +73,9 @@ contact.onsubmit = async event => {
   if (result?.status === 200) appendNote(texts.willEmail.replace("{}", () => address.value));
 };
 
-question.onsubmit = async event => {
+question.onsubmit = helped.onsubmit = async event => {
   event.preventDefault();
-  const { submitter } = event, result = await submit(question, "answer", submitter);
+  const { submitter, target } = event, result = await submit(target, "answer", submitter);
   complain(result?.error);
   if (result?.status === 200 && submitter?.value === "no") appendNote(texts.whatIsWrong);
 };

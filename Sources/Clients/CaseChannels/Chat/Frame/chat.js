@@ -1,11 +1,12 @@
 // One visitor's chat: joins the outbox, the stream and the page.
+import { suggest } from "./articles.js";
 import { contactDetails, rejectAddress, showCards } from "./cards.js";
-import { complain, giveBack, startComposer } from "./composer.js";
+import { box, complain, giveBack, startComposer } from "./composer.js";
 import { Outbox, unsent } from "./outbox.js";
 import { insist } from "./requests.js";
 import { outlivesPage, read, write } from "./storage.js";
 import { Stream } from "./stream.js";
-import { find, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
+import { find, appendLine, appendNote, endChoices, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
 
 // A confirmed line that the stream has not brought within this time shows that its connection is dead.
 const echoMsMax = 5000;
@@ -21,6 +22,9 @@ export function showAgent(name) {
   document.body.classList.toggle("answered", Boolean(name));
 }
 
+// A phone's keyboard would cover the conversation.
+export const focusComposer = () => (matchMedia("(pointer: coarse)").matches ? find("main") : box).focus();
+
 export class Chat {
   #outbox = new Outbox(this);
   #stream;
@@ -34,11 +38,15 @@ export class Chat {
   #isReporting = false;
   #isHeldBack = false;
   #typingTimer;
+  #ringTimer;
 
   // `report` gets the number of unread lines and whether the chat goes on, and `ring` is called for a new reply.
   constructor(identity, report, ring) {
     Object.assign(this, { identity, report, ring });
     startComposer(line => this.#write(line));
+    box.addEventListener("input", () => read("chat") || this.#show());
+    find("#person").onclick = ({ target }) => this.#choose(target);
+    find("#log").onclick = ({ target }) => target.matches(".choices button") && this.#choose(target);
     addEventListener("storage", () => { this.#show(); this.#outbox.send(); });
     document.addEventListener("visibilitychange", () => this.#show());
     this.#show();
@@ -59,6 +67,13 @@ export class Chat {
     this.#show();
     scrollToEnd();
     return true;
+  }
+
+  // A button's words are sent as an ordinary line, which the AI agent understands and staff can read.
+  #choose(button) {
+    if (!this.#write({ text: button.textContent, files: [] })) return;
+    endChoices();
+    focusComposer();
   }
 
   // The outbox calls the next six.
@@ -114,6 +129,12 @@ export class Chat {
     if (isTyping) this.#typingTimer = setTimeout(() => this.#setTyping(false), typingMs);
   }
 
+  #startRinging(at) {
+    clearTimeout(this.#ringTimer);
+    document.body.classList.remove("waited");
+    this.#ringTimer = setTimeout(() => { document.body.classList.add("waited"); this.#show(); }, at + ringMs - Date.now());
+  }
+
   #take(event) {
     this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax);
     if (event.type === "over") return read("chat")?.case === this.#stream.chat.case ? this.ended() : this.#show();
@@ -122,9 +143,11 @@ export class Chat {
       return this.#setTyping(true);
     }
     if (event.type === "line") {
+      if ((event.article || event.titles.length) && !this.#lines.some(line => line.isAI)) appendNote(texts.aiNotice);
       this.#lines.push(event);
       appendLine(event, this.#stream.chat.token);
-      if (event.number === 1) setTimeout(() => document.body.classList.add("waited"), event.at + ringMs - Date.now());
+      // A chat that begins with the AI agent rings after the last line that the two have exchanged.
+      if (event.number === 1 || (texts.aiAgent && !this.#state)) this.#startRinging(event.at);
       const address = event.number === 1 && this.#confirmed[0]?.address;
       if (address) appendNote(texts.willEmail.replace("{}", () => address));
       if (!event.mine) {
@@ -134,6 +157,7 @@ export class Chat {
       }
     } else if (event.type === "state") {
       if (event.hasEnded && !this.#state?.hasEnded) appendNote(event.isMerged ? texts.merged : texts.closed);
+      if (this.#state?.isWithAI && !event.isWithAI) this.#startRinging(Date.now());
       this.#state = event;
     } else return;
     this.#show();
@@ -158,16 +182,37 @@ export class Chat {
     const version = this.#lines.at(-1)?.version ?? 0;
     this.#confirmed = this.#confirmed.filter(line => line.case === chat?.case && line.version > version);
     // The stream may bring a line before its confirmation comes.
-    showWaiting([...this.#confirmed, ...queued.filter(line => !this.#echoes(line))]);
+    const waiting = [...this.#confirmed, ...queued.filter(line => !this.#echoes(line))];
+    showWaiting(waiting);
     document.body.classList.toggle("begun", Boolean(chat || queued.length || find("#log").firstChild));
     document.body.classList.toggle("has-chat", Boolean(chat));
     find("#attach").hidden = !this.#state?.actions.includes("comment");
     const replies = this.#lines.filter(line => !line.mine), seen = read("seen");
     const unseen = replies.filter(line => seen?.case !== chat.case || line.number > seen.number);
-    showCards({ hasChat: Boolean(chat), state: this.#state, isSigned: Boolean(this.identity), hasReply: replies.length > 0 });
+    this.#showHelp(Boolean(chat), [...this.#lines, ...waiting]);
     if (unseen.length && this.#isVisible) this.#reportSeen(chat, unseen.at(-1).number);
     const isActive = queued.length > 0 || (Boolean(chat) && (!this.#state?.hasEnded || unseen.length > 0));
     this.report(this.#isOpen ? 0 : unseen.length, isActive && outlivesPage());
+  }
+
+  // Shows what helps at this point: articles, the AI agent's buttons, or how the wait for a person stands.
+  // `lines` includes those on their way.
+  #showHelp(hasChat, lines) {
+    const state = this.#state, isLive = Boolean(state) && !state.hasEnded, last = lines.at(-1), person = find("#person");
+    const isReply = line => line.mine === false, hasAILine = lines.some(line => line.isAI);
+    const hasReply = lines.some(line => isReply(line) && !line.article && !line.titles.length);
+    const isWithAI = isLive ? state.isWithAI : Boolean(texts.aiAgent) && !hasReply;
+    const isHandedOver = isLive && !isWithAI && !hasReply && Boolean(texts.aiAgent || hasAILine);
+    const isRinging = isHandedOver && (state.isStaffed ?? texts.repliesNow) && !document.body.matches(".waited");
+    const status = isRinging ? texts.ringing : isHandedOver ? texts.nobody : "";
+    if (find("#hand-over").textContent !== status) find("#hand-over").textContent = status;
+    document.body.classList.toggle("with-ai", isWithAI);
+    document.body.classList.toggle("unstaffed", isHandedOver && !isRinging);
+    if (state && !state.isWithAI) endChoices();
+    person.hidden = !isWithAI || last?.text === person.textContent;
+    showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasQuote: Boolean(last?.article) });
+    const waits = !texts.aiAgent && !state?.hasEnded && !lines.some(isReply);
+    suggest(!hasChat && !lines.length ? box.value : waits ? lines.slice(0, 3).map(line => line.text).join("\n") : "");
   }
 
   // A reply that is not reported as seen leaves by email.

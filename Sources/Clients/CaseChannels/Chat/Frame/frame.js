@@ -1,6 +1,6 @@
 // Starts the frame, and talks to the page around it. The frame's policy lets only the widget's sites be that page.
 import { showCards } from "./cards.js";
-import { Chat, showAgent } from "./chat.js";
+import { Chat, focusComposer, showAgent } from "./chat.js";
 import { inkOn } from "./colour.js";
 import { box } from "./composer.js";
 import { insist } from "./requests.js";
@@ -60,8 +60,7 @@ function hearSite({ identity: given = "", isOpen, wantsFocus, page }) {
   if (isOpen && wasOpen === false && isUnused && navigator.onLine && Date.now() - loadedAt > freshMsMax) return location.reload();
   chat.page = page;
   chat.isOpen = wasOpen = isOpen;
-  // A phone's keyboard would cover the conversation.
-  if (wantsFocus) (matchMedia("(pointer: coarse)").matches ? find("main") : box).focus();
+  if (wantsFocus) focusComposer();
 }
 
 // The settings show a sample, and send the colour and the greeting as they are typed.

@@ -13,9 +13,11 @@ const scroller = find("main"), log = find("#log"), waiting = find("#waiting");
 
 // The view follows the newest line, unless the visitor has scrolled up.
 let isAtEnd = true;
+// An article is read from its start, so the view does not pass this one until something else arrives.
+let unread;
 export function scrollToEnd() {
   isAtEnd = true;
-  scroller.scrollTop = scroller.scrollHeight;
+  scroller.scrollTop = unread ? Math.max(scroller.scrollTop, unread.offsetTop - 8) : scroller.scrollHeight;
 }
 let lastTop = 0;
 scroller.onscroll = () => {
@@ -68,6 +70,25 @@ function drawFile(file, path, token) {
   return item;
 }
 
+function openLinksApart(element) {
+  for (const link of element.querySelectorAll("a")) Object.assign(link, { target: "_blank", rel: "noopener noreferrer" });
+}
+
+function drawArticle({ title, path }, html) {
+  const item = copyOf("article");
+  item.querySelector("a").href = path;
+  item.firstChild.textContent = title;
+  item.firstChild.insertAdjacentHTML("afterend", html);
+  return item;
+}
+
+export const drawChoice = (title, onclick) => Object.assign(document.createElement("button"), { textContent: title, dir: "auto", onclick });
+
+// Only the titles of the newest line can be chosen.
+export function endChoices() {
+  for (const button of log.querySelectorAll(".choices button:enabled")) button.disabled = true;
+}
+
 function draw(line, token) {
   const item = copyOf("line"), bubble = item.querySelector(".bubble"), name = line.mine ? texts.you : line.name || texts.company;
   item.classList.add(line.mine ? "mine" : "theirs");
@@ -75,10 +96,15 @@ function draw(line, token) {
   item.querySelector("b").textContent = name;
   item.querySelector(".tag").hidden = !line.isAI;
   // The node has sanitized the HTML, and the frame's policy runs no script in it.
-  if (line.html) bubble.innerHTML = line.html;
-  else writeText(bubble, line.text);
+  if (line.article) bubble.append(drawArticle(line.article, line.html));
+  else if (line.html) bubble.innerHTML = line.html;
+  else writeText(bubble, line.titles?.length ? texts.offer : line.text);
+  if (line.titles?.length) {
+    item.append(Object.assign(document.createElement("div"), { className: "choices" }));
+    item.lastChild.append(...line.titles.map(title => drawChoice(title)));
+  }
   bubble.classList.toggle("rich", Boolean(line.html));
-  for (const link of bubble.querySelectorAll("a")) Object.assign(link, { target: "_blank", rel: "noopener noreferrer" });
+  openLinksApart(bubble);
   // A line needs a text, so files without one are sent with their names.
   bubble.hidden = line.text === line.files.map(file => file.name).join(", ");
   bubble.after(...line.files.map((file, index) => drawFile(file, token && `files/${line.number}/${index}`, token)));
@@ -89,13 +115,27 @@ function draw(line, token) {
 let previous;
 export function appendLine(line, token) {
   const item = draw(line, token);
-  item.classList.toggle("follows", previous?.mine === line.mine && previous.name === line.name && line.at - previous.at < groupMs);
+  const hasSameAuthor = ["mine", "name", "isAI"].every(key => previous?.[key] === line[key]);
+  item.classList.toggle("follows", hasSameAuthor && line.at - previous.at < groupMs);
   previous = line;
+  unread = line.article && item;
+  endChoices();
   log.append(item);
 }
 
+// Shows an article that the visitor has chosen to read. It is no part of the case.
+export function appendArticle(article) {
+  const item = drawArticle(article, article.html);
+  openLinksApart(item);
+  item.classList.add("card");
+  [previous, unread] = [null, item];
+  log.append(item);
+  item.focus({ preventScroll: true });
+  scrollToEnd();
+}
+
 export function appendNote(text) {
-  previous = null;
+  previous = unread = null;
   log.append(Object.assign(document.createElement("p"), { className: "note", textContent: text }));
 }
 
@@ -103,6 +143,7 @@ export function appendNote(text) {
 export function showWaiting(lines) {
   const old = new Map([...waiting.children].map(item => [item.dataset.key, item]));
   if ([...old.keys()].join() === lines.map(line => line.key).join()) return;
+  if (lines.length) unread = null;
   waiting.replaceChildren(...lines.map(line => {
     const item = old.get(line.key) ?? draw({ ...line, mine: true });
     item.dataset.key = line.key;

@@ -1,3 +1,4 @@
+import CaseKnowledge
 import Mail
 
 /// Finds a case's title in what a visitor says.
@@ -6,6 +7,8 @@ enum ChatTitle {
     private static let bytesMax = 100
     /// Only the start of a message is read, so that the cost is bounded.
     private static let readBytesMax = 4_096
+    /// "Talk to a person" names no topic, but a longer request may.
+    private static let requestWordsMax = 4
 
     /// The words that open a greeting, in the languages of our emails.
     private static let greetings = words(
@@ -35,7 +38,7 @@ enum ChatTitle {
     )
 
     /// Returns the first line of `text` that names a topic, shortened. Nil if every line is only a
-    /// greeting, a number or an email address.
+    /// greeting, a number, an email address or a bare request for a person.
     static func of(_ text: String) -> String? {
         TextHygiene.prefix(of: text, bytesMax: readBytesMax).split(whereSeparator: \.isNewline)
             .first(where: namesTopic).map(shortened)
@@ -44,6 +47,9 @@ enum ChatTitle {
     private static func namesTopic(_ line: Substring) -> Bool {
         let words = line.lowercased().split(whereSeparator: \.isWhitespace)
             .filter { !$0.contains("@") }.flatMap { $0.split { !$0.isLetter } }
+        if words.count <= requestWordsMax, HandOverRequest(in: String(line)) == .person {
+            return false
+        }
         let others = words.count { !greetings.contains($0) && !smallTalk.contains($0) }
         guard let first = words.first, greetings.contains(first) else { return others > 0 }
         // A greeting may name somebody: "Hi Eva", "Dear Mr van Dyk,".

@@ -58,6 +58,7 @@ struct VisitorService: Sendable {
             ($0.repliesNow, $0.opensAtMs) = (outlook.repliesNow, outlook.opensAt?.rawValue ?? 0)
             $0.email = state.mailSender(for: widget.queue, writtenTo: [])?.address ?? ""
             $0.sendsEmail = state.mailFacts != nil && !$0.email.isEmpty
+            $0.aiAgent = state.assistantServes(widget.queue)
             $0.hasArticles = state.articles.contains(where: \.isPublic)
             $0.lineBytesMax = UInt32(state.settings.visitorLineBytes)
         }
