@@ -2,8 +2,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from shop import Shop, Visitor
-from test_chat_widget import Sam, check_accessibility, inner
+from shop import Sam, Shop, Visitor, check_accessibility, inner
 
 ARTICLES = {
     "bulb": ("Change the bulb", "How do I change the bulb?", "Unplug the lamp **first**.\n\n1. Turn the shade.\n2. Fit a <img src=x> new bulb."),

@@ -3,30 +3,12 @@ import base64
 
 import grpc
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from cluster import until
-from shop import Shop, Visitor, jwt
+from shop import Sam, Shop, Visitor, check_accessibility, inner, jwt
 
 PIXEL = base64.b64decode("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==")
-
-
-class Sam:
-    """A supervisor who answers chats."""
-
-    def __init__(self, node):
-        node.ctl("agent", "add", "sam", "--role", "supervisor", "--display-name", "Sam Holm")
-        self.node, self.token = node, node.ctl("token", "issue", "sam")[0]["secret"]
-
-    def do(self, *words):
-        return self.node.ctl("case", *words, token=self.token)
-
-    def case(self, title):
-        return until(title, lambda: [case["id"] for case in self.do("list") if case["title"] == title])[0]
-
-    def read(self, case):
-        return [entry["text"] for entry in self.do("history", case) if entry["kind"] in ("created", "comment")]
 
 
 @pytest.fixture
@@ -41,19 +23,8 @@ def shop(node):
         yield shop
 
 
-def inner(visitor):
-    return until("the frame", lambda: visitor.page.main_frame.child_frames)[0]
-
-
 def stored(frame):
     return frame.evaluate("[document.cookie, ...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter(Boolean)")
-
-
-def check_accessibility(frame):
-    frame.evaluate(AXE_SCRIPT)
-    found = frame.evaluate("axe.run({ iframes: false, preload: false })")["violations"]
-    assert not [(violation["id"], violation["nodes"][0]["html"]) for violation in found]
-    assert frame.evaluate("document.documentElement.scrollWidth <= innerWidth")
 
 
 def tab_to(visitor, target, key="Shift+Tab"):

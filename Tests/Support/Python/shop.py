@@ -8,8 +8,10 @@ import threading
 import time
 import urllib.parse
 
+from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
+from cluster import until
 from stage import Screen
 
 PLAIN = """
@@ -97,3 +99,31 @@ class Visitor:
 
     def see(self, words, where="body"):
         expect(self.frame.locator(where)).to_contain_text(words, use_inner_text=True)
+
+
+class Sam:
+    """A supervisor who answers chats."""
+
+    def __init__(self, node):
+        node.ctl("agent", "add", "sam", "--role", "supervisor", "--display-name", "Sam Holm")
+        self.node, self.token = node, node.ctl("token", "issue", "sam")[0]["secret"]
+
+    def do(self, *words):
+        return self.node.ctl("case", *words, token=self.token)
+
+    def case(self, title):
+        return until(title, lambda: [case["id"] for case in self.do("list") if case["title"] == title])[0]
+
+    def read(self, case):
+        return [entry["text"] for entry in self.do("history", case) if entry["kind"] in ("created", "comment")]
+
+
+def inner(visitor):
+    return until("the frame", lambda: visitor.page.main_frame.child_frames)[0]
+
+
+def check_accessibility(frame):
+    frame.evaluate(AXE_SCRIPT)
+    found = frame.evaluate("axe.run({ iframes: false, preload: false })")["violations"]
+    assert not [(violation["id"], violation["nodes"][0]["html"]) for violation in found]
+    assert frame.evaluate("document.documentElement.scrollWidth <= innerWidth")
