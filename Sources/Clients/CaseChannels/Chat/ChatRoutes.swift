@@ -180,7 +180,12 @@ extension ChannelRoutes {
         let body = ResponseBody { [watches] writer in
             let client = try watches.take()
             defer { watches.giveBack(client) }
-            var stream = ChatStream(client: client, visitor: visitor, widget: widget, after: UInt64(after))
+            var stream = ChatStream(
+                client: client,
+                visitor: visitor,
+                widget: widget,
+                after: UInt64(after)
+            )
             try await request.body.consumeWithCancellationOnInboundClose { _ in
                 try await stream.follow(&writer)
             }

@@ -46,8 +46,11 @@ struct MessageBody {
     private var articles: HTML? {
         guard entry.role == .aiAgent, entry.fact("channel") != "email", let use = entry.articles
         else { return nil }
-        if use.article != nil { return HTML(stringLiteral: Markdown(entry.text).html(topHeading: 3, opensNewTab: true)) }
-        let titles = use.offered.map { article -> HTML in #"<li dir="auto">\#(article.title)</li>"# }
+        if use.article != nil {
+            return HTML(stringLiteral: Markdown(entry.text).html(topHeading: 3, opensNewTab: true))
+        }
+        let titles = use.offered.map { article -> HTML in #"<li dir="auto">\#(article.title)</li>"#
+        }
         return titles.isEmpty ? nil : "<p>\(t("These articles may help"))</p><ul>\(titles)</ul>"
     }
 
