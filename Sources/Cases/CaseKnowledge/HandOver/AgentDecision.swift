@@ -63,7 +63,7 @@ package struct AgentConversation: Sendable {
     package private(set) var quoted: [Article] = []
     package private(set) var offered: [Article] = []
 
-    /// - Parameter lines: the public messages, oldest first.
+    /// Reads the public messages, which come oldest first.
     package init(_ lines: [Line], isChat: Bool) {
         self.isChat = isChat
         for line in lines {
@@ -94,6 +94,7 @@ package struct AgentConversation: Sendable {
     ///   - matches: the public articles that resemble `question`, best first.
     ///   - isConfident: true if the best one's lead reaches the threshold.
     ///   - starters: sendable articles to offer to a visitor who has only said hello.
+    /// - Returns: a step that names only sendable articles, or one whose title was offered.
     package func decide(matches: [Article], isConfident: Bool, starters: [Article]) -> AgentDecision
     {
         if let request = unanswered.lazy.compactMap({ HandOverRequest(in: $0.text) }).first {
