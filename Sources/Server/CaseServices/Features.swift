@@ -130,6 +130,7 @@ package final class Features: Sendable {
         }
 
         let endpoints = ModelEndpoints(accounts: accounts, metrics: metrics, log: log)
+        DraftService(cases: cases, endpoints: endpoints).register(in: &router)
         jobs.append { await endpoints.run() }
 
         AccessService(accounts: accounts, log: log).register(in: &router)

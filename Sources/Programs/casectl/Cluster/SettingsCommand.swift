@@ -39,13 +39,16 @@ struct SettingsCommand: AsyncParsableCommand {
         @Argument(help: "Its name, as settings list shows it.")
         var name: String
 
-        @Argument(help: "Its new value.")
+        @Argument(
+            help: "Its new value; - reads one line from standard input, which suits an API key."
+        )
         var value: String
 
         @OptionGroup var keyOption: KeyOption
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
+            let value = value == "-" ? try Files.secret(in: "-") : value
             if name == "erase-after", !["never", ""].contains(value) {
                 try Terminal.confirm(
                     "After seven nightly runs, every case closed more than \(value) ago will be erased for good."

@@ -204,6 +204,48 @@ extension Draft: JSONConvertible {
     }
 }
 
+extension ModelText: JSONConvertible {
+    var json: JSONValue {
+        [
+            "text": text,
+            "next_step": nextStepText,
+            "unsupported": unsupported,
+            "sources": sources,
+            "parts": parts
+        ]
+    }
+}
+
+extension TextPart: JSONConvertible {
+    var json: JSONValue {
+        [
+            "text": text,
+            "is_unsupported": isUnsupported,
+            "source": JSONValue.optional(source)
+        ]
+    }
+}
+
+extension DraftSource: JSONConvertible {
+    var json: JSONValue {
+        [
+            "number": number,
+            "id": id,
+            "title": title,
+            "version": version
+        ]
+    }
+}
+
+extension EndpointTest: JSONConvertible {
+    var json: JSONValue {
+        [
+            "setting": setting,
+            "milliseconds": milliseconds
+        ]
+    }
+}
+
 extension CaseEntry: JSONConvertible {
     var json: JSONValue {
         [

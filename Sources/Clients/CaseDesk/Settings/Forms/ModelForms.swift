@@ -4,6 +4,21 @@ import WebPages
 
 /// The form for the two model endpoints.
 extension SettingsData {
+    var modelsPage: EditPage {
+        let isSet = ["embedding-url", "model-url"].contains { !settings[$0, default: ""].isEmpty }
+        let test = SettingsPage.button(
+            t("Test the saved models"),
+            action: url("\(section.path)/test")
+        )
+        return EditPage(
+            data: self,
+            editor: modelsEditor,
+            address: url(),
+            saved: url(nil, ["saved": "yes"]),
+            actions: isSet ? test : .nothing
+        )
+    }
+
     var modelsEditor: SettingsEditor {
         SettingsEditor(
             subject: settings,

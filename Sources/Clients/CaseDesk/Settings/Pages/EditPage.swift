@@ -49,7 +49,7 @@ extension SettingsData {
         case .general: return page(generalEditor)
         case .email: return page(emailEditor)
         case .visitors: return page(visitorEditor)
-        case .models: return page(modelsEditor)
+        case .models: return modelsPage
         case .chat, .form:
             return widget.map { WidgetPage(data: self, widget: $0).page }
                 ?? (name.isEmpty ? newPage : nil)

@@ -44,6 +44,7 @@ extension DeskRoutes {
         addMailboxes(to: router)
         addWidgets(to: router)
         addTelephone(to: router)
+        addModels(to: router)
         addBackup(to: router)
         addFormerURLs(to: router)
     }

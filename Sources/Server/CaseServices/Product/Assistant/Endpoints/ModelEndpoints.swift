@@ -230,6 +230,19 @@ final class ModelEndpoints: Sendable {
         }
     }
 
+    /// Gives the embedding endpoint time to load its model, as Ollama does at the first request.
+    func warmUp() async throws(EndpointError) {
+        try await attempt(.embeddings, endsFailure: false) { endpoint throws(EndpointError) in
+            _ = try await embed(
+                ["Hello"],
+                at: endpoint,
+                forBackground,
+                Self.backgroundTimeout,
+                acceptsNewModel: true
+            )
+        }
+    }
+
     /// Probes each endpoint while it fails. Runs until its task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
@@ -241,6 +254,7 @@ final class ModelEndpoints: Sendable {
         var wait = Duration.seconds(1)
         while await pause(wait) {
             // `attempt` records the outcome.
+            if case .slow = health(of: kind)?.failure, kind == .embeddings { try? await warmUp() }
             if failure(of: kind) != nil { try? await probe(kind) }
             wait = failure(of: kind) == nil ? .seconds(1) : min(wait * 2, Self.probePauseMax)
         }
