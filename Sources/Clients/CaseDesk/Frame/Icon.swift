@@ -11,9 +11,9 @@ enum Icon: String, CaseIterable {
     // Writing
     case bold, list, link
     // Navigation
-    case filter, inbox, people, clock, board, gear, changes, person
+    case filter, inbox, people, clock, board, gear, changes, person, book
     // Indicators
-    case clip, eye, program, warning, bell, copy
+    case clip, eye, program, warning, bell, copy, lock
 
     /// Renders the icon. Without a `label`, screen readers ignore it, so pass one unless adjacent
     /// text has the same meaning.
@@ -104,6 +104,11 @@ enum Icon: String, CaseIterable {
                 "M1.5 8S4 3.5 8 3.5 14.5 8 14.5 8 12 12.5 8 12.5 1.5 8 1.5 8zM8 9.7a1.7 1.7 0 1 0 0-3.4 1.7 1.7 0 0 0 0 3.4z"
             )
         case .program: line("M8 2.5 9.4 6.6 13.5 8 9.4 9.4 8 13.5 6.6 9.4 2.5 8l4.1-1.4z")
+        case .book:
+            line(
+                "M8 4.5c-1.5-1.2-3.5-1.5-6-1.5v9.5c2.5 0 4.5.3 6 1.5 1.5-1.2 3.5-1.5 6-1.5V3c-2.5 0-4.5.3-6 1.5zV14"
+            )
+        case .lock: line("M3.5 7.5h9v6h-9zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5")
         case .copy: line("M5.5 5.5h8v8h-8zM10.5 3V2.5h-8v8H3")
         case .warning: line("M8 2.5 14 13H2zM8 6.5v3M8 11.3h.01")
         }

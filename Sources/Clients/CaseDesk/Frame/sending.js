@@ -106,7 +106,8 @@ function accepted({ form, body, text, texts, chosen, files, opensNext }, { answe
   const isAside = body.has("kind") && form.elements.kind.value !== body.get("kind");
   if (isAside) form.elements.other.value = "";
   for (const [field, value] of isAside ? [] : texts) {
-    const isLonger = field.matches("textarea") && field.value.startsWith(value);
+    // A form with `data-edits` changes a stored text, so nothing in it begins a next message.
+    const isLonger = field.matches("textarea:not([data-edits] *)") && field.value.startsWith(value);
     field.value = isLonger ? field.value.slice(value.length) : field.defaultValue;
   }
   received(form, text);

@@ -9,7 +9,7 @@ struct ProfileForms {
     /// The `RejectedForm.action` of these forms.
     static let action = "profile"
     /// The languages that the form offers. A profile's other language is offered too.
-    private static let languages = """
+    static let languages = """
         ar cs da de el en es et fa fi fr he hi hu is it ja ko lt lv nl no pl pt ro ru sv th tr uk vi zh
         """.split(separator: " ").map(String.init)
 

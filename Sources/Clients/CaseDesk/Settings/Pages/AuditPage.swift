@@ -104,6 +104,12 @@ struct AuditLabels {
             "widget": labels(data.editor(of: Widget())),
             "field": labels(data.editor(of: CustomField.with { $0.kind = .choice })),
             "reply": labels(data.editor(of: SavedReply())),
+            "article": plain([
+                "display_name": t("Title"), "language": t("Language"), "version": t("Version"),
+            ]) + [
+                ({ $0 == "public" }, t("Public"), Toggle()),
+                ({ $0 == "automatic" }, t("The AI agent may send it"), Toggle()),
+            ],
             "principal": [({ $0 == "role" }, t("Role"), Choice(options: roles))]
                 + labels(data.editor(ofPerson: agent), data.editor(ofProgram: agent)),
             "mailbox": servers

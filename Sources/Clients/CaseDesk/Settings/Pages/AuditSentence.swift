@@ -31,6 +31,12 @@ struct AuditSentence {
                 removed: t.markup("\(who) removed the saved reply \(what)."),
                 changed: t.markup("\(who) changed the saved reply \(what).")
             )
+        case "article":
+            choose(
+                added: t.markup("\(who) added the article \(what)."),
+                removed: t.markup("\(who) deleted the article \(what)."),
+                changed: t.markup("\(who) changed the article \(what).")
+            )
         case "field":
             choose(
                 added: t.markup("\(who) added the custom field \(what)."),
