@@ -7,18 +7,23 @@ package struct Ranking: Equatable, Sendable {
         package let score: Int
     }
 
+    /// An article with less than this share of the best score is not worth showing.
+    private static let shareMin: Float = 0.2
+
     /// The best article first. Of two with the same score, the earlier one comes first.
     package let matches: [Match]
-    /// The best score minus the second best, in thousandths.
+    /// The best score minus the second best, in thousandths, at most 1,000.
     package let lead: Int
 
     /// - Parameters:
-    ///   - scores: one cosine for each article.
+    ///   - scores: a finite score for each article.
     ///   - limit: the most matches to keep.
     package init(scores: [Float], limit: Int) {
         let order = scores.indices.filter { scores[$0] > 0 }.sorted { scores[$0] > scores[$1] }
-        let best = order.map { Match(article: $0, score: Int(min(scores[$0], 1) * 1_000)) }
-        matches = Array(best.prefix(limit))
-        lead = (best.first?.score ?? 0) - (best.dropFirst().first?.score ?? 0)
+        let best = order.first.map { scores[$0] } ?? 0
+        let second = order.dropFirst().first.map { scores[$0] } ?? 0
+        matches = order.prefix(limit).filter { scores[$0] >= best * Self.shareMin }
+            .map { Match(article: $0, score: Int(min(scores[$0], 1) * 1_000)) }
+        lead = Int(min(best - second, 1) * 1_000)
     }
 }

@@ -1,0 +1,95 @@
+/// A customer's own words, bounded and split into sentences. Any text is valid.
+package struct Question: Equatable, Sendable {
+    /// The bytes that count, from the start of a text. People ask before they explain.
+    package static let bytesMax = 4_096
+    /// The most sentences that are scored by themselves. Later ones still count in the whole.
+    static let sentencesMax = 32
+    /// A sentence with fewer words, such as a greeting or a name, counts only in the whole.
+    static let sentenceWordsMin = 3
+    /// A line of at least this many bytes is taken to be wrapped, so its sentence goes on.
+    private static let wrappedBytesMin = 60
+
+    /// Lines that begin a signature, in lower case and without punctuation.
+    private static let closings: Set<String> = [
+        "regards", "best regards", "kind regards", "warm regards", "with kind regards",
+        "best wishes", "sincerely", "yours sincerely", "yours faithfully", "cheers",
+        "sent from my iphone", "mvh", "hälsningar", "vänliga hälsningar", "vänligen",
+        "med vänlig hälsning", "med vänliga hälsningar", "skickat från min iphone",
+    ]
+
+    /// The text without quoted lines and signature.
+    package let text: String
+    /// The whole text, and then its sentences if it has several.
+    package let passages: [Substring]
+
+    package init(_ message: String) {
+        let lines = message.prefix(bytes: Self.bytesMax).utf8
+            .split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            .map { Substring($0).trimmed }
+        var own: [Substring] = []
+        var wordCount = 0
+        for line in lines where line.first != ">" {
+            if wordCount >= Self.sentenceWordsMin, Self.endsOwnWords(line) { break }
+            own.append(line)
+            wordCount += line.wordCount
+        }
+        if wordCount == 0 { own = lines }
+        text = String(own.joined(separator: "\n")[...].trimmed)
+        let sentences = Self.sentences(of: text)
+        let long = sentences.lazy.filter { $0.wordCount >= Self.sentenceWordsMin }
+        passages =
+            text.isEmpty
+            ? [] : [text[...]] + (sentences.count > 1 ? Array(long.prefix(Self.sentencesMax)) : [])
+    }
+
+    /// Intake has removed most quoted mails already. This also serves texts that were pasted.
+    private static func endsOwnWords(_ line: Substring) -> Bool {
+        let words = line.lowercased().split { !$0.isLetter }.joined(separator: " ")
+        return line == "--" || closings.contains(words) || words == "original message"
+            || line.hasPrefix("On ") && line.hasSuffix(" wrote:")
+    }
+
+    private static func sentences(of text: String) -> [Substring] {
+        let scalars = text.unicodeScalars
+        var sentences: [Substring] = []
+        var (start, lineStart) = (scalars.startIndex, scalars.startIndex)
+        for index in scalars.indices {
+            let next = scalars.index(after: index)
+            var ends = next == scalars.endIndex
+            switch scalars[index] {
+            case ".", "?", "!": ends = ends || scalars[next].properties.isWhitespace
+            case "。", "？", "！": ends = true
+            case "\n":
+                ends = ends || text.utf8.distance(from: lineStart, to: index) < wrappedBytesMin
+                lineStart = next
+            default: break
+            }
+            guard ends else { continue }
+            let sentence = Substring(scalars[start..<next]).trimmed
+            if !sentence.isEmpty { sentences.append(sentence) }
+            start = next
+        }
+        return sentences
+    }
+}
+
+extension StringProtocol where SubSequence == Substring {
+    /// The longest beginning that has at most `bytes` bytes, and ends between two code points.
+    func prefix(bytes: Int) -> Substring {
+        let utf8 = self[...].utf8
+        guard var end = utf8.index(utf8.startIndex, offsetBy: bytes, limitedBy: utf8.endIndex)
+        else { return self[...] }
+        while end < utf8.endIndex, UTF8.isContinuation(utf8[end]) { end = utf8.index(before: end) }
+        return Substring(utf8[..<end])
+    }
+}
+
+extension Substring {
+    fileprivate var trimmed: Substring {
+        var scalars = unicodeScalars.drop { $0.properties.isWhitespace }
+        while scalars.last?.properties.isWhitespace == true { scalars = scalars.dropLast() }
+        return Substring(scalars)
+    }
+
+    fileprivate var wordCount: Int { Pieces([self]).wordCount }
+}
