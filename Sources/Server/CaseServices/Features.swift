@@ -64,7 +64,8 @@ package final class Features: Sendable {
         CustomerService(context: context).register(in: &router)
 
         ArticleService(context: context).register(in: &router)
-        SuggestionService(context: context).register(in: &router)
+        SuggestionService(cases: cases).register(in: &router)
+        jobs.append { await context.articleIndex.run(context) }
 
         HelpService(context: context).register(in: &router)
 
@@ -132,6 +133,7 @@ package final class Features: Sendable {
         let endpoints = ModelEndpoints(accounts: accounts, metrics: metrics, log: log)
         DraftService(cases: cases, endpoints: endpoints).register(in: &router)
         jobs.append { await endpoints.run() }
+        jobs.append { await context.articleVectors.run(context, endpoints) }
 
         AccessService(accounts: accounts, log: log).register(in: &router)
         VisitorService(accounts: accounts, outlooks: ChatOutlooks(assignments)).register(

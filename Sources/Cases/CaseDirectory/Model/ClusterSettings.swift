@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
@@ -128,8 +129,16 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The server of the language model that writes drafts and summaries.
     package private(set) var languageModel = ModelEndpoint()
 
+    private var piecesThreshold = Threshold(thousandths: 200)
+    private var mixedThreshold = Threshold(thousandths: 200)
+
     /// Creates the default settings.
     package init() {}
+
+    /// The lead from which the AI agent answers by itself, in thousandths.
+    package func aiThreshold(for scoring: Scoring) -> UInt32 {
+        (scoring == .mixed ? mixedThreshold : piecesThreshold).thousandths
+    }
 
     /// The documentation of one setting.
     package struct Description: Hashable, Sendable {
@@ -407,6 +416,24 @@ package struct ClusterSettings: Hashable, Sendable {
             since: 5,
             { $0.aiChatWait.description },
             { assign(span($1, in: aiWaitBounds), to: &$0.aiChatWait) }
+        ),
+        row(
+            "ai-threshold",
+            Threshold.form,
+            "0.20",
+            "The AI agent answers by itself if the best article's score leads the second by this much.",
+            since: 5,
+            { $0.piecesThreshold.description },
+            { assign(Threshold($1), to: &$0.piecesThreshold) }
+        ),
+        row(
+            "ai-threshold-mixed",
+            Threshold.form,
+            "0.20",
+            "As ai-threshold, for the scores that are mixed with those of the model at embedding-url.",
+            since: 5,
+            { $0.mixedThreshold.description },
+            { assign(Threshold($1), to: &$0.mixedThreshold) }
         ),
         row(
             "embedding-url",

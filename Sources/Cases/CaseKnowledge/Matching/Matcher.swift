@@ -162,7 +162,11 @@ private struct Reader {
                 guard piece < 0 || entry >> 9 == piece else { continue }
                 let article = part.positions[entry >> 4 & 0x1F]
                 guard article >= 0 else { continue }
-                hits[count] = Hit(article: article, piece: Int32(entry >> 9), weight: weights[entry & 0xF])
+                hits[count] = Hit(
+                    article: article,
+                    piece: Int32(entry >> 9),
+                    weight: weights[entry & 0xF]
+                )
                 count += 1
             }
             number += 1

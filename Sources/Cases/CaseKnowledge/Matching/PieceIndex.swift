@@ -113,10 +113,11 @@ struct PieceBlock: Sendable {
             var sizes = [Int](repeating: 0, count: 4 << 8)
             for position in hashes.indices { sizes[rank(position)] += 1 }
             var kept = 0
-            firstDropped = sizes.prefix { size in
-                kept += size
-                return kept <= piecesMax
-            }.count
+            firstDropped =
+                sizes.prefix { size in
+                    kept += size
+                    return kept <= piecesMax
+                }.count
         }
         let levels = levelOfCount
         for position in hashes.indices where rank(position) < firstDropped {

@@ -6,6 +6,8 @@ package struct Question: Equatable, Sendable {
     static let sentencesMax = 32
     /// A sentence with fewer words, such as a greeting or a name, counts only in the whole.
     static let sentenceWordsMin = 3
+    /// A message with fewer words is no question by itself.
+    private static let messageWordsMin = 4
     /// A line of at least this many bytes is taken to be wrapped, so its sentence goes on.
     private static let wrappedBytesMin = 60
 
@@ -40,6 +42,24 @@ package struct Question: Equatable, Sendable {
         passages =
             text.isEmpty
             ? [] : [text[...]] + (sentences.count > 1 ? Array(long.prefix(Self.sentencesMax)) : [])
+    }
+
+    /// Returns the question that ends a customer's messages, which are given oldest first.
+    ///
+    /// A message of a few words, such as "Any news?", is read with the ones before it. Thanks, and
+    /// a bare request for a person, say nothing about the matter and are skipped.
+    package init(lastOf messages: [String]) {
+        var kept: [String] = []
+        var wordCount = 0
+        for message in messages.reversed() where wordCount < Self.messageWordsMin {
+            let own = Question(message).text
+            let count = own[...].wordCount
+            let isBare = count < 2 * Self.messageWordsMin && HandOverRequest(in: own) == .person
+            if isBare || AgentConversation.isThanks(own) { continue }
+            kept.insert(own, at: 0)
+            wordCount += count
+        }
+        self.init(kept.joined(separator: "\n"))
     }
 
     /// Intake has removed most quoted mails already. This also serves texts that were pasted.

@@ -19,6 +19,7 @@ import Testing
                 "mask-card-numbers=on",
                 "setup-checklist=on",
                 "chat-email-delay=2m", "ai-chat-wait=3s",
+                "ai-threshold=0.20", "ai-threshold-mixed=0.20",
                 "embedding-url=", "embedding-model=", "embedding-key=",
                 "model-url=", "model-name=", "model-key=",
                 "mail-rate=0", "mail-return-tags=on", "automatic-mails=4",
@@ -68,7 +69,9 @@ import Testing
         ("country-code", "1234"), ("staff-rate", "0"), ("requester-rate", "fast"),
         ("requester-rate", "1000001"), ("trusted-mail-server", "mx.example.com;"),
         ("mail-domains", "post@example.com"), ("mail-return-tags", "yes"),
-        ("mail-forms", "example.com"), ("mail-relay", "outbox"),
+        ("mail-forms", "example.com"), ("mail-relay", "outbox"), ("ai-threshold", "20"),
+        ("ai-threshold", "1.001"), ("ai-threshold", "0.2000"), ("ai-threshold", "-0.2"),
+        ("ai-threshold-mixed", "."),
     ])
     func badValuesNameTheSetting(name: String, value: String) {
         var cluster = TestCluster.founded()

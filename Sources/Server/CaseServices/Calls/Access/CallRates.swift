@@ -18,7 +18,7 @@ extension ServiceContext {
     private static let dearMethods: Set<String> = [
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
         CasesMethods.desk.path, DirectoryMethods.signIn.path, CustomersMethods.get.path,
-        CustomersMethods.find.path,
+        CustomersMethods.find.path, AssistantMethods.suggest.path, AssistantMethods.evaluate.path,
     ]
 
     /// Admission control for all client calls. Authenticates the caller and checks the rate limit

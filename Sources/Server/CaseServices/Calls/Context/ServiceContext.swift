@@ -32,6 +32,8 @@ package final class ServiceContext: Sendable {
     /// The memory for customers' requests while they arrive: a quarter of that for all connections.
     let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
     let hints = HintBoard()
+    let articleIndex = ArticleIndex()
+    let articleVectors = ArticleVectors()
     let nodeProblems = NodeProblems()
     let seal: TokenSeal
     let secretKeys: SecretKeys

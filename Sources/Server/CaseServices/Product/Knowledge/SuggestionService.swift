@@ -1,4 +1,6 @@
 import CaseAPI
+import CaseDirectory
+import CaseKnowledge
 import CaseModel
 import RPC
 
@@ -6,27 +8,137 @@ import RPC
 struct SuggestionService: Sendable {
     static let name = "casecluster.v1.Assistant"
 
-    let context: ServiceContext
+    private static let limitMax: UInt32 = 20
+    private static let questionsMax = 64
+    /// The number of a case's last entries in which the customer's question is looked for.
+    private static let entriesMax: UInt64 = 40
 
-    func register(in router: inout RPCRouter) {}
+    let cases: CasesService
+    private var context: ServiceContext { cases.context }
+
+    func register(in router: inout RPCRouter) {
+        context.serve(&router, AssistantMethods.suggest) { try await suggest($0, by: $1) }
+        context.serve(&router, AssistantMethods.evaluate) { try await evaluate($0, by: $1) }
+    }
+
+    private func suggest(_ request: SuggestRequest, by actor: Actor) async throws -> Suggestions {
+        guard request.limit <= Self.limitMax else {
+            throw WireError.invalid("limit", "must be at most \(Self.limitMax)")
+        }
+        let isCustomer = actor.role == .requester
+        var text = request.text
+        if !request.caseIDText.isEmpty {
+            guard !isCustomer else { throw WireError.forbidden(actor.role, needs: "staff") }
+            guard text.isEmpty else { throw WireError.invalid("text", "can't go with a case") }
+            text = try await question(in: request.caseIDText, by: actor)
+        }
+        try await context.catchUpDirectory()
+        var found = try await context.suggest(
+            text,
+            to: isCustomer || request.publicOnly ? .customers : .staff,
+            limit: request.limit == 0 ? 3 : Int(request.limit),
+            withText: request.withText
+        )
+        if !request.caseIDText.isEmpty { found.question = text }
+        return found
+    }
+
+    /// Returns the customer's last words in a case.
+    private func question(in caseID: String, by actor: Actor) async throws -> String {
+        try CasesService.requireReader(actor)
+        let (id, shard) = try cases.locate(caseID)
+        let read = GetCase(caller: actor, id: id, request: .init())
+        let record = try await context.query(read, of: shard)
+        var request = HistoryRequest()
+        request.afterNumber = record.entryCount - min(record.entryCount, Self.entriesMax)
+        var messages: [String] = request.afterNumber > 0 ? [record.title] : []
+        while request.afterNumber < record.entryCount {
+            let read = GetHistory(caller: actor, id: id, request: request)
+            let page = try await context.query(read, of: shard)
+            messages += page.entries.flatMap { $0.customersWords(title: record.title) }
+            guard page.more, let last = page.entries.last else { break }
+            request.afterNumber = last.number
+        }
+        return Question(lastOf: messages).text
+    }
+
+    private func evaluate(
+        _ request: EvaluateRequest,
+        by actor: Actor
+    ) async throws -> EvaluateResponse {
+        guard actor.role != .requester else {
+            throw WireError.forbidden(actor.role, needs: "staff")
+        }
+        guard request.questions.count <= Self.questionsMax else {
+            throw WireError.invalid("questions", "must be at most \(Self.questionsMax)")
+        }
+        try await context.catchUpDirectory()
+        let readable = try await context.articleIndex.articles(for: .staff, context)
+        let questions = request.questions.map { Question($0.text) }
+        let known = context.articleVectors.complete(for: readable.articles)
+        let embedded = try await vectors(of: questions, like: known)
+        var response = EvaluateResponse()
+        for (number, question) in questions.enumerated() {
+            var scores = readable.matcher.scores(for: question)
+            if let known, let embedded {
+                scores = Embedding.mix(scores, question: embedded[number], articles: known.vectors)
+            }
+            let ranking = Ranking(scores: scores, limit: 3)
+            let right = readable.articles.firstIndex {
+                $0.name == request.questions[number].article
+            }
+            let place = ranking.matches.firstIndex { $0.article == right }
+            response.outcomes.append(
+                .with {
+                    ($0.hasArticle, $0.lead) = (right != nil, UInt32(ranking.lead))
+                    $0.place = place.map { UInt32($0 + 1) } ?? 0
+                }
+            )
+            await Task.yield()
+        }
+        let settings = context.system.machine.state.settings
+        let scoring: Scoring = embedded == nil ? .pieces : .mixed
+        (response.scoring, response.threshold) = (scoring, settings.aiThreshold(for: scoring))
+        response.articleCount = UInt32(readable.articles.count)
+        guard settings.embeddings.isSet else { return response }
+        response.hasEndpoint = true
+        let missing = context.articleVectors.missingCount(of: readable.articles)
+        response.embeddingsMissing = UInt32(missing)
+        response.endpointError = context.articleVectors.failure ?? ""
+        return response
+    }
+
+    /// Returns each question's vectors, or nil if they can't be compared with `known`.
+    private func vectors(
+        of questions: [Question],
+        like known: ArticleVectors.Complete?
+    ) async throws -> [[[Float]]]? {
+        guard let known else { return nil }
+        let texts = questions.map(Embedding.texts)
+        var (waiting, vectors) = (texts.flatMap { $0 }[...], [[Float]]()[...])
+        while !waiting.isEmpty {
+            let batch = Array(waiting.prefix(ModelEndpoints.textsMax))
+            waiting = waiting.dropFirst(batch.count)
+            // The response names the endpoint's failure.
+            let found = try? await known.endpoints.embed(batch)
+            try Task.checkCancellation()
+            guard let found, found.space == known.space else { return nil }
+            vectors += found.vectors
+        }
+        return texts.map { own in own.map { _ in vectors.removeFirst() } }
+    }
 }
 
-/// The readers of suggestions. It selects the articles from which everything is computed.
-enum Readers: Sendable {
-    /// Public articles alone.
-    case customers
-    /// All articles.
-    case staff
-}
-
-extension ServiceContext {
-    /// Suggests articles for a question. Any text is valid.
-    func suggest(
-        _ text: String,
-        to audience: Readers,
-        limit: Int = 3,
-        withText: Bool = false
-    ) async throws -> Suggestions {
-        Suggestions()
+extension CaseEntry {
+    /// The messages that the customer wrote in this entry. The first one begins with the title.
+    fileprivate func customersWords(title: String) -> [String] {
+        guard !isRedacted else { return [] }
+        guard chat.isEmpty else { return chat.filter { $0.role == .requester }.map(\.text) }
+        guard kind != .created else {
+            // A chat's title, and that of an email without a subject, repeat the text.
+            return [text.hasPrefix(title.dropLast()) ? text : title + "\n" + text]
+        }
+        let isCustomers = kind == .comment && role?.isStaff != true && field != "third-party"
+        return isCustomers ? [text] : []
     }
 }

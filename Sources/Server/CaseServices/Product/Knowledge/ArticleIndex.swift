@@ -1,0 +1,112 @@
+import CaseDirectory
+import CaseKnowledge
+import NIOPosix
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// The readers of suggestions. It selects the articles from which everything is computed.
+enum Readers: Sendable {
+    /// Public articles alone.
+    case customers
+    /// All articles.
+    case staff
+}
+
+/// The articles that some readers may see, and a matcher that knows no others. Scores, leads and
+/// the weights of words therefore tell a customer nothing about internal articles.
+struct ReadableArticles: Sendable {
+    /// In the order of the matcher's scores.
+    let articles: [ArticleRecord]
+    let matcher: Matcher
+
+    fileprivate init(_ all: [ArticleRecord], for readers: Readers, _ index: PieceIndex<ArticleKey>)
+    {
+        articles = all.filter { readers == .staff || $0.isPublic }
+        matcher = index.matcher(for: articles.map(ArticleKey.init))
+    }
+}
+
+/// Names one version of an article. A name that is removed and added again starts at version 1, so
+/// the time is part of the key.
+struct ArticleKey: Hashable, Sendable {
+    private let name: String
+    private let version: UInt64
+    private let changedAt: Timestamp
+
+    init(_ article: ArticleRecord) {
+        (name, version, changedAt) = (article.name, article.version, article.changedAt)
+    }
+}
+
+extension ArticleText {
+    init(_ article: ArticleRecord) {
+        self.init(title: article.title, questions: article.questions, body: article.text)
+    }
+}
+
+/// This node's index of the articles. It never answers from an older state than the caller's: a
+/// caller that comes right after a change waits until the changed blocks are cut again.
+final class ArticleIndex: Sendable {
+    static let pollInterval = Duration.milliseconds(500)
+
+    private struct Built {
+        let version: UInt64
+        let forStaff: ReadableArticles
+        let forCustomers: ReadableArticles
+
+        subscript(readers: Readers) -> ReadableArticles {
+            readers == .staff ? forStaff : forCustomers
+        }
+    }
+
+    private let built = Mutex<Built?>(nil)
+    /// Only the holder of `building` uses it.
+    private let pieces = Mutex(PieceIndex<ArticleKey>())
+    private let building = KeyedLock()
+
+    func articles(for readers: Readers, _ context: ServiceContext) async throws -> ReadableArticles
+    {
+        let needed = context.system.machine.state.articlesVersion
+        if let current = current(since: needed) { return current[readers] }
+        await building.enter("")
+        defer { building.leave("") }
+        if let current = current(since: needed) { return current[readers] }
+        // Free the old blocks first, so that replacing all articles does not double the memory.
+        built.withLock { $0 = nil }
+        let state = context.system.machine.state
+        // Cutting 8 MB takes a third of a second, which no event loop or reader thread can spare.
+        let new = try await NIOThreadPool.singleton.runIfActive { self.build(state) }
+        built.withLock { $0 = new }
+        return new[readers]
+    }
+
+    /// Builds the index ahead of the first question after a change. Runs until it is cancelled.
+    func run(_ context: ServiceContext) async {
+        var seen: UInt64 = 0
+        while await pause(Self.pollInterval) {
+            let version = context.system.machine.state.articlesVersion
+            // An import is still running if the version has changed again.
+            defer { seen = version }
+            guard version > 0, version == seen else { continue }
+            // The only error is this task's cancellation.
+            _ = try? await articles(for: .staff, context)
+        }
+    }
+
+    private func current(since version: UInt64) -> Built? {
+        built.withLock { $0 }.flatMap { $0.version >= version ? $0 : nil }
+    }
+
+    private func build(_ state: SystemState) -> Built {
+        pieces.withLock { index in
+            let all = state.articles
+            index.update(to: all.map(ArticleKey.init)) { ArticleText(all[$0]) }
+            return Built(
+                version: state.articlesVersion,
+                forStaff: ReadableArticles(all, for: .staff, index),
+                forCustomers: ReadableArticles(all, for: .customers, index)
+            )
+        }
+    }
+}

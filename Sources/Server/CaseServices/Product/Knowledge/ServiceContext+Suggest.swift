@@ -1,0 +1,53 @@
+import CaseAPI
+import CaseDirectory
+import CaseKnowledge
+
+extension ServiceContext {
+    /// Suggests articles for a question, from this node's directory. Any text is valid.
+    ///
+    /// - Parameter embeds: false scores by pieces alone. Otherwise the call waits for the embedding
+    ///   endpoint, if one is set and works, for at most `ModelEndpoints.pageTimeout`.
+    func suggest(
+        _ text: String,
+        to readers: Readers,
+        limit: Int = 3,
+        withText: Bool = false,
+        embeds: Bool = true
+    ) async throws -> Suggestions {
+        let question = Question(text)
+        var readable = try await articleIndex.articles(for: readers, self)
+        var embedded: Embeddings?
+        if embeds, !question.text.isEmpty,
+            let known = articleVectors.complete(for: readable.articles)
+        {
+            embedded = await known.endpoints.embedAtOnce(Embedding.texts(of: question))
+            // An article may have become internal meanwhile.
+            readable = try await articleIndex.articles(for: readers, self)
+        }
+        var (scores, scoring) = (readable.matcher.scores(for: question), Scoring.pieces)
+        if let embedded, let known = articleVectors.complete(for: readable.articles),
+            known.space == embedded.space
+        {
+            scores = Embedding.mix(scores, question: embedded.vectors, articles: known.vectors)
+            scoring = .mixed
+        }
+        let ranking = Ranking(scores: scores, limit: limit)
+        var result = Suggestions()
+        result.articles = ranking.matches.map {
+            Suggestion(readable.articles[$0.article], score: $0.score, withText: withText)
+        }
+        (result.lead, result.scoring) = (UInt32(ranking.lead), scoring)
+        result.threshold = system.machine.state.settings.aiThreshold(for: scoring)
+        result.articleCount = UInt32(readable.articles.count)
+        return result
+    }
+}
+
+extension Suggestion {
+    fileprivate init(_ article: ArticleRecord, score: Int, withText: Bool) {
+        self.init()
+        (id, title, version) = (article.name, article.title, article.version)
+        (language, isPublic, isSendable) = (article.language, article.isPublic, article.isAutomatic)
+        (self.score, text) = (UInt32(score), withText ? article.text : "")
+    }
+}
