@@ -64,7 +64,7 @@ def group(file, index, service):
     docs, name = comments(file), service.name
     functions = [function(service, m, docs((6, index, 2, i))) for i, m in enumerate(service.method) if option(m, "function")]
     return block("extension CaseClient {", spaced([
-        [f"/// The calls of the service `{name}`.", f"public var {name.lower()}: {name} {{ {name}(client: self) }}"],
+        [f"/// The calls of the service `{name}`.", f"public var {name[0].lower()}{name[1:]}: {name} {{ {name}(client: self) }}"],
         docs((6, index)) + block(f"public struct {name}: Sendable {{", spaced([["let client: CaseClient"], *functions]))]))
 
 

@@ -19,6 +19,7 @@ package final class Features: Sendable {
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
         MailboxService.name, BackupService.name, AccessService.name, VisitorService.name,
         CustomerService.name, HelpService.name, ArticleService.name, SuggestionService.name,
+        AssistantReportService.name,
     ]
 
     package let backup: BackupJobs
@@ -60,6 +61,7 @@ package final class Features: Sendable {
         ListService(cases: cases).register(in: &router)
         SearchService(context: context).register(in: &router)
         StatisticsService(context: context).register(in: &router)
+        AssistantReportService(context: context).register(in: &router)
 
         CustomerService(context: context).register(in: &router)
 

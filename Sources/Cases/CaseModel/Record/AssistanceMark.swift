@@ -102,6 +102,11 @@ extension Assistance {
     /// True if the AI agent or a person found no article that helped, and no person has sent one.
     fileprivate var isUnanswered: Bool {
         guard inserted.isEmpty else { return false }
-        return [.noMatch, .unsure, .triedTwice, .rejected].contains(handOver) || choice != nil
+        switch handOver {
+        case .noMatch, .unsure, .triedTwice, .rejected: return true
+        // A visitor who finds nothing among the offered titles leaves, or asks for a person.
+        case .askedForPerson, .silence: return quoted.isEmpty || choice != nil
+        default: return choice != nil
+        }
     }
 }

@@ -47,10 +47,8 @@ extension ShardReader {
         }.compactMap { kind, name, count in kind.map { (AssistanceMark($0, name), count) } }
     }
 
-    /// Returns up to `limit` cases with a listed mark, newest first.
-    /// - Parameters:
-    ///   - day: the first day of creation, in days since 1970.
-    ///   - before: only cases with a lower ID are returned.
+    /// Returns up to `limit` cases with a listed mark, newest first. They were created on `day` or
+    /// later, and their IDs are below `before`.
     package func cases(
         marked mark: AssistanceMark,
         since day: Int64,

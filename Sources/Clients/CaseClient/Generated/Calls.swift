@@ -880,7 +880,7 @@ extension CaseClient {
 
 extension CaseClient {
     /// The calls of the service `AssistantReports`.
-    public var assistantreports: AssistantReports { AssistantReports(client: self) }
+    public var assistantReports: AssistantReports { AssistantReports(client: self) }
 
     /// Reports on the AI agent and the articles. They need cluster version 5.
     public struct AssistantReports: Sendable {

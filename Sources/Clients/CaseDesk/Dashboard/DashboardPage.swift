@@ -91,6 +91,11 @@ struct DashboardPage {
                 metric(t("First response"), median(latest?.firstAnswer ?? Durations()), "\(note)")
             )
             all.append(metric(t("SLA met"), met, "\(t("Last \(Self.days) days"))"))
+            let byAI = days.reduce(0) { $0 + $1.resolvedByAI }
+            if byAI > 0 {
+                let period: HTML = "\(t("Last \(Self.days) days"))"
+                all.append(metric(t("Resolved by the AI agent"), "\(byAI)", period))
+            }
         }
         return #"<dl class="figures">\#(all)</dl>"#
     }

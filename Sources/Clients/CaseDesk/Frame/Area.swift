@@ -5,6 +5,7 @@ import WebPages
 struct Area: Sendable {
     /// A new area is a folder and a line here.
     static let all: [Area] = [
+        .aiAgent,
         .articles,
         .completion,
         .composer,

@@ -1,6 +1,8 @@
 import CaseAPI
+import CaseKnowledge
 import CaseModel
 import CaseStore
+import Mail
 import Primitives
 
 extension CountAssisted: ShardQuery {
@@ -21,5 +23,62 @@ extension ListAssisted: ShardQuery {
 }
 
 extension ReadOpenQuestions: ShardQuery {
-    func read(_ shard: ShardReader) throws -> [OpenQuestion] { [] }
+    /// The number of history entries in which a case's question is sought.
+    private static let entriesMax = 24
+
+    func read(_ shard: ShardReader) throws -> [OpenQuestion] {
+        let mark = AssistanceMark(.unanswered)
+        return try shard.cases(marked: mark, since: firstDay, limit: Int(limit)).map { record in
+            // A case without a question stays in the answer, so that the caller sees a full page.
+            var question = OpenQuestion.with {
+                ($0.caseID, $0.atMs) = (record.id, record.createdAt.rawValue)
+                $0.wasAnswered = record.assistance?.quoted.isEmpty == false
+            }
+            let entries = try shard.entries(
+                of: record.id,
+                after: record.publicAfter,
+                limit: Self.entriesMax,
+                includeStaff: true
+            )
+            for entry in entries {
+                guard let text = entry.question else { continue }
+                (question.entry, question.text) = (entry.number, text)
+                break
+            }
+            return question
+        }
+    }
+}
+
+extension HistoryEntry {
+    /// The size limit of a question in a list.
+    private static let questionBytesMax = 300
+    /// Only the start of a message is read, so that the cost is bounded.
+    private static let readBytesMax = 4_096
+    /// A line of at most this many words that asks for a person holds no question besides.
+    private static let requestWordsMax = 7
+
+    /// The customer's words from their first line that names a topic, on one line.
+    fileprivate var question: String? {
+        let message: CaseMessage
+        switch event {
+        case .created(let new) where !role.isStaff: message = new.firstMessage
+        case .commentAdded(let added, false) where role == .requester: message = added
+        default: return nil
+        }
+        guard message.interaction?.channel != .call else { return nil }
+        let start = TextHygiene.prefix(of: message.text, bytesMax: Self.readBytesMax)
+        let spoken = message.interaction?.channel == .chat ? ChatTranscript.lines(of: start) : []
+        let lines =
+            spoken.isEmpty
+            ? start.split(whereSeparator: \.isNewline).map(String.init)
+            : spoken.filter { $0.speaker == .visitor }.map(\.text)
+        let asked = lines.drop { line in
+            ChatTitle.of(line) == nil
+                || line.split(separator: " ").count <= Self.requestWordsMax
+                    && HandOverRequest(in: line) == .person
+        }
+        guard !asked.isEmpty else { return nil }
+        return TextHygiene.line(asked.joined(separator: " "), bytesMax: Self.questionBytesMax)
+    }
 }

@@ -1,0 +1,85 @@
+import CaseClient
+import Foundation
+import Hummingbird
+import WebPages
+
+extension Area {
+    /// The AI agent's state and results, the unanswered questions, and the threshold.
+    static let aiAgent = Area(loads: ["Dashboard", "AIAgent"], routes: DeskRoutes.addAIAgent)
+}
+
+extension DeskRoutes {
+    private var reports: CaseClient.AssistantReports { client.assistantReports }
+
+    fileprivate func addAIAgent(to router: DeskRouter) {
+        reportPage(router, "ai-agent") { frame, options, _ in
+            async let report = reports.assistantReport(days: frame.days, options: options)
+            async let queues = client.directory.queues(options: options)
+            return html(try await AIAgentPage(frame: frame, report: report, queues: queues).html)
+        }
+        reportPage(router, "ai-agent/questions") { frame, options, _ in
+            let found = try await reports.openQuestions(days: frame.days, options: options)
+            return html(QuestionsPage(frame: frame, found: found).html)
+        }
+        reportPage(router, "ai-agent/cases") { frame, options, request in
+            guard let selection = AssistedCases(request.parameter) else {
+                return html(ErrorPage.noSuchPage(frame.t), status: .notFound)
+            }
+            let query = selection.request(days: frame.days, page: request.parameter("page"))
+            async let found = reports.assistedCases(query, options: options)
+            async let used =
+                selection.article.isEmpty
+                ? [] : reports.articleCounts(days: frame.days, options: options)
+            let page = try await AssistedCasesPage(
+                frame: frame,
+                selection: selection,
+                articleTitle: used.first { $0.id == selection.article }?.title ?? "",
+                found: found
+            )
+            return html(page.html)
+        }
+        reportPage(router, "ai-agent/threshold") { frame, options, request in
+            let report = try await reports.assistantReport(days: frame.days, options: options)
+            let isSaved = !request.parameter("saved").isEmpty
+            return html(ThresholdPage(frame: frame, report: report, key: client.makeKey(), isSaved: isSaved).html)
+        }
+        staffForm(router, "ai-agent/threshold") { session, request, _, values in
+            try await setThreshold(AIAgentFrame(session, days: request.parameter("days")), values)
+        }
+    }
+
+    private func reportPage(
+        _ router: DeskRouter,
+        _ path: RouterPath,
+        _ body: @escaping @Sendable (AIAgentFrame, CaseCallOptions, Request) async throws -> Response
+    ) {
+        staffPage(router, path) { session, request, _ in
+            let frame = AIAgentFrame(session, days: request.parameter("days"))
+            return try await body(frame, CaseCallOptions(token: session.token), request)
+        }
+    }
+
+    private func setThreshold(_ frame: AIAgentFrame, _ values: FormValues) async throws -> Response {
+        let (t, options) = (frame.t, CaseCallOptions(token: frame.session.token))
+        var form = Form(t, values)
+        // The form names its way of scoring, which may have changed since the page was made.
+        let setting = form["scoring"] == "\(Scoring.mixed)" ? "ai-threshold-mixed" : "ai-threshold"
+        let value = form.required("threshold").replacing(",", with: ".")
+        if form.isValid {
+            do throws(CaseClientError) {
+                _ = try await client.cluster.setSetting(setting, to: value, options: options)
+                return .redirect(to: "\(AIAgentFrame.Tab.threshold.rawValue)?days=\(frame.days)&saved=1")
+            } catch {
+                guard Self.status(of: error) == .badRequest else { throw error }
+                form.reject("threshold", t("Enter a number from 0 to 1, such as 0.20."))
+            }
+        }
+        let report = try await reports.assistantReport(days: frame.days, options: options)
+        let page = ThresholdPage(frame: frame, report: report, key: client.makeKey(), refused: form)
+        return html(page.html, status: .badRequest)
+    }
+}
+
+extension Request {
+    fileprivate func parameter(_ name: String) -> String { uri.queryParameters.get(name) ?? "" }
+}

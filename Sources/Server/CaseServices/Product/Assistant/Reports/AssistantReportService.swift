@@ -1,0 +1,160 @@
+import CaseAPI
+import CaseDirectory
+import CaseKnowledge
+import CaseModel
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.AssistantReports`.
+///
+/// The numbers cover all teams, as statistics do. Only supervisors, who may read every case, get the
+/// cases and questions behind them.
+struct AssistantReportService: Sendable {
+    static let name = "casecluster.v1.AssistantReports"
+    static let daysDefault: UInt32 = 30
+    /// The number of cases on a page.
+    static let pageSize = 50
+    /// The number of newest cases whose questions are read. Each is matched with the articles and
+    /// with all the others.
+    static let questionsMax = 200
+
+    let context: ServiceContext
+
+    private var state: SystemState { context.system.machine.state }
+
+    func register(in router: inout RPCRouter) {
+        typealias Methods = AssistantReportsMethods
+        context.serve(&router, Methods.report) { try await report($0, by: $1) }
+        context.serve(&router, Methods.countArticles) { try await articles($0, by: $1) }
+        context.serve(&router, Methods.listCases) { try await cases($0, by: $1) }
+        context.serve(&router, Methods.listQuestions) { try await questions($0, by: $1) }
+    }
+
+    private func report(
+        _ request: AssistantReportRequest,
+        by actor: Actor
+    ) async throws -> AssistantReport {
+        guard [.supervisor, .reviewer].contains(actor.role) || context.isAdmin(actor) else {
+            throw WireError.forbidden(actor.role, needs: "a supervisor, a reviewer or an admin")
+        }
+        let counts = try await counts(days: request.days)
+        let (state, articles) = (state, state.articles)
+        var report = AssistantReport()
+        report.days = request.days == 0 ? Self.daysDefault : request.days
+        let scoring: Scoring = SCORING
+        (report.scoring, report.thresholdThousandths) = (scoring, THRESHOLD)
+        report.queues = state.queues.filter(\.hasAssistant).map(\.id.rawValue)
+        report.articleCount = UInt32(articles.count)
+        report.publicCount = UInt32(articles.count(where: \.isPublic))
+        report.automaticCount = UInt32(articles.count(where: \.isAutomatic))
+        report.articles = counts.articles { state.article($0)?.title ?? "" }
+        counts.fill(&report)
+        return report
+    }
+
+    private func articles(
+        _ request: AssistantReportRequest,
+        by actor: Actor
+    ) async throws -> ArticleCountsResponse {
+        guard actor.role.isStaff || actor.role == .reviewer || context.isAdmin(actor) else {
+            throw WireError.forbidden(actor.role, needs: "staff")
+        }
+        let (counts, state) = (try await counts(days: request.days), state)
+        return .with { $0.articles = counts.articles { state.article($0)?.title ?? "" } }
+    }
+
+    private func cases(
+        _ request: AssistedCasesRequest,
+        by actor: Actor
+    ) async throws -> AssistedCasesResponse {
+        try Self.requireSupervisor(actor)
+        let (mark, before) = (try AssistanceMark(request), CaseID(request.pageToken))
+        guard before != nil || request.pageToken.isEmpty else {
+            throw WireError.invalid("page_token", "is not from this list")
+        }
+        let query = ListAssisted(
+            firstDay: try await firstDay(of: request.days),
+            kind: mark.kind.rawValue,
+            name: mark.name,
+            before: before,
+            limit: UInt32(Self.pageSize + 1)
+        )
+        let found = try await context.queryAll(query).joined().sorted { $0.id > $1.id }
+        var response = AssistedCasesResponse.with { $0.cases = Array(found.prefix(Self.pageSize)) }
+        let state = state
+        for index in response.cases.indices { response.cases[index].nameStaff(state) }
+        if found.count > Self.pageSize { response.nextPageToken = found[Self.pageSize - 1].idText }
+        return response
+    }
+
+    private func questions(
+        _ request: AssistantReportRequest,
+        by actor: Actor
+    ) async throws -> OpenQuestionsResponse {
+        try Self.requireSupervisor(actor)
+        // Cases are spread evenly, so twice a shard's share holds nearly all of the newest.
+        let share = min(Self.questionsMax, 2 * Self.questionsMax / context.shards.count + 10)
+        let day = try await firstDay(of: request.days)
+        let shards = try await context.queryAll(ReadOpenQuestions(firstDay: day, limit: UInt32(share)))
+        let found = shards.joined().sorted { $0.caseID > $1.caseID }
+        var open: [OpenQuestion] = []
+        for question in found.prefix(Self.questionsMax) where !question.text.isEmpty {
+            try Task.checkCancellation()
+            if try await !hasArticle(question) { open.append(question) }
+        }
+        return .with {
+            $0.isLimited = found.count > Self.questionsMax || shards.contains { $0.count == share }
+            $0.groups = QuestionGroups.of(open.map(\.text)).map { group in
+                .with { $0.questions = group.map { open[$0] } }
+            }
+        }
+    }
+
+    /// Whether today's articles answer the question. A quote that did not help counts only once
+    /// its article has changed.
+    private func hasArticle(_ question: OpenQuestion) async throws -> Bool {
+        let found = try await context.suggest(question.text, to: .staff, limit: 1, embeds: false)
+        guard found.lead >= found.threshold, let best = found.articles.first else { return false }
+        return !question.wasAnswered
+            || state.article(best.id).map { $0.changedAt.rawValue > question.atMs } == true
+    }
+
+    private func counts(days: UInt32) async throws -> AssistanceCounts {
+        let query = CountAssisted(firstDay: try await firstDay(of: days))
+        return AssistanceCounts(try await context.queryAll(query).joined())
+    }
+
+    /// Returns the first day of a period, once this node has all changes of the directory.
+    private func firstDay(of days: UInt32) async throws -> Int64 {
+        guard days <= StatisticsService.daysMax else {
+            throw WireError.invalid("days", "must be at most \(StatisticsService.daysMax)")
+        }
+        try await context.catchUpDirectory()
+        guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
+        let today = AssistanceMark.day(at: context.clock.now())
+        return today - Int64(days == 0 ? Self.daysDefault : days) + 1
+    }
+
+    private static func requireSupervisor(_ actor: Actor) throws(WireError) {
+        guard actor.role == .supervisor else { throw .forbidden(actor.role, needs: "a supervisor") }
+    }
+}
+
+extension AssistanceMark {
+    /// The mark of the cases that a request selects.
+    fileprivate init(_ request: AssistedCasesRequest) throws(WireError) {
+        guard request.article.utf8.count <= Article.nameBytesMax else {
+            throw .invalid("article", "is too long for an article's ID")
+        }
+        switch (request.kind, request.reason) {
+        case (nil, _): throw .invalid("kind", "is required")
+        case (.handedOver, let reason?) where request.article.isEmpty: self.init(reason)
+        case (_, _?): throw .invalid("reason", "is only for hand-overs, without an article")
+        case (.inserted, _) where request.article.isEmpty: throw .invalid("article", "is required")
+        case (.inserted, _): self.init(.inserted, request.article)
+        case (.answered, _): self.init(.answered, request.article)
+        case (.resolved, _): self.init(.resolved, request.article)
+        case (.handedOver, _): self.init(.handedOver, request.article)
+        }
+    }
+}
