@@ -44,7 +44,14 @@ KEYS = {
     "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings promised in_time waiting open pending
         first_answers=first_answer.count first_answer_average_ms=first_answer.average_ms first_answer_median_ms=first_answer.median_ms
         first_answer_p90_ms=first_answer.p90_ms solution_average_ms=solution.average_ms solution_median_ms=solution.median_ms
-        solution_p90_ms=solution.p90_ms""",
+        solution_p90_ms=solution.p90_ms resolved_by_ai""",
+    "AssistantReport": """days handled answered resolved handed_over ended working hand_overs articles choices thresholds scoring
+        threshold_thousandths queues article_count public_count automatic_count""",
+    "HandOverCount": "reason count",
+    "ArticleCounts": "id title? answered resolved handed_over inserted",
+    "ThresholdEffect": "threshold_thousandths answered right another",
+    "QuestionGroup": "questions",
+    "OpenQuestion": "case_id entry text at was_answered",
     "BoardResponse": "agents waiting=lines",
     "BoardAgent": "name presence in_hand maximum",
     "BoardLine": "queue team? count=waiting oldest_at obstacle=@obstacleText?",

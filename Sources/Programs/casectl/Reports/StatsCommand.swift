@@ -38,7 +38,7 @@ struct StatsCommand: SessionCommand {
         var table = Table(
             ["DAY"] + by.map { $0.label.uppercased() } + [
                 "CREATED", "RESOLVED", "CLOSED", "REOPENED", "BACKLOG", "FIRST CONTACT",
-                "FIRST RESPONSE", "RESOLUTION", "CSAT", "SLA MET",
+                "FIRST RESPONSE", "RESOLUTION", "CSAT", "SLA MET", "BY AI AGENT",
             ]
         )
         for row in rows { table.add([row.day] + by.map(row.part) + row.cells) }
@@ -82,11 +82,11 @@ extension Statistics {
     fileprivate var cells: [String] {
         [
             "\(created)", "\(resolved)", "\(closed)", "\(reopened)", "\(backlog)",
-            closed == 0 ? "" : "\(solvedAtOnce * 100 / closed) %",
+            closed <= resolvedByAI ? "" : "\(solvedAtOnce * 100 / (closed - resolvedByAI)) %",
             firstAnswer.words, solution.words,
             surveys == 0
                 ? "" : "\(ratings * 10 / surveys / 10).\(ratings * 10 / surveys % 10) (\(surveys))",
-            promised == 0 ? "" : "\(inTime * 100 / promised) %",
+            promised == 0 ? "" : "\(inTime * 100 / promised) %", "\(resolvedByAI)",
         ]
     }
 

@@ -70,7 +70,7 @@ struct RandomValues {
     }
 
     mutating func escalation() -> Escalation {
-        Escalation(by: principal(), reason: text(), target: target())
+        Escalation(by: principal(), reason: text(), target: target(), cause: maybe { $0.handOver() })
     }
 
     mutating func pendingReason() -> PendingReason {
@@ -114,7 +114,7 @@ struct RandomValues {
     }
 
     mutating func message() -> CaseMessage {
-        CaseMessage(text: text(), interaction: maybe { $0.interaction() }, from: text())
+        CaseMessage(text: text(), interaction: maybe { $0.interaction() }, from: text(), articles: maybe { $0.articleUse() })
     }
 
     mutating func newCase() -> NewCase {
@@ -196,6 +196,7 @@ struct RandomValues {
         record.fields = list { $0.pair() }
         record.links = list { $0.link() }
         record.escalation = maybe { $0.escalation() }
+        record.assistance = maybe { $0.assistance() }
         record.assignedFrom = maybe { $0.status() }
         record.declinedBy = maybe { $0.principal() }
         record.queuedAt = time()
@@ -354,7 +355,9 @@ struct RandomValues {
             mail: maybe { $0.mailFacts() },
             assignment: maybe { $0.assignmentFacts() },
             copies: CopyChoice(added: list { $0.text() }, removed: list { $0.text() }),
-            setsPending: flag()
+            setsPending: flag(),
+            articles: maybe { $0.articleUse() },
+            handOver: maybe { $0.handOver() }
         )
     }
 

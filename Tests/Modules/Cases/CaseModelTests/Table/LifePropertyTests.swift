@@ -95,9 +95,34 @@ private struct Life {
                 let version = record?.version ?? 0
                 command.expectedVersion = values.flag() ? version : version + 1
             }
+            // The command's salt picks the articles, so that they leave the other draws alone.
+            if command.salt[0] % 2 == 0 { command.articles = Self.articles(command.salt[1]) }
             execute(command)
         }
         checkChain()
+    }
+
+    /// Returns a record whose suggestions, and sometimes whose article, are internal.
+    private static func articles(_ draw: UInt8) -> ArticleUse {
+        let article =
+            draw % 2 == 0
+            ? ArticleReference(id: "lamp-\(draw % 6)", title: "Lamp") : ArticleReference(id: secret)
+        return ArticleUse(article: article, suggested: [secret], scoring: .pieces)
+    }
+
+    /// The reports' numbers must add up, and agree with the case.
+    private mutating func checkAssistance(_ step: CaseStep, after before: CaseRecord?) {
+        let (record, marks) = (step.record, step.record.assistanceMarks)
+        demand(Set(marks).count == marks.count, "a mark twice", step)
+        guard record.status != .deleted else { return demand(marks.isEmpty, "marks", step) }
+        func has(_ kind: AssistanceMark.Kind) -> Bool { marks.contains(AssistanceMark(kind)) }
+        let isWithAI = record.ownerRole == .aiAgent && record.status.isLive
+        let ends = [has(.resolved), has(.handedOver), has(.ended), isWithAI].count { $0 }
+        demand(ends == (has(.handled) ? 1 : 0), "outcomes", step)
+        demand(has(.handedOver) == marks.contains { $0.reason != nil }, "a reason", step)
+        guard before?.status != .deleted, before?.assistance?.outcome != .resolved else { return }
+        let isAccepted = step.audit.action == .acceptSolution && before?.ownerRole == .aiAgent
+        demand(!has(.resolved) || isAccepted, "resolved without the customer", step)
     }
 
     /// Returns an action that the case allows but that random commands would rarely produce,
@@ -270,6 +295,7 @@ private struct Life {
         }
         // Invariant 8: staff-only content never reaches the requester.
         checkSilence(step)
+        checkAssistance(step, after: before)
         checkDetermined(step, before, command)
     }
 

@@ -53,8 +53,6 @@ extension ReadOpenQuestions: ShardQuery {
 extension HistoryEntry {
     /// The size limit of a question in a list.
     private static let questionBytesMax = 300
-    /// Only the start of a message is read, so that the cost is bounded.
-    private static let readBytesMax = 4_096
     /// A line of at most this many words that asks for a person holds no question besides.
     private static let requestWordsMax = 7
 
@@ -67,7 +65,7 @@ extension HistoryEntry {
         default: return nil
         }
         guard message.interaction?.channel != .call else { return nil }
-        let start = TextHygiene.prefix(of: message.text, bytesMax: Self.readBytesMax)
+        let start = Question(message.text).text
         let spoken = message.interaction?.channel == .chat ? ChatTranscript.lines(of: start) : []
         let lines =
             spoken.isEmpty

@@ -6,9 +6,9 @@ package enum QuestionGroups {
     /// Returns each question's position once. The largest group comes first, and a group keeps the
     /// questions' order. The cost is quadratic in their number.
     package static func of(_ questions: [String]) -> [[Int]] {
-        let matcher = Matcher(texts: questions)
+        let matcher = Matcher(questions.map { ArticleText(title: "", body: $0) })
         let similar = questions.indices.map { index in
-            let scores = matcher.scores(for: questions[index])
+            let scores = matcher.scores(for: Question(questions[index]))
             return scores.indices.filter { $0 == index || scores[$0] >= similarity }
         }
         var isTaken = [Bool](repeating: false, count: questions.count)

@@ -1,0 +1,104 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests what a case records about AI agents and articles, and what the reports count of it.
+@Suite struct AssistanceTests {
+    private static let fuse = ArticleReference(id: "fuse", title: "Change a fuse", version: 3)
+    private static let quote = ArticleUse(
+        article: fuse,
+        suggested: ["fuse", "internal"],
+        leadThousandths: 237,
+        scoring: .pieces
+    )
+    private let reply = CaseAction.comment(CaseMessage(text: "Change the fuse."))
+
+    private func step(
+        _ record: CaseRecord,
+        _ action: CaseAction,
+        by who: Fixture.Who,
+        _ articles: ArticleUse? = nil,
+        reason: HandOverReason? = nil
+    ) throws(CaseRefusal) -> CaseStep {
+        var command = Fixture.command(action, by: who)
+        command.actor.sendsIn = command.actor.queues
+        (command.articles, command.handOver) = (articles, reason)
+        return try CaseMachine.step(record, command, at: Fixture.now).get()
+    }
+
+    private func quoted() throws -> CaseRecord {
+        try step(Fixture.record(.new), reply, by: .ownerAI, Self.quote).record
+    }
+
+    private func articles(in event: CaseEvent?) -> ArticleUse? {
+        if case .commentAdded(let message, _) = event { message.articles } else { nil }
+    }
+
+    @Test func customerReadsOnlyTheTitlesOfPublicArticles() throws {
+        var use = Self.quote
+        use.offered = [ArticleReference(id: "internal"), Self.fuse]
+        let event = try step(Fixture.record(.open), reply, by: .owner, use).events.first
+        #expect(articles(in: event) == use)
+        let shown = ArticleReference(id: "fuse", title: "Change a fuse")
+        #expect(
+            articles(in: event?.redactedForRequester()) == .init(article: shown, offered: [shown])
+        )
+    }
+
+    @Test func onlyStaffRecordArticlesAndOnlyAIAgentsAReason() throws {
+        let forged = try step(Fixture.record(.open), reply, by: .requester, Self.quote)
+        #expect(articles(in: forged.events.first) == nil && forged.record.assistance == nil)
+        let escalate = CaseAction.escalate(reason: "", target: .supervisor, summary: "")
+        let byAgent = try step(Fixture.record(.open), escalate, by: .owner, reason: .legal).record
+        #expect(byAgent.escalation?.cause == nil && byAgent.assistance == nil)
+        let byAI = try step(Fixture.record(.new), escalate, by: .ai, reason: .legal).record
+        #expect(byAI.escalation?.cause == .legal && byAI.assistance?.handOver == .legal)
+        #expect(throws: CaseRefusal.tooLong(field: "articles.suggested", limit: 3)) {
+            try step(Fixture.record(.open), reply, by: .owner, .init(suggested: ["a", "b", "c", "d"]))
+        }
+    }
+
+    @Test func acceptedAnswerIsCountedApart() throws {
+        let before = try quoted()
+        let accepted = try step(before, .acceptSolution(words: ""), by: .requester)
+        let marks: Set<AssistanceMark> = [
+            .init(.handled), .init(.answered), .init(.answered, "fuse"), .init(.resolved),
+            .init(.resolved, "fuse"),
+        ]
+        #expect(Set(accepted.record.assistanceMarks) == marks)
+        var sum = CaseStatistics()
+        for part in accepted.statistics(after: before, by: Fixture.Who.requester.actor).values {
+            sum.add(part)
+        }
+        #expect(sum.resolvedByAI == 1 && sum.closed == 1)
+        #expect(sum.resolved == 0 && sum.solvedAtOnce == 0 && sum.solution.count == 0)
+        #expect(try step(before, .close(notes: ""), by: .requester).record.assistance?.outcome == .ended)
+    }
+
+    @Test func handOverWithoutAReasonGetsOne() throws {
+        let ways: [(CaseAction, Fixture.Who, HandOverReason)] = [
+            (.rejectSolution(reason: "No."), .requester, .rejected),
+            (.close(notes: "Spam."), .supervisor, .takenOver),
+            (.release(note: "Removed."), .system, .unavailable),
+            (.escalate(reason: "", target: .supervisor, summary: ""), .ownerAI, .other),
+        ]
+        for (action, who, reason) in ways {
+            let marks = try step(quoted(), action, by: who).record.assistanceMarks
+            #expect(marks.compactMap(\.reason) == [reason] && marks.contains(.init(.handedOver, "fuse")))
+            #expect(marks.contains(.init(.unanswered)) == (reason == .rejected))
+        }
+    }
+
+    @Test func firstReplyWithAnArticleIsTheAgentsChoice() throws {
+        var (greeting, another) = (Self.quote, Self.quote)
+        (greeting.article, another.article?.id) = (nil, "bulb")
+        var record = try step(Fixture.record(.open), reply, by: .owner, greeting).record
+        #expect(record.assistanceMarks == [.init(.choseNothing, "1:230"), .init(.unanswered)])
+        for use in [another, Self.quote, greeting] {
+            record = try step(record, reply, by: .owner, use).record
+        }
+        let marks = record.assistanceMarks
+        #expect(marks.dropLast() == [.init(.inserted, "bulb"), .init(.inserted, "fuse")])
+        #expect(marks.last?.choice == .init(pick: .another, scoring: .pieces, leadThousandths: 230))
+    }
+}
