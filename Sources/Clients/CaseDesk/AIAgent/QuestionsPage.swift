@@ -14,7 +14,7 @@ struct QuestionsPage {
         let list: HTML =
             groups.isEmpty
             ? "<p>\(t("There are no unanswered questions in this period."))</p>"
-            : #"<ul class="questions">\#(groups)</ul>"#
+            : #"<ul class="open-questions">\#(groups)</ul>"#
         let limit: HTML = #"<p class="soft">\#(t("Only the newest cases are shown."))</p>"#
         let about = t(
             "The AI agent or an agent found no article for these questions. A question leaves the list once an article matches it clearly."

@@ -266,7 +266,31 @@ extension CaseEntry: JSONConvertible {
             "interaction": interaction,
             "has_raw": hasRaw,
             "call": call,
-            "is_redacted": isRedacted
+            "is_redacted": isRedacted,
+            "articles": articles,
+            "hand_over": JSONValue.optional(handOver.label)
+        ]
+    }
+}
+
+extension ArticleUse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "article": article,
+            "offered": offered,
+            "suggested": suggested,
+            "lead_thousandths": leadThousandths,
+            "scoring": scoring.label
+        ]
+    }
+}
+
+extension ArticleReference: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": id,
+            "title": JSONValue.optional(title),
+            "version": JSONValue.optional(version)
         ]
     }
 }
@@ -334,7 +358,85 @@ extension Statistics: JSONConvertible {
             "first_answer_p90_ms": firstAnswer.p90Ms,
             "solution_average_ms": solution.averageMs,
             "solution_median_ms": solution.medianMs,
-            "solution_p90_ms": solution.p90Ms
+            "solution_p90_ms": solution.p90Ms,
+            "resolved_by_ai": resolvedByAI
+        ]
+    }
+}
+
+extension AssistantReport: JSONConvertible {
+    var json: JSONValue {
+        [
+            "days": days,
+            "handled": handled,
+            "answered": answered,
+            "resolved": resolved,
+            "handed_over": handedOver,
+            "ended": ended,
+            "working": working,
+            "hand_overs": handOvers,
+            "articles": articles,
+            "choices": choices,
+            "thresholds": thresholds,
+            "scoring": scoring.label,
+            "threshold_thousandths": thresholdThousandths,
+            "queues": queues,
+            "article_count": articleCount,
+            "public_count": publicCount,
+            "automatic_count": automaticCount
+        ]
+    }
+}
+
+extension HandOverCount: JSONConvertible {
+    var json: JSONValue {
+        [
+            "reason": reason.label,
+            "count": count
+        ]
+    }
+}
+
+extension ArticleCounts: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": id,
+            "title": JSONValue.optional(title),
+            "answered": answered,
+            "resolved": resolved,
+            "handed_over": handedOver,
+            "inserted": inserted
+        ]
+    }
+}
+
+extension ThresholdEffect: JSONConvertible {
+    var json: JSONValue {
+        [
+            "threshold_thousandths": thresholdThousandths,
+            "answered": answered,
+            "right": right,
+            "another": another
+        ]
+    }
+}
+
+extension QuestionGroup: JSONConvertible {
+    var json: JSONValue {
+        [
+            "questions": questions
+        ]
+    }
+}
+
+extension OpenQuestion: JSONConvertible {
+    var json: JSONValue {
+        [
+            "case_id": caseIDText,
+            "entry": entry,
+            "text": text,
+            "at": Times.json(atMs),
+            "was_answered": wasAnswered
         ]
     }
 }

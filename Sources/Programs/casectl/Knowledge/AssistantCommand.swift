@@ -7,6 +7,7 @@ struct AssistantCommand: AsyncParsableCommand {
         abstract: "Suggested articles, the AI agent, and its optional models.",
         subcommands: [
             DraftReplyCommand.self, SummarizeCommand.self, TestEndpointsCommand.self,
+            AssistantReportCommand.self, OpenQuestionsCommand.self,
         ]
     )
 }

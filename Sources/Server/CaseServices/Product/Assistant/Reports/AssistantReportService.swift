@@ -41,8 +41,8 @@ struct AssistantReportService: Sendable {
         let (state, articles) = (state, state.articles)
         var report = AssistantReport()
         report.days = request.days == 0 ? Self.daysDefault : request.days
-        let scoring: Scoring = SCORING
-        (report.scoring, report.thresholdThousandths) = (scoring, THRESHOLD)
+        let scoring: Scoring = state.settings.embeddings.isSet ? .mixed : .pieces
+        (report.scoring, report.thresholdThousandths) = (scoring, UInt32(state.settings.aiThreshold(for: scoring)))
         report.queues = state.queues.filter(\.hasAssistant).map(\.id.rawValue)
         report.articleCount = UInt32(articles.count)
         report.publicCount = UInt32(articles.count(where: \.isPublic))

@@ -1,0 +1,99 @@
+import ArgumentParser
+import CaseClient
+import CaseLabels
+
+struct AssistantReportCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "report",
+        abstract: "Show what the AI agent has answered, resolved and handed over.",
+        discussion: """
+            It covers the cases that were created in the last days, in UTC. The last table shows what \
+            each threshold would have answered where agents replied: an answer is right if the agent \
+            sent that same article. Needs a supervisor's, a reviewer's or an admin's token.
+
+            EXAMPLES
+              casectl assistant report
+              casectl assistant report --days 7 --output json
+            """
+    )
+
+    @Option(help: "The number of days, including today.")
+    var days: UInt32 = 30
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        let report = try await session.client.assistantReports.assistantReport(days: days)
+        var reasons = Table("HANDED OVER", "REASON")
+        for line in report.handOvers { reasons.add("\(line.count)", session.t.word(for: line.reason)) }
+        var articles = Table("ARTICLE", "QUOTED", "RESOLVED", "HANDED OVER", "SENT BY AGENTS")
+        for article in report.articles {
+            let counts = [article.answered, article.resolved, article.handedOver, article.inserted]
+            articles.add([article.id] + counts.map { "\($0)" })
+        }
+        let tables = [
+            (reasons, !report.handOvers.isEmpty), (articles, !report.articles.isEmpty),
+            (report.thresholdTable, report.choices > 0),
+        ].filter(\.1).map(\.0.text)
+        try session.show(report.json, ([report.summary] + tables).joined(separator: "\n"))
+    }
+}
+
+extension AssistantReport {
+    fileprivate var summary: String {
+        """
+        queues: \(queues.isEmpty ? "none; see casectl queue set NAME --ai-agent" : queues.joined(separator: ", "))
+        articles: \(articleCount), of which \(publicCount) public and \(automaticCount) that it may send
+        cases in the last \(days) days: \(handled), of which \(answered) answered with an article
+        \(resolved) resolved, \(handedOver) handed over, \(ended) closed by the customer, \(working) with it now
+
+        """
+    }
+
+    fileprivate var thresholdTable: Table {
+        func share(_ part: UInt64, of whole: UInt64) -> String {
+            whole == 0 ? "" : "\(part) (\(part * 100 / whole) %)"
+        }
+        var table = Table("THRESHOLD", "WOULD HAVE ANSWERED", "RIGHT", "")
+        for effect in thresholds {
+            table.add(
+                "\(Double(effect.thresholdThousandths) / 1_000)",
+                share(effect.answered, of: choices),
+                share(effect.right, of: effect.answered),
+                effect.thresholdThousandths == thresholdThousandths ? "in use" : ""
+            )
+        }
+        return table
+    }
+}
+
+struct OpenQuestionsCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "questions",
+        abstract: "List the questions that no article answers, the most frequent first.",
+        discussion: """
+            Similar questions share a line, which shows the newest. JSON has them all. Needs a \
+            supervisor's token.
+            """
+    )
+
+    @Option(help: "The number of days, including today.")
+    var days: UInt32 = 30
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        let found = try await session.client.assistantReports.openQuestions(days: days)
+        if found.isLimited { Terminal.note("Only the newest cases were read.") }
+        guard session.format == .table else {
+            for group in found.groups { try Terminal.write(group.json.text + "\n") }
+            return
+        }
+        var table = Table("CASES", "NEWEST", "QUESTION")
+        for group in found.groups {
+            guard let newest = group.questions.first else { continue }
+            table.add("\(group.questions.count)", "\(newest.caseID)", newest.text)
+        }
+        try Terminal.write(table.text)
+    }
+}
