@@ -71,6 +71,10 @@ def test_a_supervisor_sees_results_unanswered_questions_and_thresholds(node, bro
     expect(page.locator("main tbody a")).to_have_text(["When is my invoice due?"])
     pictures(screen, "ai-agent-cases")
 
+    page.goto(f"{node.address}/articles/bulb")
+    expect(page.locator(".article-facts dd")).to_have_text(["1", "1", "0", "0"])
+    pictures(screen, "article-usage")
+
     visit("/threshold", "Based on 1 case")
     expect(page.get_by_role("row", name="In use").locator("td")).to_have_text(["0.20 In use", "1 (100%)", "1 (100%)", "0", "0"])
     pictures(screen, "ai-agent-threshold")

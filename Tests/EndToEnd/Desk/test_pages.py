@@ -36,7 +36,7 @@ TEXTS = """() => {
 }"""
 # Addresses that are no pages, or that leave the site.
 NO_PAGE = re.compile(r"/entries/|/events|/files")
-PAGES_MAX = 120
+PAGES_MAX = 160
 
 
 def latin(text):

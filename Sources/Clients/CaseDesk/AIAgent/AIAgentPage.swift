@@ -24,7 +24,7 @@ struct AIAgentPage {
                 report.articleCount == 0
                 ? t("There are no articles yet. The AI agent only quotes articles.")
                 : t("No article may be sent automatically yet. Allow that for a public article.")
-            missing.append("<li>\(text) \(link("/articles", t("Open the articles")))</li>")
+            missing.append("<li>\(text) \(link(ArticleFrame.home, t("Open the articles")))</li>")
         }
         if report.queues.isEmpty {
             let step: HTML =
@@ -96,7 +96,7 @@ struct AIAgentPage {
             let title: HTML =
                 article.title.isEmpty
                 ? #"<span class="soft">\#(t("Removed article \(article.id)"))</span>"#
-                : #"<a href="/articles/\#(article.id)">\#(article.title)</a>"#
+                : #"<a href="\#(ArticleFrame.path(article.id))">\#(article.title)</a>"#
             return [title] + article.numbers(in: frame)
         }
         return Table(

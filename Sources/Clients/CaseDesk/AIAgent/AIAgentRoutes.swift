@@ -41,7 +41,10 @@ extension DeskRoutes {
         reportPage(router, "ai-agent/threshold") { frame, options, request in
             let report = try await reports.assistantReport(days: frame.days, options: options)
             let isSaved = !request.parameter("saved").isEmpty
-            return html(ThresholdPage(frame: frame, report: report, key: client.makeKey(), isSaved: isSaved).html)
+            return html(
+                ThresholdPage(frame: frame, report: report, key: client.makeKey(), isSaved: isSaved)
+                    .html
+            )
         }
         staffForm(router, "ai-agent/threshold") { session, request, _, values in
             try await setThreshold(AIAgentFrame(session, days: request.parameter("days")), values)
@@ -51,7 +54,8 @@ extension DeskRoutes {
     private func reportPage(
         _ router: DeskRouter,
         _ path: RouterPath,
-        _ body: @escaping @Sendable (AIAgentFrame, CaseCallOptions, Request) async throws -> Response
+        _ body:
+            @escaping @Sendable (AIAgentFrame, CaseCallOptions, Request) async throws -> Response
     ) {
         staffPage(router, path) { session, request, _ in
             let frame = AIAgentFrame(session, days: request.parameter("days"))
@@ -59,7 +63,8 @@ extension DeskRoutes {
         }
     }
 
-    private func setThreshold(_ frame: AIAgentFrame, _ values: FormValues) async throws -> Response {
+    private func setThreshold(_ frame: AIAgentFrame, _ values: FormValues) async throws -> Response
+    {
         let (t, options) = (frame.t, CaseCallOptions(token: frame.session.token))
         var form = Form(t, values)
         // The form names its way of scoring, which may have changed since the page was made.
@@ -68,7 +73,9 @@ extension DeskRoutes {
         if form.isValid {
             do throws(CaseClientError) {
                 _ = try await client.cluster.setSetting(setting, to: value, options: options)
-                return .redirect(to: "\(AIAgentFrame.Tab.threshold.rawValue)?days=\(frame.days)&saved=1")
+                return .redirect(
+                    to: "\(AIAgentFrame.Tab.threshold.rawValue)?days=\(frame.days)&saved=1"
+                )
             } catch {
                 guard Self.status(of: error) == .badRequest else { throw error }
                 form.reject("threshold", t("Enter a number from 0 to 1, such as 0.20."))

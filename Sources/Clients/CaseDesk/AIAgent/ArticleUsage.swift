@@ -13,7 +13,7 @@ struct ArticleUsage: Component {
             #"<div class="row"><dt>\#(title)</dt><dd class="push">\#(number)</dd></div>"# as HTML
         }
         return """
-            <section><h2>\(t("Last \(frame.days) days"))</h2><dl class="usage">\(rows)</dl></section>
+            <section><h2>\(t("Last \(frame.days) days"))</h2><dl>\(rows)</dl></section>
             """
     }
 }
@@ -22,10 +22,16 @@ extension DeskRoutes {
     /// Counts an article's use. Returns nil while a shard is down, which must not hide the article.
     func usage(ofArticle name: String, _ session: Session) async throws -> ArticleUsage? {
         let frame = AIAgentFrame(session)
-        let options = CaseCallOptions(timeout: .seconds(5), token: session.token)
+        let options = CaseCallOptions(deadline: .seconds(5), token: session.token)
         do throws(CaseClientError) {
-            let used = try await client.assistantReports.articleCounts(days: frame.days, options: options)
-            return ArticleUsage(frame: frame, counts: used.first { $0.id == name } ?? ArticleCounts())
+            let used = try await client.assistantReports.articleCounts(
+                days: frame.days,
+                options: options
+            )
+            return ArticleUsage(
+                frame: frame,
+                counts: used.first { $0.id == name } ?? ArticleCounts()
+            )
         } catch {
             guard error.code == .unavailable || error.code == .deadlineExceeded else { throw error }
             return nil

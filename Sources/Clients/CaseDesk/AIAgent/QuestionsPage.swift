@@ -41,7 +41,7 @@ struct QuestionsPage {
             """
         return """
             <li><div><p>\(line(newest))</p>\(others.isEmpty ? nil : similar)</div>\
-            <a class="button" href="/new-article?case=\(newest.caseID)&amp;entry=\(newest.entry)" \
+            <a class="button" href="\(ArticleFrame.new)?case=\(newest.caseID)&amp;entry=\(newest.entry)" \
             aria-describedby="question-\(newest.caseID)">\(t("Write an article"))</a></li>
             """
     }

@@ -86,7 +86,8 @@ struct ThresholdPage {
         let meaning = t(
             "An answer counts as right if the agent sent that same article. Grey shares rest on fewer than \(Self.answersMin) answers."
         )
-        return #"<section><h2>\#(title)</h2><p class="soft">\#(basis) \#(meaning)</p>\#(table)</section>"#
+        return
+            #"<section><h2>\#(title)</h2><p class="soft">\#(basis) \#(meaning)</p>\#(table)</section>"#
     }
 
     private func row(_ effect: ThresholdEffect) -> [HTML] {

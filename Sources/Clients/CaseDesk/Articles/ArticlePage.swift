@@ -16,6 +16,7 @@ struct ArticlePage {
     let versions: [Article]
     /// The idempotency key of the page's forms.
     let key: String
+    var usage: ArticleUsage?
     /// The earlier version to show in place of the current text.
     var earlier: Article?
     /// A version that was asked for, and is not kept any more.
@@ -35,7 +36,7 @@ struct ArticlePage {
             current: article.name,
             """
             <div class="article-panes"><main class="article">\(header)\(notice)\(Self.body(shown.text, shown.language, t))\(strip?.html)</main>\
-            <aside class="article-facts" aria-label="\(t("About this article"))">\(audience)\(questions)\(history)</aside></div>
+            <aside class="article-facts" aria-label="\(t("About this article"))">\(audience)\(usage?.html)\(questions)\(history)</aside></div>
             """
         )
     }

@@ -97,11 +97,13 @@ extension DeskRoutes {
         let options = frame.session.call
         async let article = client.knowledge.get(name, options: options)
         async let versions = client.knowledge.versions(of: name, options: options)
+        async let usage = usage(ofArticle: name, frame.session)
         return try await ArticlePage(
             frame: frame,
             article: article,
             versions: versions,
-            key: client.makeKey()
+            key: client.makeKey(),
+            usage: usage
         )
     }
 

@@ -25,7 +25,9 @@ struct AssistantReportCommand: SessionCommand {
     func run(_ session: Session) async throws {
         let report = try await session.client.assistantReports.assistantReport(days: days)
         var reasons = Table("HANDED OVER", "REASON")
-        for line in report.handOvers { reasons.add("\(line.count)", session.t.word(for: line.reason)) }
+        for line in report.handOvers {
+            reasons.add("\(line.count)", session.t.word(for: line.reason))
+        }
         var articles = Table("ARTICLE", "QUOTED", "RESOLVED", "HANDED OVER", "SENT BY AGENTS")
         for article in report.articles {
             let counts = [article.answered, article.resolved, article.handedOver, article.inserted]

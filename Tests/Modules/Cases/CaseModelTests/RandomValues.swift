@@ -70,7 +70,12 @@ struct RandomValues {
     }
 
     mutating func escalation() -> Escalation {
-        Escalation(by: principal(), reason: text(), target: target(), cause: maybe { $0.handOver() })
+        Escalation(
+            by: principal(),
+            reason: text(),
+            target: target(),
+            cause: maybe { $0.handOver() }
+        )
     }
 
     mutating func pendingReason() -> PendingReason {
@@ -114,7 +119,12 @@ struct RandomValues {
     }
 
     mutating func message() -> CaseMessage {
-        CaseMessage(text: text(), interaction: maybe { $0.interaction() }, from: text(), articles: maybe { $0.articleUse() })
+        CaseMessage(
+            text: text(),
+            interaction: maybe { $0.interaction() },
+            from: text(),
+            articles: maybe { $0.articleUse() }
+        )
     }
 
     mutating func newCase() -> NewCase {

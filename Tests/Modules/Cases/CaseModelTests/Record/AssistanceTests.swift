@@ -54,7 +54,12 @@ import Testing
         let byAI = try step(Fixture.record(.new), escalate, by: .ai, reason: .legal).record
         #expect(byAI.escalation?.cause == .legal && byAI.assistance?.handOver == .legal)
         #expect(throws: CaseRefusal.tooLong(field: "articles.suggested", limit: 3)) {
-            try step(Fixture.record(.open), reply, by: .owner, .init(suggested: ["a", "b", "c", "d"]))
+            try step(
+                Fixture.record(.open),
+                reply,
+                by: .owner,
+                .init(suggested: ["a", "b", "c", "d"])
+            )
         }
     }
 
@@ -72,7 +77,9 @@ import Testing
         }
         #expect(sum.resolvedByAI == 1 && sum.closed == 1)
         #expect(sum.resolved == 0 && sum.solvedAtOnce == 0 && sum.solution.count == 0)
-        #expect(try step(before, .close(notes: ""), by: .requester).record.assistance?.outcome == .ended)
+        #expect(
+            try step(before, .close(notes: ""), by: .requester).record.assistance?.outcome == .ended
+        )
     }
 
     @Test func handOverWithoutAReasonGetsOne() throws {
@@ -84,14 +91,16 @@ import Testing
         ]
         for (action, who, reason) in ways {
             let marks = try step(quoted(), action, by: who).record.assistanceMarks
-            #expect(marks.compactMap(\.reason) == [reason] && marks.contains(.init(.handedOver, "fuse")))
+            #expect(
+                marks.compactMap(\.reason) == [reason] && marks.contains(.init(.handedOver, "fuse"))
+            )
             #expect(marks.contains(.init(.unanswered)) == (reason == .rejected))
         }
     }
 
     @Test func firstReplyWithAnArticleIsTheAgentsChoice() throws {
         var (greeting, another) = (Self.quote, Self.quote)
-        (greeting.article, another.article?.id) = (nil, "bulb")
+        (greeting.article, another.article) = (nil, ArticleReference(id: "bulb"))
         var record = try step(Fixture.record(.open), reply, by: .owner, greeting).record
         #expect(record.assistanceMarks == [.init(.choseNothing, "1:230"), .init(.unanswered)])
         for use in [another, Self.quote, greeting] {

@@ -39,7 +39,9 @@ import Testing
         #expect(try shard.record(old).status == .archived)
         #expect(try cases(in: shard, since: today) == [new, old])
         #expect(try cases(in: shard, since: today + 1) == [new])
-        let older = try shard.read { try $0.cases(marked: mark, since: today, before: new, limit: 9) }
+        let older = try shard.read {
+            try $0.cases(marked: mark, since: today, before: new, limit: 9)
+        }
         #expect(older.map(\.id) == [old])
 
         try shard.succeed(People.boss, .delete(reason: ""), on: new)

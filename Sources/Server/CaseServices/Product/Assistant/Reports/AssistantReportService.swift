@@ -42,7 +42,9 @@ struct AssistantReportService: Sendable {
         var report = AssistantReport()
         report.days = request.days == 0 ? Self.daysDefault : request.days
         let scoring: Scoring = state.settings.embeddings.isSet ? .mixed : .pieces
-        (report.scoring, report.thresholdThousandths) = (scoring, UInt32(state.settings.aiThreshold(for: scoring)))
+        (report.scoring, report.thresholdThousandths) = (
+            scoring, state.settings.aiThreshold(for: scoring)
+        )
         report.queues = state.queues.filter(\.hasAssistant).map(\.id.rawValue)
         report.articleCount = UInt32(articles.count)
         report.publicCount = UInt32(articles.count(where: \.isPublic))
@@ -95,7 +97,9 @@ struct AssistantReportService: Sendable {
         // Cases are spread evenly, so twice a shard's share holds nearly all of the newest.
         let share = min(Self.questionsMax, 2 * Self.questionsMax / context.shards.count + 10)
         let day = try await firstDay(of: request.days)
-        let shards = try await context.queryAll(ReadOpenQuestions(firstDay: day, limit: UInt32(share)))
+        let shards = try await context.queryAll(
+            ReadOpenQuestions(firstDay: day, limit: UInt32(share))
+        )
         let found = shards.joined().sorted { $0.caseID > $1.caseID }
         var open: [OpenQuestion] = []
         for question in found.prefix(Self.questionsMax) where !question.text.isEmpty {
