@@ -72,7 +72,7 @@ export class Chat {
   // A button's words are sent as an ordinary line, which the AI agent understands and staff can read.
   #choose(button) {
     if (!this.#write({ text: button.textContent, files: [] })) return;
-    endChoices();
+    endChoices(button.textContent);
     focusComposer();
   }
 
@@ -201,7 +201,7 @@ export class Chat {
     const state = this.#state, isLive = Boolean(state) && !state.hasEnded, last = lines.at(-1), person = find("#person");
     const isReply = line => line.mine === false, hasAILine = lines.some(line => line.isAI);
     const hasReply = lines.some(line => isReply(line) && !line.article && !line.titles.length);
-    const isWithAI = isLive ? state.isWithAI : Boolean(texts.aiAgent) && !hasReply;
+    const isWithAI = state ? state.isWithAI : Boolean(texts.aiAgent) && !hasReply;
     const isHandedOver = isLive && !isWithAI && !hasReply && Boolean(texts.aiAgent || hasAILine);
     const isRinging = isHandedOver && (state.isStaffed ?? texts.repliesNow) && !document.body.matches(".waited");
     const status = isRinging ? texts.ringing : isHandedOver ? texts.nobody : "";

@@ -84,9 +84,9 @@ function drawArticle({ title, path }, html) {
 
 export const drawChoice = (title, onclick) => Object.assign(document.createElement("button"), { textContent: title, dir: "auto", onclick });
 
-// Only the titles of the newest line can be chosen.
-export function endChoices() {
-  for (const button of log.querySelectorAll(".choices button:enabled")) button.disabled = true;
+// Disables the offered title that has been chosen, or without one all of them.
+export function endChoices(title) {
+  for (const button of log.querySelectorAll(".choices button:enabled")) button.disabled = !title || button.textContent === title;
 }
 
 function draw(line, token) {
@@ -119,7 +119,7 @@ export function appendLine(line, token) {
   item.classList.toggle("follows", hasSameAuthor && line.at - previous.at < groupMs);
   previous = line;
   unread = line.article && item;
-  endChoices();
+  if (line.article) endChoices(line.article.title);
   log.append(item);
 }
 
