@@ -28,12 +28,13 @@ struct Casebench: AsyncParsableCommand {
               casebench browsers --browsers 2000 --in-flight 20 --duration 30s
               casebench chat --chats 200 --idle 1000 --duration 60s
               casebench search --cases 1000000 --data-dir casenode-data
+              casebench suggest --articles 500
               casebench read --server n1:7400,n2:7400,n3:7400 --ca tls/ca.pem
             """,
         version: "casebench \(ProgramVersion.text)",
         subcommands: [
             CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
-            ChatLoad.self, SearchLoad.self,
+            ChatLoad.self, SearchLoad.self, SuggestLoad.self,
         ]
     )
 }

@@ -16,9 +16,6 @@ package struct PieceIndex<Key: Hashable & Sendable>: Sendable {
 
     package init() {}
 
-    /// The memory that the index takes, in bytes.
-    package var byteCount: Int { blocks.reduce(0) { $0 + $1.block.byteCount } }
-
     /// Makes the index hold exactly the given articles.
     ///
     /// - Parameters:
@@ -70,8 +67,6 @@ struct PieceBlock: Sendable {
     /// The position in `entries` at which each bucket begins, and their end.
     let starts: [UInt32]
     let entries: [UInt16]
-
-    var byteCount: Int { 4 * starts.count + 2 * entries.count }
 
     init(_ articles: [ArticleText]) {
         precondition(articles.count <= Self.articlesMax)

@@ -6,7 +6,8 @@ struct AssistantCommand: AsyncParsableCommand {
         commandName: "assistant",
         abstract: "Suggested articles, the AI agent, and its optional models.",
         subcommands: [
-            DraftReplyCommand.self, SummarizeCommand.self, TestEndpointsCommand.self,
+            SuggestCommand.self, EvaluateCommand.self, DraftReplyCommand.self,
+            SummarizeCommand.self, TestEndpointsCommand.self,
             AssistantReportCommand.self, OpenQuestionsCommand.self,
         ]
     )

@@ -1,0 +1,95 @@
+"""Suggested articles, through casectl: their readers, the evaluation, and the embedding endpoint."""
+import os
+import pathlib
+
+import pytest
+
+from cluster import Refused, until
+from models import ScriptedModel, llama
+
+QUESTIONS = pathlib.Path(os.environ.get("CASECLUSTER_SHARED", "/nowhere")) / "oracles/questions"
+
+
+def add_articles(node):
+    node.ctl("article", "add", "returns", "--title", "Returning a lamp", "--question", "Can I send it back for a refund?", "--public")
+    node.ctl("article", "add", "delivery", "--title", "Delivery times", "--text", "A parcel arrives within three days.", "--public")
+
+
+def names(found):
+    return [article["name"] for article in found["articles"]]
+
+
+@pytest.mark.short
+def test_customers_get_what_public_articles_alone_give(node):
+    def suggest(*words, **options):
+        return node.ctl("assistant", "suggest", *words, **options)[0]
+
+    def token(kind, name, *options):
+        node.ctl(kind, "add", name, *options)
+        return node.ctl("token", "issue", name)[0]["secret"]
+
+    sam, ann = token("agent", "sam", "--role", "supervisor"), token("requester", "ann")
+    question = "What is the limit for a refund of a lamp?"
+    assert names(suggest(question)) == []
+    add_articles(node)
+    before = suggest(question, token=ann)
+    assert names(before)[0] == "returns" and before["scoring"] == "pieces" and before["threshold"] == 0.2
+    assert names(suggest("xqzt blorf")) == []
+
+    node.ctl("article", "add", "limits", "--title", "The limit for a refund")
+    assert names(suggest(question, token=sam))[0] == "limits"
+    assert suggest(question, token=ann) == suggest(question, "--public") == before
+
+    case = node.ctl("case", "create", "Help", "--text", "When does my parcel arrive?", token=ann)[0]["id"]
+    assert names(suggest("--case", case, token=sam))[0] == "delivery"
+    node.ctl("case", "comment", case, "--text", "Can I send the lamp back instead?", token=ann)
+    node.ctl("case", "note", case, "--text", "Mind the limit for a refund.", token=sam)
+    assert names(suggest("--case", case, token=sam))[0] == "returns"
+    with pytest.raises(Refused, match="staff"):
+        suggest("--case", case, token=ann)
+
+    node.ctl("settings", "set", "ai-threshold", ".125")
+    rows = "topic\ttext\nreturns\tsend it back\ndelivery\tparcel arrives\nlimits\tthree days\n-\tDelivery times\ngone\tzzz\n"
+    result = node.ctl("assistant", "evaluate", "-", given=rows)[0]
+    assert [result[key] for key in ("first", "three", "with_article", "threshold", "answered", "right")] == [66.7, 66.7, 3, 0.125, 80, 50]
+    with pytest.raises(Refused, match="staff"):
+        node.ctl("assistant", "evaluate", "-", given=rows, token=ann)
+
+    node.ctl("article", "change", "returns", "--no-public")
+    assert "returns" not in names(suggest(question, token=ann))
+
+
+@pytest.mark.short
+def test_embeddings_are_mixed_in_while_their_endpoint_works(node):
+    def suggest():
+        return node.ctl("assistant", "suggest", "When does my parcel arrive?")[0]
+
+    add_articles(node)
+    plain = suggest()
+    with ScriptedModel() as model:
+        node.ctl("settings", "set", "ai-threshold-mixed", "0.3")
+        node.ctl("settings", "set", "embedding-url", model.url)
+        result = node.ctl("assistant", "evaluate", "-", given="topic\ttext\ndelivery\tmy parcel\n")[0]
+        assert (result["scoring"], result["threshold"], result["first"]) == ("mixed", 0.3, 100)
+        mixed = until("the scores are mixed", lambda: (found := suggest())["scoring"] == "mixed" and found)
+        assert names(mixed)[0] == "delivery" and mixed["lead"] != plain["lead"]
+        model.fault = "silent"
+        assert suggest() == plain
+
+
+@pytest.mark.release
+@pytest.mark.skipif(not QUESTIONS.exists(), reason="needs the questions that CASECLUSTER_SHARED names")
+def test_a_real_embedding_model_finds_a_banks_articles(node):
+    known = {}
+    for row in (QUESTIONS / "bank-known.tsv").read_text().splitlines()[1:]:
+        known.setdefault(row.split("\t")[0], []).append(row)
+    topics = [known[topic] for number, topic in enumerate(sorted(known)) if number % 4 != 3]
+    five = [rows[number * len(rows) // 5] for rows in topics for number in range(5)]
+    (node.work / "known.tsv").write_text("\n".join(["topic\ttext", *five]))
+    node.ctl("article", "import", "known.tsv")
+    node.cluster.call_seconds = 600
+    with llama("all-MiniLM-L6-v2", "--embeddings", "--pooling", "mean") as url:
+        node.ctl("settings", "set", "embedding-url", url)
+        result = node.ctl("assistant", "evaluate", str(QUESTIONS / "bank-asked.tsv"))[0]
+    print(result)
+    assert result["scoring"] == "mixed" and result["three"] >= 92
