@@ -1,0 +1,116 @@
+import CaseModel
+import Primitives
+import Testing
+
+/// Tests the timer that keeps a case from staying with the built-in AI agent.
+@Suite struct AssistantTurnTests {
+    private static let limit = TimeSpan.seconds(3)
+    private static let article = ArticleReference(id: "fuse", title: "Change a fuse", version: 1)
+
+    private var now = Fixture.now
+    private var record: CaseRecord
+    private var events: [CaseEvent] = []
+
+    private let assistant = Actor(
+        id: .assistant,
+        role: .aiAgent,
+        queues: [Fixture.queue.id],
+        sendsIn: [Fixture.queue.id]
+    )
+
+    private var dueAt: Timestamp? { record.timers.first { $0.kind == .assistant }?.at }
+
+    init() throws {
+        var new = Fixture.newCase()
+        new.requester = Requester(principal: PrincipalID("visitor:1"), address: "ann@example.com")
+        (new.channel, new.chatWidget, new.assistantLimit) = (.chat, "shop", Self.limit)
+        record = try Fixture.result(nil, .create(new), by: .thirdParty).get().record
+    }
+
+    private func result(
+        _ action: CaseAction,
+        by actor: Actor,
+        _ change: (inout CaseCommand) -> Void = { _ in }
+    ) -> Result<CaseStep, CaseRefusal> {
+        var command = Fixture.command(action, by: actor)
+        command.target = record.id
+        command.mail = MailFacts(domain: "example.com", incarnation: 1)
+        change(&command)
+        return CaseMachine.step(record, command, at: now)
+    }
+
+    private mutating func act(
+        _ action: CaseAction,
+        by actor: Actor,
+        _ change: (inout CaseCommand) -> Void = { _ in }
+    ) throws {
+        let step = try result(action, by: actor, change).get()
+        (record, events) = (step.record, step.events)
+    }
+
+    private mutating func answer(_ use: ArticleUse = ArticleUse(article: article)) throws {
+        try act(.comment(CaseMessage(text: "Change the fuse.")), by: assistant) { $0.articles = use }
+    }
+
+    private mutating func ask() throws {
+        now = now + .seconds(1)
+        var visitor = Actor(id: record.requester.principal, role: .requester)
+        (visitor.onlyCase, visitor.isVisitor) = (record.id, true)
+        try act(.comment(CaseMessage(text: "Which fuse?")), by: visitor)
+    }
+
+    @Test mutating func aChatRingsIfTheAIAgentIsLate() throws {
+        #expect(record.status == .open && record.owner == .assistant && record.awaitsAssistant)
+        // More lines do not postpone the deadline.
+        try ask()
+        #expect(dueAt == Fixture.now + Self.limit)
+        let system = Fixture.Who.system.actor
+        #expect(result(.noAnswer, by: system).refusal == .notDue(dueAt: Fixture.now + Self.limit))
+        now = Fixture.now + Self.limit
+        try act(.noAnswer, by: system)
+        #expect(record.status == .escalated && record.escalation?.cause == .late)
+        #expect(record.escalation?.target == .queue(record.queue) && record.ringsUntil != nil)
+        #expect(dueAt == nil && !record.isUnanswered && record.waitsSince == Fixture.now)
+    }
+
+    @Test mutating func anAnswerStopsTheTimerAndIsNoFirstResponse() throws {
+        try answer()
+        #expect(dueAt == nil && record.noReply != nil)
+        #expect(record.firstResponseAt == nil && record.isAnswered)
+        try ask()
+        #expect(dueAt == now + Self.limit && record.awaitsAssistant)
+    }
+
+    @Test mutating func aSecondAnswerToOneVersionIsRefused() throws {
+        let version = record.version
+        try answer()
+        let again = result(.comment(CaseMessage(text: "Change the fuse.")), by: assistant) {
+            $0.expectedVersion = version
+        }
+        #expect(again.refusal == .staleVersion(current: record.version))
+    }
+
+    @Test mutating func titlesAreNoAnswer() throws {
+        try answer(ArticleUse(offered: [Self.article]))
+        #expect(!record.awaitsAssistant && !record.isAnswered && record.waitsSince == Fixture.now)
+        now = now + CaseLimits.chatIdleTime
+        #expect(dueAt == now)
+        try act(.noAnswer, by: Fixture.Who.system.actor)
+        #expect(record.status == .escalated && record.escalation?.cause != .late)
+    }
+
+    @Test mutating func anUnseenAnswerIsNotEmailed() throws {
+        try answer()
+        now = try #require(record.chat?.emailAt)
+        let mail = record.mailFacts(for: .emailReplies, incarnation: 1)
+        try act(.emailReplies, by: Fixture.Who.system.actor) { $0.mail = mail }
+        #expect(events.allSatisfy { $0.outgoingMail == nil } && record.awaitsAssistant)
+    }
+
+    @Test mutating func aNoteEndsTheTurnWithoutAReply() throws {
+        try answer()
+        try ask()
+        try act(.note("The customer said thanks."), by: assistant)
+        #expect(dueAt == nil && record.waitsSince == nil && record.noReply != nil)
+    }
+}
