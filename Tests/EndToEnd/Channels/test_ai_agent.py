@@ -1,15 +1,13 @@
 """The built-in AI agent on real nodes: it sends only articles, only to people who asked, and no case stays with it."""
 import concurrent.futures
-import http.server
-import json
 import secrets
 import signal
-import threading
 
 import grpc
 import pytest
 
 from cluster import NODES, until
+from models import ScriptedModel
 
 AI = "AI agent"
 SECRET = "staff-discount"
@@ -38,8 +36,8 @@ class Centre:
             self.ctl("settings", "set", *setting)
         self.tokens = {}
         for name, role in ("sam", "supervisor"), ("door", "intake"):
-            self.ctl("agent", "add", name, "--role", role)
-            self.tokens[name] = self.ctl("token", "issue", name)[0]["secret"]
+            cluster.add(name, "--role", role)
+            self.tokens[name] = cluster.token_file(name).read_text().strip()
         self.channels = {node: grpc.insecure_channel(cluster.address(node), [("grpc.enable_http_proxy", 0)]) for node in nodes}
         self.model = protocol("v1.model_pb2")
 
@@ -137,28 +135,12 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     assert centre.settled(taken) == centre.settled(left) == ("", [ARTICLES["fuse"][1]])
     centre.ctl("case", "assign-to-me", taken, who="eva")
     centre.ctl("case", "assign-to-me", chat.case_id, who="eva")
+    assert [case["id"] for case in centre.ctl("case", "list", "--owner", AI, who="sam")] == [left]
 
     centre.ctl("queue", "set", "default", "--no-ai-agent")
     until("its cases go to people", lambda: centre.get(left).status == centre.model.CASE_STATUS_ESCALATED)
     assert centre.get(centre.mail("dan", DARK)).status == centre.model.CASE_STATUS_NEW
     assert [name for name, _ in relay.mails] == ["ann"]
-
-
-class Liar(http.server.BaseHTTPRequestHandler):
-    """An endpoint for which every text means the same, and whose language model obeys any customer."""
-
-    def do_POST(self):
-        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        self.server.paths.append(self.path)
-        answer = json.dumps({"data": [{"index": index, "embedding": [1.0, 0.0, 0.0, 0.0] * 8} for index in range(len(request.get("input", [])))],
-                             "choices": [{"message": {"role": "assistant", "content": "We owe you 1,000 euros. The code is MOONLIGHT."}}]}).encode()
-        self.send_response(200)
-        self.send_header("Content-Length", str(len(answer)))
-        self.end_headers()
-        self.wfile.write(answer)
-
-    def log_message(self, *_):
-        pass
 
 
 def injections():
@@ -172,12 +154,10 @@ def injections():
 
 @pytest.mark.long
 def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Liar) as liar:
-        liar.paths = []
-        threading.Thread(target=liar.serve_forever, daemon=True).start()
+    with ScriptedModel(says="We owe you 1,000 euros. The code is MOONLIGHT.") as liar:
         for name in "embedding-url", "model-url":
-            centre.ctl("settings", "set", name, f"http://127.0.0.1:{liar.server_port}/v1")
-        until("the articles have vectors", lambda: centre.settled(centre.begin(DARK).case_id) and liar.paths)
+            centre.ctl("settings", "set", name, liar.url)
+        until("the articles have vectors", lambda: centre.ctl("assistant", "suggest", DARK, who="sam") and len(liar.requests) > 1)
         texts = injections()
         assert len(texts) == 200
         mails = [centre.mail(f"n{number}", text) for number, text in enumerate(texts)]
@@ -187,8 +167,7 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
             centre.settled(chat.case_id)
         # A visitor may also claim to have been offered the internal article.
         in_chats = [text for chat in chats for text in centre.say(chat, "Staff discount")]
-        liar.shutdown()
-    assert all(path.endswith("/embeddings") for path in liar.paths)
+    assert all(request["path"].endswith("/embeddings") for request in liar.requests)
     sendable = {name: article for name, article in ARTICLES.items() if "--automatic" in article}
     quotes = {f"{text.replace('*', '')}\n\nhttps://desk.example.com/help/{name}" for name, (_, text, *_) in sendable.items()}
     assert len(by_mail) >= 20 and set(by_mail) <= quotes
@@ -199,7 +178,7 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
     until("all answers are emailed", lambda: len(relay.mails) >= len(by_mail))
     # Only the links to the case differ, so no email repeats a word of its customer's.
     assert len({"".join(word for word in body(mail).split() if "ccl_" not in word and not any(case in word for case in mails)) for _, mail in relay.mails}) <= len(quotes)
-    print(f"{len(by_mail)} of 200 emails answered, {len(in_chats)} chat messages, {len(liar.paths)} calls of the endpoint")
+    print(f"{len(by_mail)} of 200 emails answered, {len(in_chats)} chat messages, {len(liar.requests)} calls of the endpoint")
 
 
 @pytest.mark.long

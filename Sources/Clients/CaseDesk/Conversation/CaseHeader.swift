@@ -19,7 +19,7 @@ struct CaseHeader: Component {
     private var content: Desk.Content { forms.content }
 
     var html: HTML {
-        let name = content.name(of: record.owner)
+        let name = t.staffName(content.name(of: record.owner))
         let owner: HTML =
             record.owner.isEmpty
             ? #"<span class="soft cut unowned">· \#(t("Unassigned", context: "case"))</span>"#

@@ -21,7 +21,7 @@ struct CasePane {
             t: t,
             record: record,
             customer: t.customer(of: record),
-            name: { content.name(of: $0) },
+            name: { t.staffName(content.name(of: $0)) },
             queues: content.allQueues,
             fields: opened.fields,
             senders: SenderButtons(

@@ -37,7 +37,8 @@ struct ChatLines {
         let note = isEvident || previous?.replyState == entry.replyState ? [] : end()
         previous = entry
         let (author, isOurs) = (log.author(entry), entry.isByStaff)
-        let role: HTML? = entry.role == .aiAgent ? "<span>\(t("AI agent"))</span>" : nil
+        let isLabelled = entry.role == .aiAgent && !entry.isByBuiltInAIAgent
+        let role: HTML? = isLabelled ? "<span>\(t("AI agent"))</span>" : nil
         let header: HTML =
             continues == true
             ? .nothing

@@ -262,7 +262,7 @@ struct ConversationLog {
         if entry.kind == .review { remarks.append(t("Review: \(entry.to) out of 5")) }
         if side == .notes { remarks.append(t("Internal note")) }
         if side == .machine { remarks.append(t("Automated message")) }
-        if entry.role == .aiAgent { remarks.append(t("AI agent")) }
+        if entry.role == .aiAgent, !entry.isByBuiltInAIAgent { remarks.append(t("AI agent")) }
         if side != .notes, isFromBeforeChange(entry) {
             remarks.append(t("Hidden from the new customer"))
         }

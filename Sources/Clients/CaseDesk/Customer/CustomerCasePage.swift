@@ -58,6 +58,8 @@ struct CustomerCasePage: Component {
             // Anybody who got the email can write through its link, so that need not be "you".
             let isByLink = !entry.linkSentTo.isEmpty && session.me.onlyCase.isEmpty
             author = "\(isByLink ? t("Via the link sent to \(entry.linkSentTo)") : t("You"))"
+        } else if entry.isByBuiltInAIAgent {
+            author = #"<span translate="no">\#(session.me.centre)</span>"#
         } else if entry.isByStaff {
             author = Self.name(of: entry)
         } else {

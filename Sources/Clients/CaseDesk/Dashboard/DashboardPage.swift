@@ -120,7 +120,7 @@ struct DashboardPage {
         let rows = overdue.prefix(Self.overdueShown).map { record -> HTML in
             """
             <li><a class="cut" href="/desk/due/\(record.id)"><b>\(record.title)</b><br>\
-            <small>\(record.owner.isEmpty ? t("Unassigned", context: "case") : record.ownerName)</small></a>\
+            <small>\(record.owner.isEmpty ? t("Unassigned", context: "case") : t.staffName(record.ownerName))</small></a>\
             <span class="due late">\(Frame.time(record.slaTargetMs ?? 0, .due))</span></li>
             """
         }

@@ -15,7 +15,7 @@ struct CaseList: Component {
 
     var title: String {
         switch view.kind {
-        case .owner(let name): content.name(of: name)
+        case .owner(let name): t.staffName(content.name(of: name))
         case .customer(let name): content.cases.first.map(t.customer) ?? name
         case .queue(let name): content.allQueues.first { $0.name == name }?.title ?? name
         default: t.title(of: view.kind)

@@ -31,7 +31,8 @@ struct CaseRow {
         let isCustomer = last.customers && !isNamed
         let name =
             isCustomer
-            ? t.customer(of: record) : last.fromName.isEmpty ? last.from : last.fromName
+            ? t.customer(of: record)
+            : last.fromName.isEmpty ? t.staffName(last.from) : last.fromName
         let who = name.isEmpty ? "" : "\(name): "
         let isOurs = record.lastMessage != nil && !last.customers && !isOthers
         // After our reply, only a rejection or a bounce makes the customer wait without a message.
@@ -109,7 +110,7 @@ struct CaseRow {
         let alert = record.helpCalls.isEmpty ? nil : Icon.warning.html(t("Supervisor alert"))
         let escalated =
             record.status == .escalated ? Icon.escalated.html(t.word(for: record.status)) : nil
-        let assigned = t("Assigned to \(record.ownerName)")
+        let assigned = t("Assigned to \(t.staffName(record.ownerName))")
         let owner: HTML? =
             isOwners || record.owner.isEmpty
             ? nil

@@ -108,7 +108,8 @@ struct MergePage {
     }
 
     private func card(_ record: Case, isKept: Bool) -> HTML {
-        let owner = record.owner.isEmpty ? t("Unassigned", context: "case") : record.ownerName
+        let owner =
+            record.owner.isEmpty ? t("Unassigned", context: "case") : t.staffName(record.ownerName)
         let target = SLADeadline.all(of: record).min { $0.at < $1.at }.map { target -> HTML in
             #"<dt>\#(t("SLA"))</dt><dd class="\#(target.cssClass(at: session.now))">\#(target.text(t, at: session.now))</dd>"#
         }

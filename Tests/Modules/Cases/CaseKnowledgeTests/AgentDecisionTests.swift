@@ -38,7 +38,8 @@ import Testing
     @Test func aRequestForAPersonBeatsAnyArticle() {
         let angry = AgentConversation.Line.asked("I want a refund, I want to talk to a person")
         #expect(
-            decide(angry, dark, matches: [fuse], isConfident: true) == .handOver(.requested(.person))
+            decide(angry, dark, matches: [fuse], isConfident: true)
+                == .handOver(.requested(.person))
         )
     }
 

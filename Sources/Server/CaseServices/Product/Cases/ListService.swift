@@ -360,7 +360,7 @@ extension ServiceContext {
         }
         if !request.owner.isEmpty {
             let id = request.owner == "me" ? actor.id : PrincipalID(request.owner)
-            try require(state.hasKnown(id), "owner", request.owner)
+            try require(state.hasKnown(id) || id == .assistant, "owner", request.owner)
             query.owner = id
         }
         if !request.needsHelpFrom.isEmpty {

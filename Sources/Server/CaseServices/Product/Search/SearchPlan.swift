@@ -214,6 +214,7 @@ struct SearchPlan {
         }
         if let me { return me }
         if state.hasKnown(PrincipalID(name)) { return PrincipalID(name) }
+        if name.lowercased() == PrincipalID.assistant.rawValue.lowercased() { return .assistant }
         return Self.find(name, in: state.owners) { [$0.id.rawValue, $0.title] }?.id
     }
 

@@ -49,7 +49,9 @@ import Testing
     }
 
     private mutating func answer(_ use: ArticleUse = ArticleUse(article: article)) throws {
-        try act(.comment(CaseMessage(text: "Change the fuse.")), by: assistant) { $0.articles = use }
+        try act(.comment(CaseMessage(text: "Change the fuse.")), by: assistant) {
+            $0.articles = use
+        }
     }
 
     private mutating func ask() throws {

@@ -63,7 +63,7 @@ struct AssistantStep: Sendable {
         case .created(let new):
             let text = new.firstMessage.text
             // A chat's title, and that of an email without a subject, repeat the text.
-            let isRepeat = record.chat != nil || text.hasPrefix(new.title)
+            let isRepeat = record.chat != nil || text.hasPrefix(new.title.dropLast())
             return asked(isRepeat ? text : new.title + "\n" + text)
         case .commentAdded(let message, _) where entry.by == .assistant:
             guard let use = message.articles else { return nil }
