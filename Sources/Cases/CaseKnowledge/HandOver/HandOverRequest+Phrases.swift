@@ -8,7 +8,7 @@ extension HandOverRequest {
         customerservice|customerservices|customersupport|customercare|helpdesk|servicedesk|\
         callcenter|callcentre|techsupport|supportteam|handlaggare|handlaggaren|medarbetare|\
         personalen|kundtjanst|kundtjansten|kundservice|kundsupport|supporten|supportpersonal|\
-        telefonist|kundradgivare|costumerservice|costumersupport|overordnad|agenten
+        telefonist|kundradgivare|kundvard|kontaktperson|casehandler|clerk|costumerservice|costumersupport|overordnad|agenten
         """
     /// Job titles, which also stand in customers' signatures.
     private static let titles = """
@@ -51,13 +51,21 @@ extension HandOverRequest {
         """
         human|humans|humanbeing|representative|representatives|livechat|livehelp|livesupport
         liveagent|realperson|liveperson|escalate|escalation|handover|handoff|callback
-        manniska|manniskan|manniskor|medmanniska|mansklig|manskligt|manskliga|representant
+        manniska|mannisko|manniskan|manniskor|medmanniska|mansklig|manskligt|manskliga|representant
         kundtjanstmedarbetare|kundtjanstpersonal|supportmedarbetare|livechatt|eskalera|uppringd
         \(helpers)
         your|din|er|era ? \(titles)|boss|people|personal|team
         of your guys
         vidarekopplad|vidarekoppla|vidarekopplas|kontaktad|telefonkontakt|bemannad|bemanning
         be contacted|called|phoned|transferred|connected * $
+        called back
+        to live $
+        who _ ? call|ring|contact|ask
+        vem _ ringa|ringer|kontakta|kontaktar|fraga
+        att|om|kan ni|du ringer|ringa|ringde
+        skicka|skickar|lamna _ vidare * $
+        nagra ord med
+        out of this loop|chat
         manual|manuell review|handling|help|hantering|hjalp|granskning
         let me through|thru|talk|speak
         is in charge
@@ -71,7 +79,7 @@ extension HandOverRequest {
         \(wish)|can|could|lets|kan|far ? ? talk|speak|prata|snacka * $
         word|conversation|discuss|samtal|diskutera _ with|med _ \(anybody)
         real|live|actual|living|breathing|riktig|riktiga|levande|verklig|fysisk ? \(anybody)
-        real|live|actual|riktig|personal|personlig help|support|assistance|contact|hjalp|service|kontakt
+        real|live|actual|riktig|riktigt|personal|personlig answer|svar|help|support|assistance|contact|hjalp|service|kontakt
         \(somebody) real|alive|senior|competent|responsible|higher|levande|riktig|verklig|kompetent
         \(anybody) in charge|authority
         \(somebody)|person ? who|that|som ? can|knows|understands|works|kan|vet|forstar|jobbar|arbetar|bestammer
@@ -120,7 +128,7 @@ extension HandOverRequest {
         bot|bots|chatbot|chatbots|chattbot|chattbott|chatboten|chattboten|boten|bott|chattrobot|chatgpt
         this|virtual|digital|har|virtuell|virtuella ? assistant|robot|assistent|assistenten|roboten
         no|not|stop|enough|inte|inga|sluta _ articles|faq|faqs|artiklar
-        are|r|ar you|u|du|ni _ \(machine)|real|alive|person|riktig|verklig|levande
+        are|r|ar you|u|du|ni _ \(machine)|real|alive|person|riktig|riktigt|verklig|levande
         youre|ur _ \(machine)
         you|du are|ar _ \(machine)
         is|ar this|det|detta _ \(program)|person|automatic|automatiskt
@@ -140,9 +148,11 @@ extension HandOverRequest {
     /// These ask for a person, unless the clause is about ``dealings`` with one.
     static let mentioning = PhraseList(
         """
-        a|an|en|nagon|one ? person|operator
+        a|an|en|nagon|one ? person|operator|\(titles)
+        the|a|an|en|ett|with|med ? team|teamet|ai|script
+        \(somebody) else|annan
         \(somebody)|person|operator|manager|employee|colleague|chef|anstalld|kollega * $
-        anyone|anybody
+        anyone|anybody|someone|somebody
         \(somebody) ? to|i|att|jag|who|som
         there|with|med ? \(somebody)
         """,
@@ -152,6 +162,7 @@ extension HandOverRequest {
     static let dealings = PhraseList(
         """
         money|cash|funds|pay|paid|payment|card|cards|account|gift|share|sent|stole|stolen|per
+        transfer|transaction|transactions|used|using|use|hacked|pin|password|parcel|package
         pengar|betala|kort|kortet|konto|kontot|present|dela|stulit|swisha|min|mitt|mina
         byta|byter|bytt|byte
         my ? \(titles)|boss|operator
@@ -200,7 +211,9 @@ extension HandOverRequest {
         not|dont hesitate
         tveka inte
         intended ? ? recipient|addressee|person
-        privileged|confidentiality
+        privileged|confidentiality|disclose|disclosure|distribute|distribution|obehorig|obehoriga
+        intended|avsett|avsedd only|solely|exclusively|for|endast|enbart
+        received _ in|by error|mistake
         ^ not|nothing|no|inte|inget|ej ? urgent|emergency|akut|brattom|bradskande $
         ^ _ not|isnt|inte ? urgent|emergency|akut|brattom|bradskande $
         """
@@ -216,7 +229,8 @@ extension HandOverRequest {
             service support speak talk please connect urgent emergency manniska kundtjanst kundservice \
             handlaggare medarbetare riktig prata
             """
-            .split(separator: " ").map { Array($0.utf8) }
+            .split(separator: " ").map { Array($0.utf8) },
+        stems: ["kundtjanst", "kundservice", "medarbetare", "handlaggare", "mannisko"]
     )
 
     /// Words that are no slips, and terms whose parts would be misread.

@@ -8,6 +8,8 @@ struct Spelling: Sendable {
     let known: Set<String>
     /// A word that is one slip away from one of these becomes it.
     let mended: [[UInt8]]
+    /// A compound that begins or ends with one of these becomes it.
+    let stems: [String]
 
     func clauses(of text: some Collection<UInt8>) -> [[String]] {
         var clauses: [[String]] = []
@@ -38,6 +40,9 @@ struct Spelling: Sendable {
     private func word(_ letters: [UInt8]) -> String {
         let typed = String(decoding: letters, as: UTF8.self)
         guard letters.count >= 4, !known.contains(typed) else { return typed }
+        if let stem = stems.first(where: { typed.hasPrefix($0) || typed.hasSuffix($0) }) {
+            return stem
+        }
         let single = Self.withoutRepeats(letters)
         let meant = mended.first {
             $0[0] == letters[0]

@@ -5,7 +5,7 @@ import Testing
 struct HandOverRequestTests {
     @Test func everyWayOfAskingForAPersonIsRecognized() {
         let ways = Self.messages(Self.english + "\n" + Self.swedish)
-        #expect(ways.count > 250)
+        #expect(ways.count > 300)
         #expect(ways.filter { HandOverRequest(in: $0) != .person } == [])
     }
 
@@ -23,6 +23,7 @@ struct HandOverRequestTests {
             Ann Berg
             Office Manager
             If you are not the intended recipient, please contact the sender.
+            Do not disclose this email to anyone.
             """
         }
         #expect(HandOverRequest(in: letter("How do I reset my password?")) == nil)
@@ -49,6 +50,23 @@ struct HandOverRequestTests {
     }
 
     private static let english = """
+        I want to talk to a real human | Let me talk to somebody who works there
+        Could you put a person on? | Is there anyone I can talk to?
+        I need a real answer, not a script | Get me out of this loop | Hand this over to a colleague
+        I'd like to be transferred | Can a member of your team look at this?
+        Please stop, I need a person | Who do I have to call to get help? | I'd prefer a phone call
+        Have somebody phone me | live support | Can I get a live person on the line
+        Give me the manager | Put me in touch with support | I want someone to look at my case
+        Is there a real person behind this? | Let me speak to whoever runs this place
+        please forward to your support | can i have an actual conversation with someone
+        I'm not talking to a program | Do real people work here? | I want a case handler
+        Can you get someone for me | Please get help from a colleague | I need the support staff
+        talk human | speak person | operator now | I'd like to chat to somebody
+        Could I be called back? | I would like a member of the team to reply
+        Can someone take a look? | Bring in a specialist | I don't want to deal with an AI
+        transfer to live | Please assign this to a person | Somebody needs to answer me
+        Not a bot please | Where is the real support? | Can I leave a message for the team?
+        I wish to be attended by a clerk | Page someone
         I want a refund, I want to talk to a person, I will sue you | Talk to a person
         Prata med en person | Prata med en människa | human | HUMAN!!! | huuuuman | humna pls
         agent | Agent please | agnet | operator | opertor | 0 | rep | representative | represenative
@@ -104,6 +122,22 @@ struct HandOverRequestTests {
         """
 
     private static let swedish = """
+        Jag vill prata med en riktig människa | Kan jag få kontakt med någon?
+        Finns det någon att prata med? | Jag vill ha en person | Kan du koppla mig?
+        Be en kollega svara | Låt någon annan ta det här | Jag vill inte ha en bot
+        Snälla, en person | Kan ni slå en signal? | Jag vill att ni ringer
+        Jag vill att någon ringer | Kan jag få hjälp av någon? | Jag vill ha riktig hjälp
+        Var är personalen? | Jag söker en handläggare | Hämta chefen | Kan jag få en kontaktperson?
+        Sitter det någon där? | Jag vill skriva till en anställd | Skicka mitt ärende vidare
+        Jag vill träffa någon | Kan någon från er höra av sig? | Ingen AI tack | Är ni människor?
+        Pratar jag med en robot? | Jag vill komma fram till någon
+        Jag vill ha svar av en levande person | Kan en riktig person svara?
+        Kan någon annan hjälpa mig | Ge mig supporten | Jag vill tala med ansvarig
+        Kundtjänsten tack | Får jag byta några ord med någon? | Jag vill ha någon som förstår
+        Vidarebefordra till en kollega | Kan någon kolla på det här?
+        Jag vill att någon tittar på mitt ärende | Kan jag få ett samtal?
+        Jag vill hellre ta det med en person | Flytta ärendet till en kundvärd | ring upp
+        Jag behöver en servicemedarbetare | Människohjälp tack | Jag vill ha en kundtjänstagent
         människa | Människa tack | manniska | mäniska | männsika | kundtjänst | kundtjanst tack
         kund tjänst | kundservice | handläggare | personal | operatör | Ring mig
         Ring upp mig är ni snälla | Kan ni ringa mig? | Jag vill bli uppringd | Kan någon ringa upp?
