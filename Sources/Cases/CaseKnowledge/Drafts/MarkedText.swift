@@ -23,7 +23,7 @@ package struct MarkedText: Equatable, Sendable {
     /// The text without its citations, which mean nothing to a customer.
     package private(set) var plain = ""
 
-    /// - Parameter hasCitations: whether `[2]` cites the second source. Else it is a number.
+    /// With `hasCitations`, `[2]` cites the second source. Without, it is a number.
     package init(_ text: String, sources: [String], hasCitations: Bool) {
         var known = Set<String>()
         for fact in sources.lazy.flatMap({ Facts.all(in: Array($0.unicodeScalars)) }) {

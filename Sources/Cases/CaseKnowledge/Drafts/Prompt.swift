@@ -41,6 +41,7 @@ package struct Prompt: Equatable, Sendable {
     ///   - messages: oldest first, and only those that the customer may read.
     ///   - articles: at most `articlesMax` public ones, the best first.
     ///   - fence: a random word.
+    /// - Returns: the prompt, whose `draft(from:)` marks the answer.
     package static func draft(
         title: String,
         messages: [Message],
@@ -83,6 +84,7 @@ package struct Prompt: Equatable, Sendable {
     ///   - messages: oldest first.
     ///   - language: the code of the reader's language.
     ///   - fence: a random word.
+    /// - Returns: the prompt, whose `summary(from:)` marks the answer.
     package static func summary(
         title: String,
         messages: [Message],
