@@ -4,6 +4,7 @@ import http.server
 import json
 import os
 import pathlib
+import select
 import socket
 import subprocess
 import threading
@@ -52,7 +53,8 @@ def word_vector(text):
 class ScriptedModel(http.server.ThreadingHTTPServer):
     """Answers chats with `says`, and embeds texts by their words.
 
-    `fault` replaces every answer: a pair of status and body, or "silent". `requests` has each request's path, key and JSON.
+    `fault` replaces every answer: a pair of status and body, or "silent". `requests` has each request's path, key and JSON,
+    and `abandoned` the paths of those on which the node has hung up.
     """
 
     def __init__(self, says="Hello"):
@@ -71,9 +73,10 @@ class ScriptedAnswer(http.server.BaseHTTPRequestHandler):
         asked, fault = json.loads(self.rfile.read(int(self.headers["content-length"]))), self.server.fault
         self.server.requests.append({"path": self.path, "key": self.headers["authorization"], "json": asked})
         with contextlib.suppress(OSError):
-            if fault == "silent":
-                self.rfile.read()  # Returns when the node hangs up.
-                return self.server.abandoned.append(self.path)
+            while fault == "silent":
+                if select.select([self.connection], [], [], 0.05)[0]:
+                    return self.server.abandoned.append(self.path)
+                fault = self.server.fault
             if self.path == "/v1/embeddings":
                 answer = {"data": [{"index": index, "embedding": word_vector(text)} for index, text in enumerate(asked["input"])]}
             else:
