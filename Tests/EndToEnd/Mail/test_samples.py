@@ -25,12 +25,20 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
 
     real = mia("intake", "email", "-", text=FORGED)[0]["id"]
     cluster.refuses("supervisor", "eva", "samples", "add")
-    ann, kofi, elin, _, _, tom, call, chat = added = ids("samples", "add")
-    assert len(added) == 8 and real not in added and ids("samples", "add") == added
+    ann, kofi, elin, _, _, tom, call, chat, nora, omar = added = ids("samples", "add")
+    assert len(added) == 10 and real not in added and ids("samples", "add") == added
     assert sorted(ids("case", "list", "--owner", "me")) == sorted(added[:6])
     assert [mia("case", "show", case)[0]["status"] for case in (call, chat)] == ["closed", "closed"]
     assert mia("customer", "show", call)[0]["company"] == mia("customer", "show", chat)[0]["company"] == "Berg Translations"
     cluster.refuses("sample", "mia", "case", "update", ann, "--requester-address", "kim@kund.example")
+
+    # The AI agent has really answered, although its switch is off.
+    assert sorted(article["is_public"] for article in mia("article", "list")) == [False] + 9 * [True]
+    assert [mia("case", "show", case)[0]["status"] for case in (nora, omar)] == ["closed", "escalated"]
+    assert mia("article", "show", "sample-wifi-password")[0]["text"] in said(nora)
+    assert mia("article", "show", "sample-slow-speed")[0]["text"] in said(omar)
+    mia("case", "take", omar)
+    mia("case", "comment", omar, "Where is the router?")
 
     # Ann's SLA is near its end, so a sweep visits her case at once, and must keep the samples' own target.
     assert mia("case", "show", ann)[0]["answer_due"]
@@ -45,6 +53,7 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     mia("case", "comment", tom, "Sorry! When are you at home?")
     until("Tom answers in the chat", lambda: "Thursday" in said(tom)[-1])
     assert mia("case", "show", tom)[0]["channel"] == "chat"
+    until("Omar answers a person", lambda: "attic" in said(omar)[-1])
     mia("case", "comment", real, "A real reply.")
     until("the real reply", lambda: relay.mails)
     assert [mail["Subject"] for _, mail in relay.mails] == ["Re: A real one"]
@@ -52,9 +61,12 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     mia("case", "delete", elin, "--reason", "spam")
     cluster.refuses("supervisor", "eva", "samples", "remove")
     assert ids("samples", "list") == added
+    mia("article", "change", "sample-cancel", "--text", "Our own words.")
     mia("samples", "remove")
+    assert [article["name"] for article in mia("article", "list")] == ["sample-cancel"]
     assert ids("case", "list") == [real] and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
     assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(1, 0, 1)]
     assert mia("customer", "show", real)[0]["company"] is None, "the profile goes with the samples"
     again = ids("samples", "add")
-    assert len(again) == 8 and not set(again) & set(added)
+    assert len(again) == 8 and not set(again) & set(added), "a desk with an article of its own gets no chats with the AI agent"
+    assert len(mia("article", "list")) == 1

@@ -21,7 +21,8 @@ struct WelcomePane: Component {
         let name = String(session.me.title.prefix { $0 != " " })
         let samples: HTML = """
             <section>\(Icon.inbox.html())<h2>\(t("See how it works"))</h2>\
-            <p>\(t("Six made-up customers write to you, and reply when you answer. No email is sent."))</p>\
+            <p>\(t("Six made-up customers write to you, and reply when you answer. No email is sent.")) \
+            \(t("Sample articles fill your help center until you remove the samples."))</p>\
             \(SampleNotice.addButton(session, isPrimary: true))</section>
             """
         let next = progress.next.map { t("Next step: \($0.title(t))") } ?? ""

@@ -8,7 +8,8 @@ struct SamplesCommand: AsyncParsableCommand {
         abstract: "Add or remove sample cases, to try the desk with.",
         discussion: """
             Samples are five emails and a chat from made-up customers, who reply after the first \
-            response. One also has a profile, with a closed call and chat. No email of a sample \
+            response. One also has a profile, with a closed call and chat. If you have no articles, \
+            ten are added, nine of them public, and two chats with the AI agent. No email of a sample \
             leaves the cluster, and no statistics count it. Needs a supervisor's token.
 
             EXAMPLES
@@ -42,7 +43,7 @@ struct SamplesCommand: AsyncParsableCommand {
 
     struct Remove: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Erase all samples. Other cases stay."
+            abstract: "Erase all samples. Other cases, and edited articles, stay."
         )
 
         @OptionGroup var global: GlobalOptions

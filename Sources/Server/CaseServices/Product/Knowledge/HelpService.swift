@@ -42,7 +42,8 @@ struct HelpService: Sendable {
             throw WireError.invalid("limit", "is at most \(Self.resultsMax)")
         }
         let limit = request.limit == 0 ? 3 : Int(request.limit)
-        let matches = try await context.suggest(request.text, to: .customers, limit: limit)
+        // Strangers must not run up the bill of an embedding endpoint.
+        let matches = try await context.suggest(request.text, to: .customers, limit: limit, embeds: false)
         let state = try currentState()
         let found = matches.articles.compactMap { state.publicArticle($0.id) }.map { record in
             var article = PublicArticle(record)

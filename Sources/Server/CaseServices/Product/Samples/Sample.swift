@@ -13,8 +13,10 @@ struct Sample: Sendable {
         Sample(name: "elin.akesson", age: .seconds(83 * 60)),
         Sample(name: "priya.nair", age: .seconds(47 * 60)),
         Sample(name: "lucia.romero", age: .seconds(4 * 60)),
-        SampleChat.sample,
+        SampleVisitor.tom.sample,
     ]
+    /// The customers who reply to an email of ours.
+    static let replying = all + SampleVisitor.ofAssistant.filter { $0.toAgent != nil }.map(\.sample)
 
     /// The name of the customer's files, and the start of their address.
     let name: String

@@ -34,7 +34,7 @@ struct SampleCustomers: Sendable {
     /// Takes an email of a sample case. A person's response makes the customer reply.
     func receive(_ email: OutboundMessage) {
         guard email.isAnswer, !email.isAutomatic, email.isForCustomer, email.copy == 0,
-            let sample = Sample.all.first(where: { $0.address == email.recipient })
+            let sample = Sample.replying.first(where: { $0.address == email.recipient })
         else { return }
         waiting.continuation.yield(
             Reply(sample: sample, caseID: email.record.id, answers: email.mail.externalKey)

@@ -8,7 +8,7 @@ import RPC
 /// Implements `AddSamples`, `ListSamples` and `RemoveSamples` of `casecluster.v1.Intake`.
 ///
 /// Samples are ordinary cases of the default queue, marked by `CaseRecord.isSample`. They add
-/// nothing to the directory, so erasing the cases and their profiles removes everything.
+/// only articles to the directory, so removing cases, profiles and articles removes everything.
 struct SampleService: Sendable {
     let intake: IntakeService
     let chat: SampleChat
@@ -18,7 +18,7 @@ struct SampleService: Sendable {
 
     /// The identities of all sample customers.
     private var identities: [PrincipalID] {
-        Sample.all.flatMap { context.system.machine.state.requesters(named: $0.address) }
+        (Sample.all + SampleVisitor.ofAssistant.map(\.sample)).flatMap { context.system.machine.state.requesters(named: $0.address) }
             + [SampleHistory.caller]
     }
 
@@ -37,10 +37,11 @@ struct SampleService: Sendable {
         guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
         let scope = try context.scope(actor, IntakeMethods.addSamples.path, request)
         let batch = Hex.encode(scope.digest.bytes.prefix(12))
+        let hasArticles = try await SampleArticles(context: context).add()
         for sample in Sample.all where !addresses.contains(sample.address) {
             let id =
                 try await sample.age == nil
-                ? chat.begin(batch: batch)
+                ? chat.begin(.tom, batch: batch)
                 : CaseID(field: "case_id", sample.write(batch: batch, to: intake).caseIDText)
             // The caller gets the samples, so that they reach no colleague who has real work. A
             // refusal, as of a repeated call, only leaves the case where it is.
@@ -52,6 +53,13 @@ struct SampleService: Sendable {
             _ = try await run(.close(notes: "Answered at once."), on: id, by: actor)
         }
         try await history.writeProfile(batch: batch, by: actor)
+        // These chats take their real course, so the escalated one waits in the queue.
+        for visitor in SampleVisitor.ofAssistant where hasArticles {
+            var id = known.first { $0.requester.address == visitor.sample.address }?.id
+            if id == nil { id = try await chat.begin(visitor, batch: batch) }
+            guard let id, let reaction = visitor.toAssistant else { continue }
+            try await chat.talkToAssistant(reaction, in: id)
+        }
         return SamplesResponse(try await samples(for: actor))
     }
 
@@ -67,6 +75,7 @@ struct SampleService: Sendable {
             }
         }
         try await history.eraseProfiles(of: identities)
+        try await SampleArticles(context: context).remove()
         return SamplesResponse()
     }
 
