@@ -43,7 +43,12 @@ struct HelpService: Sendable {
         }
         let limit = request.limit == 0 ? 3 : Int(request.limit)
         // Strangers must not run up the bill of an embedding endpoint.
-        let matches = try await context.suggest(request.text, to: .customers, limit: limit, embeds: false)
+        let matches = try await context.suggest(
+            request.text,
+            to: .customers,
+            limit: limit,
+            embeds: false
+        )
         let state = try currentState()
         let found = matches.articles.compactMap { state.publicArticle($0.id) }.map { record in
             var article = PublicArticle(record)

@@ -59,7 +59,8 @@ struct SampleChat: Sendable {
     /// case's own timer sees to that within `assistantLimit`.
     func talkToAssistant(_ reaction: CaseAction, in id: CaseID) async throws {
         var hasReacted = false
-        while let record = try await liveChat(id), record.status.isLive, record.owner == .assistant {
+        while let record = try await liveChat(id), record.status.isLive, record.owner == .assistant
+        {
             if let chat = record.chat, !record.awaitsAssistant {
                 // The AI agent has kept the chat, so the script has run out.
                 guard !hasReacted else { return }
@@ -90,7 +91,9 @@ struct SampleChat: Sendable {
                 guard await pause(.seconds(1)), let record = try await liveChat(id),
                     let chat = record.chat
                 else { return }
-                if chat.lastReply > chat.seenThrough { try await see(record, through: chat.lastReply) }
+                if chat.lastReply > chat.seenThrough {
+                    try await see(record, through: chat.lastReply)
+                }
                 // The visitor of a resolved chat stays silent, because a line would reopen it.
                 guard !hasAnswered, record.firstResponseAt != nil else { continue }
                 hasAnswered = true
@@ -124,8 +127,11 @@ struct SampleChat: Sendable {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
         let visitor = VisitorAccess(widget: "sample", visitor: Self.visitor, to: record).actor
         let command = context.command(visitor, target: record.id, action: action)
-        _ = try await context.propose(.onCase(command, Self.scope("\(key) \(record.id)")), to: shard)
-            .refusalAsError.get()
+        _ = try await context.propose(
+            .onCase(command, Self.scope("\(key) \(record.id)")),
+            to: shard
+        )
+        .refusalAsError.get()
     }
 
     private static let visitor = PrincipalID("visitor:sample")

@@ -18,7 +18,9 @@ struct SampleService: Sendable {
 
     /// The identities of all sample customers.
     private var identities: [PrincipalID] {
-        (Sample.all + SampleVisitor.ofAssistant.map(\.sample)).flatMap { context.system.machine.state.requesters(named: $0.address) }
+        (Sample.all + SampleVisitor.ofAssistant.map(\.sample)).flatMap {
+            context.system.machine.state.requesters(named: $0.address)
+        }
             + [SampleHistory.caller]
     }
 

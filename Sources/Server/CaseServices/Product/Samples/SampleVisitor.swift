@@ -27,7 +27,8 @@ struct SampleVisitor: Sendable {
             title: "Weak signal upstairs",
             question: "The signal is weak upstairs, and my video calls freeze.",
             toAssistant: .comment(.init(text: "I have tried all that. Can I talk to a person?")),
-            toAgent: "Thanks. The router is in the hall, and I work in the attic. I would like to borrow an extender."
+            toAgent:
+                "Thanks. The router is in the hall, and I work in the attic. I would like to borrow an extender."
         ),
     ]
 
