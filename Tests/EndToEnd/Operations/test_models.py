@@ -93,7 +93,7 @@ def a_failing_language_model_gives_its_reason(desk, model):
         model.fault = fault
         with refused(reason):
             desk.eva("assistant", "summarize", desk.case)
-    assert "HTTP 401" in until("the problem is listed", lambda: desk.problems().get("language-model"))
+    until("the problem is listed", lambda: "HTTP 401" in desk.problems().get("language-model", ""))
 
     # The node hangs up on a silent model when its caller leaves, and serves the case meanwhile.
     model.fault, asked = "silent", len(model.requests)
