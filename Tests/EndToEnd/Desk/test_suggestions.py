@@ -1,0 +1,134 @@
+"""Articles and a language model help an agent to write, and nothing leaves without the agent."""
+import re
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import expect
+
+from cluster import Refused, until
+
+REFUND = "We refund a double charge within 5 days."
+ROUTER = "Switch the router off for ten seconds."
+SECRET = "Give up to 200 crowns without asking."
+
+
+def add_articles(node):
+    node.ctl("settings", "set", "desk-address", "https://help.example.com")
+    node.ctl("article", "add", "refund", "--title", "Invoice charged twice", "--text", f"## Refunds\n\n{REFUND}", "--public",
+             "--question", "My invoice was charged twice")
+    node.ctl("article", "add", "router", "--title", "The router shows a red lamp", "--text", ROUTER, "--public")
+    node.ctl("article", "add", "goodwill", "--title", "Goodwill for a wrong invoice", "--text", SECRET)
+
+
+def replies(floor, case, count):
+    def read():
+        entries = floor.node.ctl("case", "history", case, token=floor.tokens["eva"])
+        found = [entry for entry in entries if entry["kind"] == "comment" and entry["actor"] == "eva"]
+        return len(found) == count and found
+    return until("the replies are stored", read)
+
+
+def assert_accessible(page):
+    faults = Axe().run(page, context="main").response["violations"]
+    assert not [(fault["id"], fault["nodes"][0]["html"]) for fault in faults if fault["impact"] in ("serious", "critical")]
+
+
+@pytest.mark.long
+def test_an_agent_answers_with_articles(node, floor, pictures):
+    eva, page, keyboard = floor.eva, floor.eva.page, floor.eva.page.keyboard
+    field, titles, panel = page.locator("#composer textarea"), page.locator("#aids [data-read] span.cut"), page.locator("#aids .panel")
+    case, mail = floor.mail("Wrong invoice", text="My invoice was charged twice.")
+    node.ctl("case", "take", case, token=floor.tokens["eva"])
+    page.goto(f"{node.address}/desk/mine/{case}")
+    eva.see("charged twice")
+    expect(page.locator("#aids")).to_have_count(0)
+
+    # The case can be answered while its suggestions are still on their way.
+    add_articles(node)
+    until("the articles are matched", lambda: "goodwill" in str(node.ctl("assistant", "suggest", "goodwill for a wrong invoice")))
+    held = []
+    page.route(f"**/suggestions/{case}", lambda route: held.append(route), times=1)
+    with page.expect_request(f"**/suggestions/{case}"):
+        page.reload()
+    eva.write("Hello Kim!")
+    until("the request is held", lambda: page.evaluate("true") and held)[0].continue_()
+    expect(titles.first).to_have_text("Invoice charged twice")
+
+    # An internal article can be read, and goes into a note only.
+    page.locator("#read-goodwill").click()
+    expect(panel).to_contain_text(SECRET)
+    expect(page.locator("#take-goodwill")).to_have_count(0)
+    pictures(eva, "suggestions-internal")
+    assert_accessible(page)
+    panel.get_by_role("button", name="Insert as internal note").click()
+    expect(page.locator("#as-note")).to_be_checked()
+    expect(field).to_have_value(SECRET)
+    field.fill("")
+    page.locator("#as-reply").check()
+
+    # One key inserts the text and its link, and replaces no selected text. Undo brings the record back too.
+    field.select_text()
+    keyboard.press("Alt+1")
+    written = f"Hello Kim!\n\nRefunds\n\n{REFUND}\n\nRead more: https://help.example.com/help/refund"
+    expect(field).to_have_value(written)
+    expect(panel).to_be_empty()
+    eva.press("Send and keep open")
+    page.locator("#undo").get_by_role("button", name="Undo").click()
+    expect(field).to_have_value(written)
+    eva.send("Send and keep open")
+    use = replies(floor, case, 1)[0]["articles"]
+    assert (use["article"]["id"], use["article"]["version"], use["suggested"][0]) == ("refund", 1, "refund")
+    eva.see("From the article Invoice charged twice, version 1")
+    expect(page.get_by_role("link", name="Add this question to the article")).to_have_count(0)
+
+    # The suggestions follow the customer's last message.
+    floor.mail("Re: Wrong invoice", answers=mail, text="Now the router shows a red lamp.")
+    expect(titles.first).to_have_text("The router shows a red lamp")
+
+    # An article that has been typed over is not recorded, but the suggestions are.
+    keyboard.press("Escape")
+    keyboard.press("i")
+    expect(field).to_have_value(re.compile(ROUTER))
+    field.select_text()
+    keyboard.type("A technician comes.")
+    eva.send("Send and keep open")
+    use = replies(floor, case, 2)[1]["articles"]
+    assert not use.get("article") and use["suggested"][0] == "router"
+
+    # A search finds another article, and the desk then offers to teach it the question.
+    keyboard.press("Escape")
+    keyboard.press("h")
+    keyboard.type("charged twice\n")
+    expect(panel.get_by_role("button", name="Insert", exact=True)).to_be_focused()
+    pictures(eva, "suggestions-preview")
+    keyboard.press("Enter")
+    expect(field).to_have_value(re.compile(REFUND))
+    expect(panel).to_contain_text("This was not the first suggestion.")
+    pictures(eva, "suggestions-other")
+    eva.send("Send and keep open")
+    assert replies(floor, case, 3)[2]["articles"]["suggested"][0] == "router"
+
+    # An article that has become internal since it was suggested is only shown.
+    expect(page.locator("#take-router")).to_be_visible()
+    node.ctl("article", "change", "router", "--no-public")
+    page.locator("#take-router").click()
+    expect(panel).to_contain_text("Customers must not see this article.")
+    expect(field).to_have_value("")
+    keyboard.press("Escape")
+    expect(panel).to_be_empty()
+
+    page.set_viewport_size({"width": 360, "height": 740})
+    pictures(eva, "suggestions-phone")
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    page.locator("#log").get_by_role("link", name="Add this question to the article").click()
+    expect(page.locator("main textarea")).to_have_value("Now the router shows a red lamp.")
+    page.goto(f"{node.address}/desk/mine/{case}")
+    page.get_by_role("link", name="Save as article").click()
+    expect(page.locator("main textarea[name=text]")).to_have_value("A technician comes.")
+
+    # casectl quotes in the same way.
+    node.ctl("case", "reply", case, "Hello Kim!", "--article", "refund", token=floor.tokens["eva"])
+    last = replies(floor, case, 4)[3]
+    assert (last["text"], last["articles"]["article"]["id"]) == (written, "refund")
+    with pytest.raises(Refused, match="internal"):
+        node.ctl("case", "reply", case, "--article", "goodwill", token=floor.tokens["eva"])
