@@ -1,11 +1,15 @@
 """Articles and a language model help an agent to write, and nothing leaves without the agent."""
+import json
 import re
+import urllib.parse
+import urllib.request
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import Refused, until
+from models import ScriptedModel
 
 REFUND = "We refund a double charge within 5 days."
 ROUTER = "Switch the router off for ten seconds."
@@ -132,3 +136,75 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     assert (last["text"], last["articles"]["article"]["id"]) == (written, "refund")
     with pytest.raises(Refused, match="internal"):
         node.ctl("case", "reply", case, "--article", "goodwill", token=floor.tokens["eva"])
+
+
+@pytest.mark.long
+def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
+    eva, page, keyboard = floor.eva, floor.eva.page, floor.eva.page.keyboard
+    field, titles, panel = page.locator("#composer textarea"), page.locator("#aids [data-read] span.cut"), page.locator("#aids .panel")
+    add_articles(node)
+    node.ctl("article", "change", "router", "--automatic")
+    node.ctl("settings", "set", "ai-chat-wait", "60s")
+    node.ctl("queue", "set", "support", "--ai-agent")
+    node.ctl("widget", "add", "shop", "--queue", "support")
+
+    def say(path, text, token=None):
+        body = urllib.parse.urlencode({"key": text, "text": text, "name": "Ann"}).encode()
+        headers = {"Authorization": f"Bearer {token}"} if token else {}
+        return urllib.request.urlopen(urllib.request.Request(f"{node.address}/chat/shop/{path}", body, headers), timeout=30).read()
+
+    visitor = json.loads(say("begin", "My invoice was charged twice. I want to talk to a person."))
+    case = visitor["case"]
+    until("the AI agent has handed over", lambda: node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["status"] == "escalated")
+    node.ctl("case", "take", case, token=floor.tokens["eva"])
+
+    with ScriptedModel(says="We refund it within 5 days [1], and add <b>999</b> crowns.") as model:
+        node.ctl("settings", "set", "model-url", model.url)
+        page.goto(f"{node.address}/desk/mine/{case}")
+        eva.see("The customer asked for a person", "#log .handover")
+        expect(titles.first).to_have_text("Invoice charged twice")
+
+        # A draft waits outside the text. Its invented number is marked, also after it is inserted.
+        field.fill("Hello Ann!")
+        keyboard.press("Escape")
+        keyboard.press("d")
+        expect(panel.locator(".words mark")).to_have_text(["999"])
+        expect(panel.locator(".words b")).to_have_count(0)
+        expect(panel.locator(".sources li").first).to_have_text("1 Invoice charged twice")
+        expect(field).to_have_value("Hello Ann!")
+        pictures(eva, "suggestions-draft")
+        assert_accessible(page)
+        keyboard.press("d")
+        expect(field).to_have_value("Hello Ann!\n\nWe refund it within 5 days, and add <b>999</b> crowns.")
+        expect(panel).to_have_text(re.compile(r"^In no source, so check it: 999\s*$"))
+        field.fill("")
+
+        model.says = "Ann was charged twice.\nNext step: Refund her."
+        page.get_by_role("button", name="Summarize").click()
+        panel.get_by_role("button", name="Insert as internal note").click()
+        expect(page.locator("#as-note")).to_be_checked()
+        expect(field).to_have_value("Ann was charged twice.\n\nNext step: Refund her.")
+        field.fill("")
+        page.locator("#as-reply").check()
+
+        model.fault = (500, "broken")
+        page.get_by_role("button", name="Draft a reply").click()
+        expect(panel.get_by_role("alert")).to_have_text("The language model gave no usable answer.")
+        pictures(eva, "suggestions-error")
+
+        # The chat goes on while the model is silent.
+        model.fault = "silent"
+        page.get_by_role("button", name="Summarize").click()
+        expect(panel).to_contain_text("Summarizing…")
+        say("lines", "And the router shows a red lamp", visitor["token"])
+        expect(titles.first).to_have_text("The router shows a red lamp")
+        pictures(eva, "suggestions-waiting")
+        panel.get_by_role("button", name="Cancel").click()
+        expect(panel).to_be_empty()
+
+    page.locator("#take-router").click()
+    expect(field).to_have_value(re.compile(ROUTER))
+    keyboard.press("Enter")
+    eva.see("From the article The router shows a red lamp")
+    keyboard.type("Does that help?\n")
+    assert [bool(entry["articles"].get("article")) for entry in replies(floor, case, 2)] == [True, False]

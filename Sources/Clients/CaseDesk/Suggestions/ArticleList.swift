@@ -41,7 +41,7 @@ struct ArticleList: Component {
             """ : AidPanel(t: t).internalTag
         return """
             <li><button id="read-\(article.id)" data-read="\(article.id)" aria-expanded="false" \
-            data-command="\(t("Read “\(article.title)”"))"\(article.isPublic ? nil : shortcut)>\(Icon.texts.html())\
+            data-command="\(t("Read “\(article.title)”"))"\(article.isPublic ? nil : shortcut)>\((article.isPublic ? Icon.book : .lock).html())\
             <span class="cut" translate="no">\(article.title)</span>\
             <small class="cut" aria-hidden="true" translate="no">\(Markdown(article.text).excerpt(count: 100))</small></button>\(end)</li>
             """

@@ -85,7 +85,7 @@ struct DeskService: Sendable {
             page.fields = state.all(CustomFieldRecord.self).map(\.definition)
             if state.clusterVersion >= 5 {
                 page.aids = .with {
-                    $0.hasArticles = !state.articles.isEmpty
+                    $0.hasArticles = state.articleCount > 0
                     $0.hasLanguageModel = state.settings.languageModel.isSet
                 }
             }
