@@ -16,6 +16,8 @@ def test_version_4_refuses_with_the_advice_to_upgrade():
         for who, words, text in [("admin", "widget add shop", None), ("pbx", "chat begin shop Hello", None), ("pbx", "intake call -", event)]:
             cluster.refuses("casectl cluster upgrade", who, *words.split(), text=text)
         cluster.add("sam", "--role", "supervisor")
+        cluster.refuses("casectl cluster upgrade", "sam", "article", "add", "lamp")
+        assert cluster.ctl("sam", "article", "list") == []
         cluster.ctl("sam", "case", "create", "Hello", "--requester-name", "Ann", "--requester-address", "ann@example.com", "--requester-phone", "+46701234567")
         cluster.refuses("casectl cluster upgrade", "sam", "customer", "set", "ann@example.com", "--company", "Bakery")
         assert [found["name"] for found in cluster.ctl("sam", "customer", "find", "ann")] == ["Ann"]

@@ -1,0 +1,125 @@
+import CaseAPI
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+@Suite struct ArticleTests {
+    private var cluster = TestCluster.founded()
+    private let (eva, sam, bot) = (PrincipalID("eva"), PrincipalID("sam"), PrincipalID("bot"))
+    private let lamp = ArticleRecord(name: "lamp", title: "The lamp", text: "Change the fuse.")
+
+    init() {
+        cluster.must(
+            .reportVersion(NodeID(1), known: 5),
+            .raiseClusterVersion(5),
+            .putPrincipal(.agent("eva")),
+            .putPrincipal(DirectoryEntry(id: sam, role: .supervisor, teams: [TeamID("default")])),
+            .putPrincipal(DirectoryEntry(id: bot, role: .aiAgent, queues: [QueueID("default")]))
+        )
+    }
+
+    private func put(_ edit: (inout ArticleRecord) -> Void) -> SystemCommand {
+        var article = lamp
+        edit(&article)
+        return .putArticle(article)
+    }
+
+    private var earlierVersions: [UInt64] {
+        get throws {
+            try cluster.rows.filter { $0.key.kind == RecordKind.articleVersion.rawValue }
+                .map { try ArticleRecord(version: $0.value).version }.sorted()
+        }
+    }
+
+    @Test mutating func onlyARealChangeMakesAVersion() throws {
+        let directoryVersion = cluster.state.directoryVersion
+        cluster.apply(put { $0.questions = ["No light?"] }, by: eva)
+        let same = put {
+            ($0.text, $0.questions) = ("Change the fuse.\r\n", ["No\n light? ", "", "No light?"])
+        }
+        #expect(cluster.apply(same, by: sam).refusal == nil)
+        #expect(cluster.apply(.addQuestion("No light?", article: "lamp"), by: sam).refusal == nil)
+        #expect(cluster.state.articles.map(\.changedBy) == [eva])
+        #expect(cluster.state.articlesVersion == 1)
+
+        cluster.apply(.addQuestion("It is dark", article: "lamp"), by: sam)
+        let stored = try #require(cluster.state.article("lamp"))
+        #expect(stored.questions == ["No light?", "It is dark"])
+        #expect(stored.version == 2 && stored.changedBy == sam)
+        #expect(cluster.state.directoryVersion == directoryVersion)
+        #expect(try cluster.reloaded() == cluster.state)
+    }
+
+    @Test mutating func aChangeToAnOlderVersionIsRefused() {
+        cluster.must(.putArticle(lamp), put { ($0.text, $0.version) = ("Second", 1) })
+        #expect(cluster.apply(put { $0.version = 1 }).refusal == .articleChanged(current: 2))
+        cluster.must(.removeArticle("lamp"))
+        #expect(
+            cluster.apply(put { $0.version = 2 }).refusal
+                == .notFound(field: "article.name", id: "lamp")
+        )
+    }
+
+    @Test mutating func theLastVersionsAreKeptAndRemovalLeavesNoWords() throws {
+        for number in 1...25 {
+            let command = put { ($0.text, $0.questions) = ("secret \(number)", ["secret"]) }
+            cluster.apply(command, by: sam)
+        }
+        #expect(try earlierVersions == Array(5...24))
+        #expect(cluster.apply(.removeArticle("lamp"), by: sam).refusal == nil)
+        #expect(try earlierVersions == [])
+        #expect(cluster.state.lastChange.number == 26)
+        #expect(!cluster.rows.values.contains { $0.contains(Array("secret".utf8)) })
+    }
+
+    @Test mutating func anAgentCannotChangeTheWordsThatCustomersGet() {
+        let forbidden = SystemRefusal.forbidden(role: .agent)
+        #expect(cluster.apply(.putArticle(lamp), by: eva).refusal == nil)
+        #expect(cluster.apply(put { $0.isPublic = true }, by: eva).refusal == forbidden)
+        #expect(cluster.apply(put { $0.isAutomatic = true }, by: eva).refusal != nil)
+        #expect(cluster.apply(.removeArticle("lamp"), by: eva).refusal == forbidden)
+        #expect(cluster.apply(put { $0.isPublic = true }, by: sam).refusal == nil)
+        #expect(cluster.apply(.putArticle(lamp), by: eva).refusal == forbidden)
+        #expect(cluster.apply(.addQuestion("Dark?", article: "lamp"), by: eva).refusal == nil)
+        for command in [put { $0.name = "own" }, .addQuestion("Dark!", article: "lamp")] {
+            #expect(cluster.apply(command, by: bot).refusal == .forbidden(role: .aiAgent))
+        }
+    }
+
+    @Test mutating func aBadArticleIsRefusedForItsField() {
+        func long(_ count: Int) -> String { String(repeating: "x", count: count) }
+        let commands = [
+            ("name", put { $0.name = "" }), ("name", put { $0.name = "a/b" }),
+            ("title", put { $0.title = " " }), ("title", put { $0.title = long(257) }),
+            ("text", put { $0.text = long(16_385) }), ("language", put { $0.language = "Swedish" }),
+            ("language", put { $0.language = "sv-" }), ("is_automatic", put { $0.isAutomatic = true }),
+            ("is_automatic", put { ($0.isPublic, $0.isAutomatic, $0.text) = (true, true, "\n") }),
+            ("questions", put { $0.questions = [long(1_025)] }),
+            ("questions", put { $0.questions = (0...1_000).map { "\($0)" } }),
+            ("questions", put { $0.questions = (0..<33).map { "\($0)" + long(1_000) } }),
+        ]
+        for (field, command) in commands {
+            let refusal = cluster.apply(command).refusal
+            #expect(refusal?.description.hasPrefix("article.\(field):") == true, "\(field)")
+        }
+    }
+
+    @Test mutating func theNumberOfArticlesIsLimited() {
+        for number in 0..<500 { cluster.must(put { $0.name = "a\(number)" }) }
+        #expect(cluster.apply(.putArticle(lamp)).refusal == .tooMany(field: "articles", limit: 500))
+        cluster.must(put { ($0.name, $0.text) = ("a0", "Changed") })
+    }
+
+    @Test func everyTitleGivesAValidNameOfItsOwn() {
+        #expect(Article.name(for: "Var är mitt paket?") == "var-ar-mitt-paket")
+        #expect(Article.name(for: "Refund_not_showing_up?") == "refund_not_showing_up")
+        let long = String(repeating: "word ", count: 40)
+        let names = ["", "?", "返品", "配送", "Доставка 1", "Возврат 1", long + "a", long + "b"]
+            .map(Article.name(for:))
+        #expect(names.allSatisfy { Article.isName($0) && Article.name(for: $0) == $0 })
+        #expect(Set(names).count == names.count)
+    }
+}
