@@ -27,7 +27,7 @@ def test_an_agent_writes_an_article_and_a_supervisor_publishes_it(node, browser,
     eva.page.goto(f"{node.address}/articles")
     pictures(eva, "articles-empty")
 
-    case = node.ctl("case", "create", "Red", "--message", "Why is\nit red? Kim", "--requester-name", "Kim", "--requester-address", "kim@kund.example",
+    case = node.ctl("case", "create", "--title", "Red", "Why is\nit red? Kim", "--requester-name", "Kim", "--requester-address", "kim@kund.example",
                     "--as-owner", token=token)[0]["id"]
     node.ctl("case", "comment", case, "Change the **fuse**.", token=token)
     reply, = (entry["number"] for entry in node.ctl("case", "history", case, token=token) if "fuse" in entry["text"])

@@ -71,7 +71,7 @@ def company(node, relay):
     node.ctl("queue", "add", "billing", "--team", "default", "--display-name", "Счета")
     node.ctl("widget", "add", "shop", "--greeting", "Привет!")
     node.ctl("field", "add", "plan", "--display-name", "Тариф", "--choice", "Дом", "--choice", "Офис")
-    node.ctl("article", "add", "lamp", "--title", "Нет связи", "--text", "Замените предохранитель.", "--language", "ru")
+    node.ctl("article", "add", "lamp", "--title", "Нет связи", "--text", "Замените предохранитель.", "--written-in", "ru")
     node.ctl("article", "change", "lamp", "--public", "--automatic", "--question", "Ничего не работает")
     node.ctl("reply", "set", "Спасибо", "--text", "Спасибо, {customer}!")
     node.ctl("agent", "add", "mia", "--team", "default", "--display-name", "Мия Эк", "--role", "supervisor", "--admin", "--email", "mia@example.com")

@@ -39,7 +39,12 @@ struct ArticleCommand: AsyncParsableCommand {
         )
         var isAutomatic: Bool?
 
-        @Option(help: "The language as a code, such as sv.") var language: String?
+        // `--language` is the global option for casectl's own output.
+        @Option(
+            name: .customLong("written-in"),
+            help: "The article's language as a code, such as sv."
+        )
+        var language: String?
 
         func apply(to change: inout ArticleChange) {
             change.isPublic = isPublic ?? change.isPublic

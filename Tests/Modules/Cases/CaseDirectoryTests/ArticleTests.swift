@@ -8,7 +8,9 @@ import Testing
 
 @Suite struct ArticleTests {
     private var cluster = TestCluster.founded()
-    private let (eva, sam, bot) = (PrincipalID("eva"), PrincipalID("sam"), PrincipalID("bot"))
+    private let eva = PrincipalID("eva")
+    private let sam = PrincipalID("sam")
+    private let bot = PrincipalID("bot")
     private let lamp = ArticleRecord(name: "lamp", title: "The lamp", text: "Change the fuse.")
 
     init() {
@@ -95,7 +97,8 @@ import Testing
             ("name", put { $0.name = "" }), ("name", put { $0.name = "a/b" }),
             ("title", put { $0.title = " " }), ("title", put { $0.title = long(257) }),
             ("text", put { $0.text = long(16_385) }), ("language", put { $0.language = "Swedish" }),
-            ("language", put { $0.language = "sv-" }), ("is_automatic", put { $0.isAutomatic = true }),
+            ("language", put { $0.language = "sv-" }),
+            ("is_automatic", put { $0.isAutomatic = true }),
             ("is_automatic", put { ($0.isPublic, $0.isAutomatic, $0.text) = (true, true, "\n") }),
             ("questions", put { $0.questions = [long(1_025)] }),
             ("questions", put { $0.questions = (0...1_000).map { "\($0)" } }),
