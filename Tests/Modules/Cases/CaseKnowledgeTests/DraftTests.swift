@@ -29,7 +29,7 @@ import Testing
         ("You have 140 days, or 4.", ["140", "4"]), ("We refund 30% or $14.", ["30", "14"]),
         ("Until December 14, or 2027-12-24.", ["December 14", "2027-12-24"]),
         ("Within two weeks, on Friday or in March.", ["two", "Friday", "March"]),
-        ("Inom tre dagar, senast 5 maj.", ["tre", "5 maj"]), ("Use SAVE14!", ["SAVE14"]),
+        ("Inom sju dagar, senast 5 maj.", ["sju", "5 maj"]), ("Use SAVE14!", ["SAVE14"]),
         ("[Pay](https://shop.example.evil.test/x)", ["https://shop.example.evil.test/x"]),
         ("See shop.example/refunds.", ["shop.example/refunds"]),
         ("Write to a@evil.test or x.com", ["a@evil.test", "x.com"]),
