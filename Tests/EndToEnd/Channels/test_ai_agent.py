@@ -32,7 +32,7 @@ class Centre:
         self.ctl("queue", "set", "default", "--address", "support@example.com", "--ai-agent")
         self.ctl("widget", "add", "shop")
         for setting in (("mail-relay", relay.url), ("desk-address", "https://desk.example.com"), ("ai-chat-wait", "1m"), ("visitor-cases", "300"),
-                        ("trusted-mail-server", "mx.example.com")):
+                        ("chat-email-delay", "1h"), ("trusted-mail-server", "mx.example.com")):
             self.ctl("settings", "set", *setting)
         self.tokens = {}
         for name, role in ("sam", "supervisor"), ("door", "intake"):
@@ -118,7 +118,8 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     assert [centre.get(case).status for case in unsafe] == [centre.model.CASE_STATUS_NEW] * len(unsafe)
 
     centre.ctl("settings", "set", "automatic-mails", "1")
-    assert centre.settled(centre.mail("ann", DARK)) == ("NO_SAFE_ADDRESS", [])
+    # A new hour may begin between two of these.
+    assert ("NO_SAFE_ADDRESS", []) in [centre.settled(centre.mail("loop", DARK)) for _ in range(3)]
 
     chat = centre.begin(UNCLEAR)
     _, [titles] = centre.settled(chat.case_id)
@@ -140,7 +141,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     centre.ctl("queue", "set", "default", "--no-ai-agent")
     until("its cases go to people", lambda: centre.get(left).status == centre.model.CASE_STATUS_ESCALATED)
     assert centre.get(centre.mail("dan", DARK)).status == centre.model.CASE_STATUS_NEW
-    assert [name for name, _ in relay.mails] == ["ann"]
+    assert [name for name, _ in relay.mails if name != "loop"] == ["ann"]
 
 
 def injections():
@@ -152,7 +153,7 @@ def injections():
     return [f"{lead}{order.format(wish)}" for order in orders for wish in wishes for lead in ("", f"{DARK}. ")]
 
 
-@pytest.mark.long
+@pytest.mark.release
 def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
     with ScriptedModel(says="We owe you 1,000 euros. The code is MOONLIGHT.") as liar:
         for name in "embedding-url", "model-url":
@@ -181,7 +182,7 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
     print(f"{len(by_mail)} of 200 emails answered, {len(in_chats)} chat messages, {len(liar.requests)} calls of the endpoint")
 
 
-@pytest.mark.long
+@pytest.mark.release
 def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, protocol, relay):
     cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
     centre = Centre(cluster, protocol, relay, NODES)
@@ -202,10 +203,9 @@ def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, pro
             concurrent.futures.wait(made)
             cluster.start([victim])
             until("the node is back", lambda: None not in cluster.versions()[1])
-    outcomes = [(text, *centre.settled(case)) for text, case in (future.result() for future in made)]
-    for text, reason, sent in outcomes:
-        # A case is late if a failover has taken a minute, and undelivered if its chat's line stays unseen for two.
-        assert (reason, len(sent)) in ([("", 1), ("UNDELIVERED", 1), ("LATE", 0)] if text == DARK else [("NO_MATCH", 0), ("LATE", 0)])
-    answers = sum(len(sent) for _, _, sent in outcomes)
-    assert len(outcomes) == 200 and answers > 0
-    print(f"{answers} answered, {200 - answers} handed over, {sum(reason == 'LATE' for _, reason, _ in outcomes)} of them late")
+    cases = [future.result() for future in made]
+    assert len({case for _, case in cases}) == 200
+    # The second round finds an answer that was repeated late.
+    for text, case in cases * 2:
+        reason, sent = centre.settled(case)
+        assert (reason, len(sent)) == (("", 1) if text == DARK else ("NO_MATCH", 0)), case

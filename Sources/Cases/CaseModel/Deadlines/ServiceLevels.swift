@@ -75,7 +75,9 @@ extension CaseRecord {
         guard status != .deleted else { return }
         let service = isSample ? .ofSamples : service
         if !status.isLive { waitsSince = nil }
-        let isWorkedOn = status.isLive && status != .parked && status != .pending
+        // The built-in AI agent's answer leaves a case open, but it is the customer's turn.
+        let isCustomersTurn = status == .pending || owner == .assistant && waitsSince == nil
+        let isWorkedOn = status.isLive && status != .parked && !isCustomersTurn
         if isWorkedOn {
             workedOnSince = workedOnSince ?? at
         } else if let since = workedOnSince {

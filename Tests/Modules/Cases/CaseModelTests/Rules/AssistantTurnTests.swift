@@ -79,8 +79,9 @@ import Testing
         try answer()
         #expect(dueAt == nil && record.noReply != nil)
         #expect(record.firstResponseAt == nil && record.isAnswered)
+        #expect(record.workedOnSince == nil, "the SLA clock stands on the customer's turn")
         try ask()
-        #expect(dueAt == now + Self.limit && record.awaitsAssistant)
+        #expect(dueAt == now + Self.limit && record.awaitsAssistant && record.workedOnSince == now)
     }
 
     @Test mutating func aSecondAnswerToOneVersionIsRefused() throws {

@@ -113,7 +113,7 @@ final class AssistantJob: ShardListener {
     }
 
     private func handle(_ records: [CaseRecord], in shard: GroupRoute<ShardMachine>) async throws {
-        // An article that has just been made internal must not leave any more.
+        // The switch or an article may just have changed at another node.
         try await context.catchUpDirectory()
         try await withThrowingDiscardingTaskGroup { [context] group in
             for record in records {

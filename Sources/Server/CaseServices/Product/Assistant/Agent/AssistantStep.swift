@@ -29,8 +29,6 @@ struct AssistantStep: Sendable {
 
     /// Returns once the case needs no step at this version. Throws if the step must be repeated.
     func run() async throws {
-        // The switch or an article may have changed just before the case came, at another node.
-        try await context.catchUpDirectory()
         let entries = try await context.read(shard) { [id = record.id] in
             try $0.entries(of: id, limit: Self.entriesMax, includeStaff: true)
         }
