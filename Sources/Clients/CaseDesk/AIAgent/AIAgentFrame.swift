@@ -75,6 +75,6 @@ struct AIAgentFrame {
     }
 
     func share(_ part: UInt64, of whole: UInt64) -> String {
-        whole == 0 ? Self.none : t("\(part * 100 / whole)%")
+        whole == 0 ? Self.none : t("\((part * 100 + whole / 2) / whole)%")
     }
 }

@@ -61,7 +61,8 @@ struct AIAgentPage {
             \(metric(t("Answered with an article"), report.answered, .answered))\
             \(metric(t("Resolved", context: "cases"), report.resolved, .resolved))\
             \(metric(t("Handed over"), report.handedOver, .handedOver))</dl>
-            <p class="soft">\(t("A case counts as resolved only if the customer said that the answer helped."))</p>
+            <p class="soft">\(t("A case counts as resolved only if the customer said that the answer helped.")) \
+            \(report.ended == 0 ? "" : t("Closed by the customer without that: \(report.ended)."))</p>
             """
     }
 
@@ -96,7 +97,7 @@ struct AIAgentPage {
             let title: HTML =
                 article.title.isEmpty
                 ? #"<span class="soft">\#(t("Removed article \(article.id)"))</span>"#
-                : #"<a href="\#(ArticleFrame.path(article.id))">\#(article.title)</a>"#
+                : #"<a href="\#(ArticleFrame.path(article.id))" translate="no">\#(article.title)</a>"#
             return [title] + article.numbers(in: frame)
         }
         return Table(

@@ -30,7 +30,7 @@ struct QuestionsPage {
         func line(_ question: OpenQuestion) -> HTML {
             let mark: HTML = #" <span class="tag">\#(t("The answer did not help"))</span>"#
             return """
-                <a id="question-\(question.caseID)" href="/desk/all/\(question.caseID)" dir="auto">\(question.text)</a> \
+                <a id="question-\(question.caseID)" href="/desk/all/\(question.caseID)" dir="auto" translate="no">\(question.text)</a> \
                 <small>\(Frame.time(question.atMs, .short))</small>\(question.wasAnswered ? mark : nil)
                 """
         }

@@ -55,6 +55,7 @@ struct ThresholdPage {
             action: frame.path(.threshold),
             key: key,
             submit: t("Save"),
+            attributes: "data-plain",
             "\(Frame.hidden("scoring", "\(report.scoring ?? .pieces)"))\(field)\(isSaved ? saved : nil)"
         )
     }
