@@ -30,10 +30,10 @@ def request(node, path, sender="192.0.2.1", **fields):
 
 
 def add_articles(node):
-    node.ctl("article", "add", "returns", "--title", "Return a lamp", "--text", RETURNS, "--language", "en", "--public",
+    node.ctl("article", "add", "returns", "--title", "Return a lamp", "--text", RETURNS, "--written-in", "en", "--public",
              "--question", "Mrs Quist wants her money back")
-    node.ctl("article", "add", "delivery", "--title", "Delivery times", "--text", "A parcel takes three days.", "--language", "en", "--public")
-    node.ctl("article", "add", "faktura", "--title", "Betala fakturan", "--text", "Betala inom tio dagar.", "--language", "sv", "--public")
+    node.ctl("article", "add", "delivery", "--title", "Delivery times", "--text", "A parcel takes three days.", "--written-in", "en", "--public")
+    node.ctl("article", "add", "faktura", "--title", "Betala fakturan", "--text", "Betala inom tio dagar.", "--written-in", "sv", "--public")
     node.ctl("article", "add", "margins", "--title", "Secret: return a lamp", "--text", "Secret discounts for a returned lamp.")
     until("the search knows the articles", lambda: "/help/faktura" in request(node, "/help?q=betala+fakturan")[1])
 

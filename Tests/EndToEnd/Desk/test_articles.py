@@ -61,9 +61,9 @@ def test_an_agent_writes_an_article_and_a_supervisor_publishes_it(node, browser,
     sam.page.get_by_role("button", name="Restore this version").click()
     sam.see("Version 4", ".versions")
     sam.page.get_by_role("button", name="Public").click()
-    sam.see("Anybody can read it.", "aside")
+    sam.see("Anybody can read it.", ".article-facts")
     sam.page.get_by_role("button", name="The AI agent may send it").click()
-    sam.see("word for word", "aside")
+    sam.see("word for word", ".article-facts")
     pictures(sam, "article")
     assert shown(node, name)["automatic"] and "Still red" in shown(node, name)["text"]
 

@@ -145,7 +145,11 @@ struct ArticlePage {
             rows.isEmpty
             ? "<small>\(t("Add a few ways in which customers ask this. They never see them."))</small>"
             : #"<ul class="questions" tabindex="0" aria-label="\#(t("Example questions"))" translate="no">\#(rows)</ul>"#
-        var field = Form(t).field("question", t("New example question"))
+        var field = Form(t).field(
+            "question",
+            t("New example question"),
+            attributes: #"placeholder="\#(t("New example question"))" autocomplete="off""#
+        )
         (field.isLabelHidden, field.suffix) = (true, "<button>\(t("Add"))</button>")
         let add: HTML =
             #"<form method="post" action="\#(path)/question" novalidate>\#(field)</form>"#

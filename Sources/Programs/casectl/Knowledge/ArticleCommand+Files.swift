@@ -31,6 +31,8 @@ extension ArticleCommand {
         @OptionGroup var switches: Switches
         @OptionGroup var global: GlobalOptions
 
+        func validate() throws { try Switches.check(global) }
+
         func run(_ session: Session) async throws {
             let found =
                 Files.isDirectory(file) || MarkdownFile.isOne(file)

@@ -46,6 +46,12 @@ struct ArticleCommand: AsyncParsableCommand {
         )
         var language: String?
 
+        /// Refuses `--language`, which would seem to set the article's language and do nothing.
+        static func check(_ global: GlobalOptions) throws {
+            guard global.language != nil else { return }
+            throw ValidationError("give the article's language with --written-in")
+        }
+
         func apply(to change: inout ArticleChange) {
             change.isPublic = isPublic ?? change.isPublic
             change.isAutomatic = isAutomatic ?? (isPublic == false ? false : change.isAutomatic)
@@ -79,6 +85,8 @@ struct ArticleCommand: AsyncParsableCommand {
         @OptionGroup var keyOption: KeyOption
         @OptionGroup var global: GlobalOptions
 
+        func validate() throws { try Switches.check(global) }
+
         func run() async throws {
             let article = try contents.change().applied(to: nil)
             try await Session.run(global, key: keyOption.key) { session in
@@ -107,6 +115,8 @@ struct ArticleCommand: AsyncParsableCommand {
 
         @Option(help: "Fail unless the article has this version.") var expectVersion: UInt64?
         @OptionGroup var global: GlobalOptions
+
+        func validate() throws { try Switches.check(global) }
 
         func run(_ session: Session) async throws {
             let (knowledge, change) = (session.client.knowledge, try contents.change())

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import CaseRuntime
 import CaseStore
+import Glibc
 import Primitives
 import RPC
 
@@ -123,15 +124,11 @@ extension ArticleRecord {
         )
     }
 
+    /// An article has no zero byte, so libc's search fits. It is linear for any word.
     fileprivate func contains(folded words: [[UInt8]]) -> Bool {
         let all = ([name, title, text] + questions).joined(separator: "\n")
-        return TextFold.fold(Array(all.utf8)).withUnsafeBytes { text in
-            words.allSatisfy { word in
-                (0..<max(0, text.count - word.count + 1)).contains {
-                    text[$0] == word[0] && text[$0..<$0 + word.count].elementsEqual(word)
-                }
-            }
-        }
+        let folded = TextFold.fold(Array(all.utf8)) + [0]
+        return words.allSatisfy { strstr(folded, $0 + [0]) != nil }
     }
 }
 
