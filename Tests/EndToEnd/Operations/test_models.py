@@ -25,7 +25,7 @@ class Desk:
             node.ctl("agent", "add", name, *options)
             self.tokens[name] = node.ctl("token", "issue", name)[0]["secret"]
         (node.work / "mail.eml").write_text(f"From: kim@kund.example\nSubject: My refund\n\n{QUESTION}\n")
-        self.case = self.eva("intake", "mail", "mail.eml")["id"]
+        self.case = node.ctl("intake", "mail", "mail.eml")[0]["id"]
         self.eva("case", "note", self.case, "INTERNAL-NOTE")
 
     def eva(self, *words):
@@ -142,7 +142,7 @@ def test_real_models_embed_draft_and_summarize(node):
         desk.set("embedding-url", url)
         until("the scores are mixed", lambda: desk.suggest()["scoring"] == "mixed")
     desk.set("embedding-url", "")
-    with llama("SmolLM2-135M-Instruct", "-c", "4096", "--temp", "0", "--api-key", KEY) as url:
+    with llama("SmolLM2-135M-Instruct", "-c", "4096", "--temp", "0", "--repeat-penalty", "1.2", "-n", "80", "--api-key", KEY) as url:
         desk.set("model-url", url)
         with refused("check the API key"):
             node.ctl("assistant", "test")

@@ -20,7 +20,7 @@ package struct Prompt: Equatable, Sendable {
     }
 
     // The limits let a prompt and its answer fit into 4,096 tokens, the default of local servers.
-    package static let answerTokensMax = 600
+    package static let answerTokensMax = 400
     package static let articlesMax = 3
     static let messageBytesMax = 2_500
     static let articlesBytesMax = 7_500
