@@ -1,6 +1,7 @@
 """Articles and a language model help an agent to write, and nothing leaves without the agent."""
 import json
 import re
+import secrets
 import urllib.parse
 import urllib.request
 
@@ -149,7 +150,7 @@ def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
     node.ctl("widget", "add", "shop", "--queue", "support")
 
     def say(path, text, token=None):
-        body = urllib.parse.urlencode({"key": text, "text": text, "name": "Ann"}).encode()
+        body = urllib.parse.urlencode({"key": secrets.token_hex(16), "text": text, "name": "Ann"}).encode()
         headers = {"Authorization": f"Bearer {token}"} if token else {}
         return urllib.request.urlopen(urllib.request.Request(f"{node.address}/chat/shop/{path}", body, headers), timeout=30).read()
 
