@@ -156,7 +156,8 @@ let clients = [
     library(
         "Sources/Clients/CaseDesk",
         uses: [
-            "CaseChannels", "CaseClient", "CaseDirectory", "CaseLabels", "CaseModel",
+            "CaseChannels", "CaseClient", "CaseDirectory", "CaseKnowledge", "CaseLabels",
+            "CaseModel",
             "CommonMark", "HTTP1Transport", "HTTP2Transport", "Primitives", "Translations",
             "WebPages",
             "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",

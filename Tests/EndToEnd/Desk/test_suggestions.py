@@ -194,14 +194,22 @@ def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
         pictures(eva, "suggestions-error")
 
         # The chat goes on while the model is silent.
-        model.fault = "silent"
+        model.fault, model.requests = "silent", []
         page.get_by_role("button", name="Summarize").click()
         expect(panel).to_contain_text("Summarizing…")
         say("lines", "And the router shows a red lamp", visitor["token"])
         expect(titles.first).to_have_text("The router shows a red lamp")
+        until("the model is asked", lambda: model.requests)
         pictures(eva, "suggestions-waiting")
         panel.get_by_role("button", name="Cancel").click()
         expect(panel).to_be_empty()
+        until("the node has hung up on the model", lambda: model.abandoned, 30)
+
+    # The question to teach another article is the one before a courtesy.
+    question = page.locator("#aids").get_attribute("data-question")
+    say("lines", "Thanks!", visitor["token"])
+    eva.see("Thanks!")
+    expect(page.locator("#aids")).to_have_attribute("data-question", question)
 
     page.locator("#take-router").click()
     expect(field).to_have_value(re.compile(ROUTER))

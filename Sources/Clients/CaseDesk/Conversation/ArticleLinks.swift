@@ -1,4 +1,5 @@
 import CaseClient
+import CaseKnowledge
 import Translations
 import WebPages
 
@@ -52,9 +53,17 @@ struct ArticleLinks {
 }
 
 extension CaseEntry {
-    /// True for a message in which the customer may have asked something.
+    /// Longer messages say more than thanks, so a page need not examine them.
+    private static let courtesyBytesMax = 200
+
+    /// True for a message in which the customer may have asked something. Thanks and a bare "Talk to
+    /// a person" don't count, as in the suggestions.
     var isQuestion: Bool {
         guard !isRedacted, fact("automatic") == nil else { return false }
-        return kind == .created || role == .requester && [.comment, .interaction].contains(kind)
+        guard role == .requester, [.comment, .interaction].contains(kind) else {
+            return kind == .created
+        }
+        return text.utf8.count > Self.courtesyBytesMax || !chat.isEmpty
+            || !Question(lastOf: [text]).text.isEmpty
     }
 }

@@ -1,5 +1,6 @@
 import CaseClient
 import CaseLabels
+import HTTPTypes
 import Hummingbird
 import WebPages
 
@@ -43,26 +44,47 @@ extension DeskRoutes {
             }
         }
         for task in ModelTask.allCases {
-            form(router, RouterPath("suggestions/:case/\(task.rawValue)")) {
-                session,
-                _,
-                context,
-                _ in
-                let caseID = try CaseID(checking: context.parameters.require("case"))
-                return try await panel(session) { panel, options in
-                    switch task {
-                    case .draft:
-                        let request = DraftRequest.with { $0.caseID = caseID }
-                        return panel.draft(
-                            try await client.assistant.draft(request, options: options)
-                        )
-                    case .summary:
-                        return panel.summary(
-                            try await client.assistant.summarize(caseID, options: options)
-                        )
+            router.post(RouterPath("suggestions/:case/\(task.rawValue)")) { request, context in
+                try await signedIn(request) { session in
+                    let caseID = try CaseID(checking: context.parameters.require("case"))
+                    return try await whileConnected(request) {
+                        try await perform(task, on: caseID, session)
                     }
                 }
             }
+        }
+    }
+
+    private func perform(
+        _ task: ModelTask,
+        on caseID: CaseID,
+        _ session: Session
+    ) async throws -> Response {
+        try await panel(session) { panel, options in
+            switch task {
+            case .draft:
+                let request = DraftRequest.with { $0.caseID = caseID }
+                return panel.draft(try await client.assistant.draft(request, options: options))
+            case .summary:
+                return panel.summary(try await client.assistant.summarize(caseID, options: options))
+            }
+        }
+    }
+
+    /// Cancels `respond` when the browser hangs up. The model has few slots, and "Cancel" must free
+    /// one. The wait for that uses up the connection's input, so the connection ends afterwards.
+    private func whileConnected(
+        _ request: Request,
+        _ respond: @escaping @Sendable () async throws -> Response
+    ) async throws -> Response {
+        do {
+            var response = try await request.body.consumeWithCancellationOnInboundClose { _ in
+                try await respond()
+            }
+            response.headers[.connection] = "close"
+            return response
+        } catch is CancellationError {
+            return Response(status: .noContent)
         }
     }
 
