@@ -33,7 +33,7 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     cluster.refuses("sample", "mia", "case", "update", ann, "--requester-address", "kim@kund.example")
 
     # The AI agent has really answered, although its switch is off.
-    assert sorted(article["is_public"] for article in mia("article", "list")) == [False] + 9 * [True]
+    assert sorted(article["public"] for article in mia("article", "list")) == [False] + 9 * [True]
     assert [mia("case", "show", case)[0]["status"] for case in (nora, omar)] == ["closed", "escalated"]
     assert mia("article", "show", "sample-wifi-password")[0]["text"] in said(nora)
     assert mia("article", "show", "sample-slow-speed")[0]["text"] in said(omar)
