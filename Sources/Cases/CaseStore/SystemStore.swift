@@ -56,6 +56,9 @@ package final class SystemStore: Sendable {
         ("meta", "id"), ("records", "kind, key"),
     ]
 
+    /// The state is in memory, so a larger page cache would only hold a second copy of it.
+    private static let writerCacheKiB = 512
+
     let file: DatabaseFile
     private let published: Mutex<SystemStoreState>
 
@@ -65,6 +68,8 @@ package final class SystemStore: Sendable {
         at location: StoreLocation,
         configuration: StoreConfiguration = StoreConfiguration()
     ) throws(StoreError) {
+        var configuration = configuration
+        configuration.writerCacheKiB = min(configuration.writerCacheKiB, Self.writerCacheKiB)
         file = try DatabaseFile(location, format: Self.format, configuration: configuration)
         published = Mutex(try file.read { db throws(StoreError) in try Self.loadState(db) })
     }

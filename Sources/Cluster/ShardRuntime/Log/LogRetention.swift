@@ -13,6 +13,9 @@ package struct LogRetention: Sendable {
     /// A group starts a checkpoint after applying this many payload bytes, which bounds its
     /// in-memory log. An entry count alone would not, because one entry can hold megabytes.
     static let checkpointBytes = 32 << 20
+    /// The same for the system group. Its whole state is in memory, so the log of an import would
+    /// hold everything a second time.
+    static let systemCheckpointBytes = 1 << 20
 
     /// Whether the entries since the last checkpoint look like files or raw mails: at least 16 KiB
     /// on average and 2 MiB in total. Such entries are checkpointed early to free their memory.

@@ -7,10 +7,10 @@ import Synchronization
 /// Store checkpoints and the log compaction that follows them.
 extension ReplicaHost {
     func startCheckpointIfDue(_ state: inout LoopState) {
-        let hasFiles = LogRetention.areFiles(
-            entries: Int(state.sinceCheckpoint),
-            bytes: state.bytesSinceCheckpoint
-        )
+        let bytes = state.bytesSinceCheckpoint
+        let hasFiles =
+            LogRetention.areFiles(entries: Int(state.sinceCheckpoint), bytes: bytes)
+            || group == .system && bytes >= LogRetention.systemCheckpointBytes
         let isDue =
             state.sinceCheckpoint >= checkpointEntries
             || hasFiles || state.bytesSinceCheckpoint >= LogRetention.checkpointBytes

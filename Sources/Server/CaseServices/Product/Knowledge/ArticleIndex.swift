@@ -99,7 +99,8 @@ final class ArticleIndex: Sendable {
     }
 
     private func build(_ state: SystemState) -> Built {
-        pieces.withLock { index in
+        defer { releaseFreeMemory() }
+        return pieces.withLock { index in
             let all = state.articles
             index.update(to: all.map(ArticleKey.init)) { ArticleText(all[$0]) }
             return Built(
