@@ -19,8 +19,7 @@ def names(found):
     return [article["name"] for article in found["articles"]]
 
 
-@pytest.mark.short
-def test_customers_get_what_public_articles_alone_give(node):
+def check_that_customers_get_what_public_articles_alone_give(node):
     def suggest(*words, **options):
         return node.ctl("assistant", "suggest", *words, **options)[0]
 
@@ -40,10 +39,10 @@ def test_customers_get_what_public_articles_alone_give(node):
     assert names(suggest(question, token=sam))[0] == "limits"
     assert suggest(question, token=ann) == suggest(question, "--public") == before
 
-    case = node.ctl("case", "create", "Help", "--text", "When does my parcel arrive?", token=ann)[0]["id"]
+    case = node.ctl("case", "create", "When does my parcel arrive?", token=ann)[0]["id"]
     assert names(suggest("--case", case, token=sam))[0] == "delivery"
-    node.ctl("case", "comment", case, "--text", "Can I send the lamp back instead?", token=ann)
-    node.ctl("case", "note", case, "--text", "Mind the limit for a refund.", token=sam)
+    node.ctl("case", "comment", case, "Can I send the lamp back instead?", token=ann)
+    node.ctl("case", "note", case, "Mind the limit for a refund.", token=sam)
     assert names(suggest("--case", case, token=sam))[0] == "returns"
     with pytest.raises(Refused, match="staff"):
         suggest("--case", case, token=ann)
@@ -59,12 +58,10 @@ def test_customers_get_what_public_articles_alone_give(node):
     assert "returns" not in names(suggest(question, token=ann))
 
 
-@pytest.mark.short
-def test_embeddings_are_mixed_in_while_their_endpoint_works(node):
+def check_that_embeddings_are_mixed_in_while_their_endpoint_works(node):
     def suggest():
         return node.ctl("assistant", "suggest", "When does my parcel arrive?")[0]
 
-    add_articles(node)
     plain = suggest()
     with ScriptedModel() as model:
         node.ctl("settings", "set", "ai-threshold-mixed", "0.3")
@@ -75,6 +72,12 @@ def test_embeddings_are_mixed_in_while_their_endpoint_works(node):
         assert names(mixed)[0] == "delivery" and mixed["lead"] != plain["lead"]
         model.fault = "silent"
         assert suggest() == plain
+
+
+@pytest.mark.short
+def test_suggestions_follow_articles_readers_and_endpoint(node):
+    check_that_customers_get_what_public_articles_alone_give(node)
+    check_that_embeddings_are_mixed_in_while_their_endpoint_works(node)
 
 
 @pytest.mark.release
