@@ -72,6 +72,7 @@ struct PieceBlock: Sendable {
         precondition(articles.count <= Self.articlesMax)
         // Each posting is a bucket in the upper half, and an entry in the lower.
         var postings: [UInt32] = []
+        postings.reserveCapacity(articles.count * Self.piecesMax)
         for (number, article) in articles.enumerated() {
             let head = ([article.title] + article.questions).joined(separator: "\n")
             let pieces = Pieces([head, article.body].map { $0.prefix(bytes: Self.textBytesMax) })

@@ -69,9 +69,7 @@ import Testing
         ("country-code", "1234"), ("staff-rate", "0"), ("requester-rate", "fast"),
         ("requester-rate", "1000001"), ("trusted-mail-server", "mx.example.com;"),
         ("mail-domains", "post@example.com"), ("mail-return-tags", "yes"),
-        ("mail-forms", "example.com"), ("mail-relay", "outbox"), ("ai-threshold", "20"),
-        ("ai-threshold", "1.001"), ("ai-threshold", "0.2000"), ("ai-threshold", "-0.2"),
-        ("ai-threshold-mixed", "."),
+        ("mail-forms", "example.com"), ("mail-relay", "outbox"),
     ])
     func badValuesNameTheSetting(name: String, value: String) {
         var cluster = TestCluster.founded()
@@ -83,6 +81,26 @@ import Testing
         }
         #expect(field == name && reason.hasPrefix("takes "))
         #expect(cluster.state.settings == ClusterSettings())
+    }
+
+    @Test func eachWayOfScoringHasItsThreshold() throws {
+        var cluster = TestCluster.founded()
+        for member in cluster.state.activeMembers {
+            cluster.must(.reportVersion(member.id, known: 5))
+        }
+        cluster.must(.raiseClusterVersion(5))
+        func set(_ text: String) -> SystemCommand {
+            .setSettings([NamedValue("ai-threshold", text)])
+        }
+        for text in ["20", "1.001", "0.2000", "-0.2", ".", "0.1.2"] {
+            #expect(cluster.apply(set(text)).refusal != nil, "\(text)")
+        }
+        for (text, shown) in [("1", "1.00"), (".05", "0.05"), ("0,125", "0.125")] {
+            cluster.must(set(text))
+            #expect(cluster.state.settings.value(of: "ai-threshold") == shown)
+        }
+        let settings = try cluster.reloaded().settings
+        #expect([.pieces, .mixed].map(settings.aiThreshold) == [125, 200])
     }
 
     @Test func mailRelayTakesADirectoryFromVersion5() throws {
