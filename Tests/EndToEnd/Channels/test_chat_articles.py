@@ -42,7 +42,7 @@ def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browse
 
         # The AI agent answers although no person is there. It offers titles when two articles fit equally.
         node.ctl("settings", "set", "ai-chat-wait", "60s")
-        node.ctl("queue", "set", "default", "--ai-agent", "true")
+        node.ctl("queue", "set", "default", "--ai-agent")
         bob = Visitor(browser, viewport={"width": 320, "height": 568}).open(shop.address)
         bob.see("Our AI agent replies first", "header")
         expect(button(bob, "Talk to a person")).to_be_visible()

@@ -128,6 +128,7 @@ export function appendArticle(article) {
   const item = drawArticle(article, article.html);
   openLinksApart(item);
   item.classList.add("card");
+  document.body.classList.add("begun");
   [previous, unread] = [null, item];
   log.append(item);
   item.focus({ preventScroll: true });
