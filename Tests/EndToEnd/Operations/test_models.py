@@ -142,7 +142,8 @@ def test_real_models_embed_draft_and_summarize(node):
         desk.set("embedding-url", url)
         until("the scores are mixed", lambda: desk.suggest()["scoring"] == "mixed")
     desk.set("embedding-url", "")
-    with llama("SmolLM2-135M-Instruct", "-c", "4096", "--temp", "0", "--repeat-penalty", "1.2", "-n", "80", "--api-key", KEY) as url:
+    node.cluster.call_seconds = 120
+    with llama("SmolLM2-135M-Instruct", "-c", "4096", "--temp", "0", "--repeat-penalty", "1.2", "--api-key", KEY) as url:
         desk.set("model-url", url)
         with refused("check the API key"):
             node.ctl("assistant", "test")

@@ -64,9 +64,13 @@ extension DeskRoutes {
             switch task {
             case .draft:
                 let request = DraftRequest.with { $0.caseID = caseID }
-                return panel.draft(try await client.assistant.draft(request, options: options))
+                return panel.draft(
+                    try await client.assistant.draft(request, options: options.forLanguageModel)
+                )
             case .summary:
-                return panel.summary(try await client.assistant.summarize(caseID, options: options))
+                return panel.summary(
+                    try await client.assistant.summarize(caseID, options: options.forLanguageModel)
+                )
             }
         }
     }

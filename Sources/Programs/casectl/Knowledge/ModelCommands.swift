@@ -23,7 +23,7 @@ struct DraftReplyCommand: SessionCommand {
         let id = try CaseID(checking: caseID)
         let draft = try await session.client.assistant.draft(
             .with { ($0.caseID, $0.articles) = (id, article) },
-            options: session.call
+            options: session.call.forLanguageModel
         )
         try session.show(draft.json, draft.shown)
     }
@@ -44,7 +44,7 @@ struct SummarizeCommand: SessionCommand {
     func run(_ session: Session) async throws {
         let summary = try await session.client.assistant.summarize(
             CaseID(checking: caseID),
-            options: session.call
+            options: session.call.forLanguageModel
         )
         try session.show(summary.json, summary.shown)
     }

@@ -34,8 +34,8 @@ final class ModelEndpoints: Sendable {
     static let textScalarsMax = 500
     /// The time that a page gives the embedding endpoint.
     static let pageTimeout = Duration.milliseconds(500)
-    /// The time for a draft or a summary. It ends before the clients' deadline of a minute.
-    static let completionTimeout = Duration.seconds(55)
+    /// The time for a draft or a summary. A model without a graphics card needs a minute.
+    static let completionTimeout = Duration.seconds(120)
     private static let backgroundTimeout = Duration.seconds(30)
     /// The size of one vector in a response, at most: 32 bytes for each number.
     private static let vectorBytesMax = 32 * OpenAIFormat.dimensions.upperBound
