@@ -134,7 +134,7 @@ private struct Reader {
     let hits: UnsafeMutablePointer<Hit>
     private let parts: [Matcher.Part]
 
-    /// - Parameter piecesMax: the most pieces that one `read` asks for.
+    /// Makes room for reads of up to `piecesMax` pieces each.
     init(_ parts: [Matcher.Part], piecesMax: Int) {
         self.parts = parts
         // An article has each piece at most once.

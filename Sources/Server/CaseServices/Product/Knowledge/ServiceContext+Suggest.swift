@@ -5,8 +5,8 @@ import CaseKnowledge
 extension ServiceContext {
     /// Suggests articles for a question, from this node's directory. Any text is valid.
     ///
-    /// - Parameter embeds: false scores by pieces alone. Otherwise the call waits for the embedding
-    ///   endpoint, if one is set and works, for at most `ModelEndpoints.pageTimeout`.
+    /// Without `embeds` it scores by pieces alone. Otherwise it waits for the embedding endpoint,
+    /// if one is set and works, for at most `ModelEndpoints.pageTimeout`.
     func suggest(
         _ text: String,
         to readers: Readers,
