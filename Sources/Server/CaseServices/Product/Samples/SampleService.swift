@@ -55,12 +55,19 @@ struct SampleService: Sendable {
             _ = try await run(.close(notes: "Answered at once."), on: id, by: actor)
         }
         try await history.writeProfile(batch: batch, by: actor)
-        // These chats take their real course, so the escalated one waits in the queue.
         for visitor in SampleVisitor.ofAssistant where hasArticles {
             var id = known.first { $0.requester.address == visitor.sample.address }?.id
             if id == nil { id = try await chat.begin(visitor, batch: batch) }
             guard let id, let reaction = visitor.toAssistant else { continue }
             try await chat.talkToAssistant(reaction, in: id)
+            // The escalated chat waits in the queue, unless it would ring: an agent who misses a
+            // ring is set to Away, and a sample must not do that.
+            let state = context.system.machine.state
+            guard visitor.toAgent != nil, let owner = state.agentFacts(actor.id),
+                state.principals.contains(where: { state.agentFacts($0.id)?.isAvailable == true })
+            else { continue }
+            _ = try await run(.reassign(owner, reason: ""), on: id, by: actor)
+            _ = try await run(.accept, on: id, by: actor)
         }
         return SamplesResponse(try await samples(for: actor))
     }
