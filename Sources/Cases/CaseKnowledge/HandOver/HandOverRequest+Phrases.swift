@@ -151,7 +151,7 @@ extension HandOverRequest {
         a|an|en|nagon|one ? person|operator|\(titles)
         the|a|an|en|ett|with|med ? team|teamet|ai|script
         \(somebody) else|annan
-        \(somebody)|person|operator|manager|employee|colleague|chef|anstalld|kollega * $
+        \(somebody)|person|operator * $
         anyone|anybody|someone|somebody
         \(somebody) ? to|i|att|jag|who|som
         there|with|med ? \(somebody)
