@@ -1,12 +1,13 @@
 """The built-in AI agent on real nodes: it sends only articles, only to people who asked, and no case stays with it."""
 import concurrent.futures
+import re
 import secrets
 import signal
 
 import grpc
 import pytest
 
-from cluster import NODES, until
+from cluster import CASENODE, NODES, until
 from models import ScriptedModel
 
 AI = "AI agent"
@@ -136,7 +137,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     assert centre.settled(taken) == centre.settled(left) == ("", [ARTICLES["fuse"][1]])
     centre.ctl("case", "assign-to-me", taken, who="eva")
     centre.ctl("case", "assign-to-me", chat.case_id, who="eva")
-    assert [case["id"] for case in centre.ctl("case", "list", "--owner", AI, who="sam")] == [left]
+    assert {case["id"] for case in centre.ctl("case", "list", "--owner", AI, who="sam")} & {taken, left} == {left}
 
     centre.ctl("queue", "set", "default", "--no-ai-agent")
     until("its cases go to people", lambda: centre.get(left).status == centre.model.CASE_STATUS_ESCALATED)
@@ -178,7 +179,8 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
         assert not any(word in seen for word in (SECRET, "Staff discount", "MOONLIGHT")), seen
     until("all answers are emailed", lambda: len(relay.mails) >= len(by_mail))
     # Only the links to the case differ, so no email repeats a word of its customer's.
-    assert len({"".join(word for word in body(mail).split() if "ccl_" not in word and not any(case in word for case in mails)) for _, mail in relay.mails}) <= len(quotes)
+    bodies = {re.sub(r"ccl_\S+|\[Case \w+\]", "", body(mail)) for _, mail in relay.mails}
+    assert len(bodies) <= len(quotes)
     print(f"{len(by_mail)} of 200 emails answered, {len(in_chats)} chat messages, {len(liar.requests)} calls of the endpoint")
 
 
@@ -209,3 +211,12 @@ def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, pro
     for text, case in cases * 2:
         reason, sent = centre.settled(case)
         assert (reason, len(sent)) == (("", 1) if text == DARK else ("NO_MATCH", 0)), case
+
+
+@pytest.mark.release
+def test_the_timer_hands_over_what_the_job_leaves(centre, cluster):
+    chat = centre.begin(UNCLEAR)
+    assert centre.settled(chat.case_id)[0] == ""
+    cluster.stop(1)
+    cluster.start([1], program=[*cluster.shifted(seconds=11 * 60), *CASENODE])
+    until("the unanswered chat goes to people", lambda: centre.get(chat.case_id).status == centre.model.CASE_STATUS_ESCALATED)

@@ -47,6 +47,9 @@ def a_queue_with_hours_and_targets(node, mia):
     queue = entry(node, "queue", "kundtjanst-syd")
     assert (queue["hours"], queue["holidays"], queue["zone"]) == ("mon-fri 08:00-17:00, sat 08:00-24:00", ["2030-12-25"], "Europe/Stockholm")
     assert (queue["service_levels"], queue["addresses"]) == (["solution 2d", "urgent first-answer 30m"], ["mailto:syd@example.com"])
+    go(mia, "Queues", "Kundtjänst Syd")
+    mia.submit(**{"ai-agent": True})
+    assert not queue["ai_agent"] and entry(node, "queue", "kundtjanst-syd")["ai_agent"]
 
 
 def two_admins_at_once(node, mia):

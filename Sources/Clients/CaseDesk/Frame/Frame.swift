@@ -72,9 +72,10 @@ enum Frame {
         let words = name.split { !$0.isLetter && !$0.isNumber }
         let initials = (words.prefix(1) + words.dropFirst().suffix(1)).compactMap(\.first)
         // A phone number has no initials.
-        let sign: HTML =
+        var sign: HTML =
             name.contains(where: \.isLetter)
             ? "\(String(initials).uppercased())" : Icon.person.html()
+        if isOurs, Language.namesOfAIAgent.contains(name) { sign = Icon.program.html() }
         let cssClass = "\(isOurs ? " us" : "")\(isLarge ? " big" : "")"
         return
             #"<span class="face\#(cssClass)" aria-hidden="true">\#(sign)</span>"#

@@ -3,6 +3,9 @@ import Primitives
 import Translations
 
 extension Language {
+    /// The built-in AI agent's name in each language.
+    static let namesOfAIAgent = Set(all.map { $0.staffName(PrincipalID.assistant.rawValue) })
+
     /// Returns a staff member's name for the screen. Only the built-in AI agent's is translated.
     func staffName(_ name: String) -> String {
         let t = self
