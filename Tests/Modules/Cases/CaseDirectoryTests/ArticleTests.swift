@@ -1,4 +1,3 @@
-import CaseAPI
 import CaseModel
 import DirectorySupport
 import Primitives
