@@ -13,7 +13,7 @@ from cluster import until
 
 RETURNS = """Send it back within **30 days**.
 
-# What you need
+# Before you begin
 
 1. The receipt, with its <order number>
 2. [A label](https://post.example/label), not [this](javascript:alert(1))
@@ -63,7 +63,7 @@ def test_a_customer_finds_public_articles_in_the_help_center_and_in_the_form(nod
     expect(plain.get_by_role("listitem").first).to_contain_text("Send it back within 30 days.")
     plain.get_by_role("link", name="Return a lamp").click()
     expect(plain).to_have_title("Return a lamp – Lamp & Co")
-    expect(plain.locator("article h2")).to_have_text("What you need")
+    expect(plain.locator("article h2")).to_have_text("Before you begin")
     expect(plain.locator("article li").first).to_have_text("The receipt, with its <order number>")
     expect(plain.locator("article a")).to_have_text(["A label"])
     expect(plain.locator("script")).to_have_count(0)

@@ -53,7 +53,7 @@ def answer_a_sample(mia, pictures):
     mia.click("Try with samples")
     mia.see("FIBRE light", seconds=30)
     expect(mia.page.locator("#cases li[id]")).to_have_count(7)
-    expect(mia.page.locator("#suggestions")).to_contain_text("No internet, and a red light")
+    expect(mia.page.locator("#aids")).to_contain_text("No internet, and a red light")
     mia.see("First response by", "#moves .soon")
     mia.see("Berg Translations", "#customer")
     expect(mia.page.locator("#customer .others li")).to_have_count(2)
