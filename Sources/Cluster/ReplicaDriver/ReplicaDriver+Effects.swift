@@ -142,8 +142,10 @@ extension ReplicaDriver {
         return nil
     }
 
+    /// Drops the taken proposals once they are the majority, which keeps the cost for each constant.
+    /// Their tickets hold whole requests, so an idle replica must keep none.
     private mutating func trimPending() {
-        guard pendingStart > 256, pendingStart * 2 > pending.count else { return }
+        guard pendingStart * 2 > pending.count else { return }
         pending.removeFirst(pendingStart)
         pendingStart = 0
     }
