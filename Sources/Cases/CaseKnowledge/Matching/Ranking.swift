@@ -9,6 +9,11 @@ package struct Ranking: Equatable, Sendable {
 
     /// An article with less than this share of the best score is not worth showing.
     private static let shareMin: Float = 0.2
+    /// Among many articles, the second scores about this much by chance. With fewer than `rivalsMin`
+    /// others, a share of it stands in for the missing ones: otherwise "exchange rate" would be a
+    /// confident match for the only article, "Change the bulb".
+    private static let chanceScore: Float = 0.1
+    private static let rivalsMin = 8
 
     /// The best article first. Of two with the same score, the earlier one comes first.
     package let matches: [Match]
@@ -24,6 +29,8 @@ package struct Ranking: Equatable, Sendable {
         let second = order.dropFirst().first.map { scores[$0] } ?? 0
         matches = order.prefix(limit).filter { scores[$0] >= best * Self.shareMin }
             .map { Match(article: $0, score: Int(min(scores[$0], 1) * 1_000)) }
-        lead = Int(min(best - second, 1) * 1_000)
+        let missing = max(0, Self.rivalsMin + 1 - scores.count)
+        let chance = Self.chanceScore * Float(missing) / Float(Self.rivalsMin)
+        lead = Int(min(max(0, best - max(second, chance)), 1) * 1_000)
     }
 }
