@@ -89,17 +89,6 @@ package struct AgentConversation: Sendable {
         unanswered.filter { !$0.isSmallTalk }.map(\.text).joined(separator: "\n")
     }
 
-    /// Returns whether the best article's lead reaches `threshold`. All three are in thousandths.
-    ///
-    /// Among a few articles the second score is near 0, so one shared word would be a lead. A rival
-    /// is therefore assumed. With up to three articles about a bank, it lowers the share of foreign
-    /// questions that are answered from 8 % to 2 %.
-    package static func isConfident(score: Int, lead: Int, threshold: Int, articles: Int) -> Bool {
-        lead >= threshold && (articles > fewArticlesMax || score - rivalScore >= threshold)
-    }
-
-    private static let (fewArticlesMax, rivalScore) = (4, 150)
-
     /// Decides the next step.
     /// - Parameters:
     ///   - matches: the public articles that resemble `question`, best first.

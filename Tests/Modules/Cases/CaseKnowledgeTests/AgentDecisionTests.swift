@@ -35,13 +35,6 @@ import Testing
         )
     }
 
-    @Test func fewArticlesNeedAHigherScore() {
-        #expect(AgentConversation.isConfident(score: 250, lead: 200, threshold: 200, articles: 5))
-        #expect(!AgentConversation.isConfident(score: 250, lead: 250, threshold: 200, articles: 2))
-        #expect(AgentConversation.isConfident(score: 350, lead: 350, threshold: 200, articles: 2))
-        #expect(!AgentConversation.isConfident(score: 900, lead: 199, threshold: 200, articles: 2))
-    }
-
     @Test func aRequestForAPersonBeatsAnyArticle() {
         let angry = AgentConversation.Line.asked("I want a refund, I want to talk to a person")
         #expect(

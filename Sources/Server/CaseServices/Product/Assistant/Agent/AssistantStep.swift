@@ -102,12 +102,7 @@ struct AssistantStep: Sendable {
             matches: found.articles.map {
                 .init(id: $0.id, title: $0.title, isSendable: $0.isSendable)
             },
-            isConfident: AgentConversation.isConfident(
-                score: Int(found.articles.first?.score ?? 0),
-                lead: Int(found.lead),
-                threshold: Int(found.threshold),
-                articles: Int(found.articleCount)
-            ),
+            isConfident: found.lead >= found.threshold,
             starters: starters.map { .init(id: $0.name, title: $0.title) }
         )
         var use = ArticleUse(suggested: found.articles.map(\.id), leadThousandths: found.lead)
