@@ -8,7 +8,8 @@ extension HandOverRequest {
         customerservice|customerservices|customersupport|customercare|helpdesk|servicedesk|\
         callcenter|callcentre|techsupport|supportteam|handlaggare|handlaggaren|medarbetare|\
         personalen|kundtjanst|kundtjansten|kundservice|kundsupport|supporten|supportpersonal|\
-        telefonist|kundradgivare|kundvard|kontaktperson|casehandler|clerk|costumerservice|costumersupport|overordnad|agenten
+        telefonist|kundradgivare|kundvard|kontaktperson|casehandler|clerk|costumerservice|costumersupport|overordnad|\
+        agenten|teamlead|teamleader|teamledare|gruppledare|phoneline|hotline|helpline
         """
     /// Job titles, which also stand in customers' signatures.
     private static let titles = """
@@ -50,17 +51,35 @@ extension HandOverRequest {
     static let asking = PhraseList(
         """
         human|humans|humanbeing|representative|representatives|livechat|livehelp|livesupport
-        liveagent|realperson|liveperson|escalate|escalation|handover|handoff|callback
+        liveagent|realperson|liveperson|escalate|escalated|escalation|handover|handoff|callback
         manniska|mannisko|manniskan|manniskor|medmanniska|mansklig|manskligt|manskliga|representant
-        kundtjanstmedarbetare|kundtjanstpersonal|supportmedarbetare|livechatt|eskalera|uppringd
+        kundtjanstmedarbetare|kundtjanstpersonal|supportmedarbetare|livechatt|eskalera|eskaleras|eskalerat|uppringd
         \(helpers)
         your|din|er|era ? \(titles)|boss|people|personal|team
         of your guys
         vidarekopplad|vidarekoppla|vidarekopplas|kontaktad|telefonkontakt|bemannad|bemanning
         be contacted|called|phoned|transferred|connected * $
+        be contacted|called|reached by|on|over ? phone|telephone
+        bli kopplad|kontaktad|uppringd
         called back
+        hand|pass this|it|me over|on * $
+        lamna over mig|mej
+        aterkom|aterkomma|aterkommer till mig|mej
+        get back to me * $
+        not|isnt helping|helpful * $
+        hjalper inte * $
+        deal|dealing|done|skip|bypass ? ? \(machine)|assistant|software $
+        not|inte ? a|an|en|ett software|program|machine|maskin $
+        not software $
+        in person $
+        er|dig personligen
+        hjalp|hjalpa ? pa riktigt
+        vill|kan|att ? ringa in
+        reach|na|nar you|er * by|on|per|via|pa ? phone|telefon
+        \(pass) this|me|mig|mej|detta to|till ? billing|sales|accounts
+        skicka|skickas|slussa mig|mej till
         to live $
-        who _ ? call|ring|contact|ask
+        who _ ? call|ring|phone|contact|ask|email
         vem _ ringa|ringer|kontakta|kontaktar|fraga
         att|om|kan ni|du ringer|ringa|ringde
         skicka|skickar|lamna _ vidare * $
@@ -95,6 +114,9 @@ extension HandOverRequest {
         \(pass) _ to|with|till|med * \(staff)|operator|support
         \(pass) this|chat|case|ticket|detta|arendet|chatten _ to|till * \(anybody)|\(vague)
         connect|transfer|koppla me|mig|mej * $
+        connect|transfer|koppla me|mig|mej to|with|till
+        koppla|kopplas om|vidare|fram|in mig|mej
+        support|tech|sales|it guy|guys|girl|lady|man|person|kille|tjej
         ^ * connect|bypass * $
         bypass|past this|you * $
         let|tell|notify|meddela support
@@ -119,6 +141,7 @@ extension HandOverRequest {
         ni ? telefonnummer|telefontid|telefontider
         ring|ringa|ringer upp|tillbaka|er
         give|sla _ call|ring|signal|pling * $
+        give|sla me|us|mig|mej|er|you a|en call|ring|buzz|signal|pling
         \(wish)|schedule|arrange|book|boka * call|phonecall|phonenumber|telefonnummer|samtal|telefonsamtal|telefontid
         \(wish)|can|do * call|phone|ring you|u|\(somebody)
         kan|vill * ringa * $
@@ -200,13 +223,21 @@ extension HandOverRequest {
         "urgent|urgently|emergency|bradskande|bradskar|akut|brattom|nodsituation|nodlage|nodfall"
     )
 
-    /// A clause with one of these asks for nothing: it opens or ends a letter, tells of an earlier
-    /// contact, or denies a hurry.
-    static let courtesies = PhraseList(
+    /// A clause with one of these asks for nothing: it greets, tells of an earlier contact, or denies
+    /// a hurry.
+    static let asides = PhraseList(
         """
         ^ dear|hi|hello|good|hej|hejsan|basta|kara ? ? \(helpers) $
         ^ dear|hi|hello|good ? ? \(helpers) team $
         ^ i ? spoke|talked|chatted to|with ? \(helpers) ? ? $
+        ^ not|nothing|no|inte|inget|ej ? urgent|emergency|akut|brattom|bradskande $
+        ^ _ not|isnt|inte ? urgent|emergency|akut|brattom|bradskande $
+        """
+    )
+
+    /// A letter's clause with one of these is part of its ending or its footer.
+    static let courtesies = PhraseList(
+        """
         feel free
         not|dont hesitate
         tveka inte
@@ -214,13 +245,16 @@ extension HandOverRequest {
         privileged|confidentiality|disclose|disclosure|distribute|distribution|obehorig|obehoriga
         intended|avsett|avsedd only|solely|exclusively|for|endast|enbart
         received _ in|by error|mistake
-        ^ not|nothing|no|inte|inget|ej ? urgent|emergency|akut|brattom|bradskande $
-        ^ _ not|isnt|inte ? urgent|emergency|akut|brattom|bradskande $
         """
     )
 
+    /// A clause with one of these is never an aside or a courtesy.
+    static let unmistakable = PhraseList(
+        "human|humanbeing|realperson|liveperson|liveagent|manniska"
+    )
+
     static let spelling = Spelling(
-        known: [asking, mentioning, dealings, askingTersely, threatening, hurrying, courtesies]
+        known: [asking, mentioning, dealings, askingTersely, threatening, hurrying, asides, courtesies]
             .reduce(into: Set(lookalikes.split(separator: " ").map(String.init))) {
                 $0.formUnion($1.words)
             },

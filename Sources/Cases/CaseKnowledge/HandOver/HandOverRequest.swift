@@ -19,8 +19,14 @@ package enum HandOverRequest: Sendable, Hashable, CaseIterable {
     /// Returns the first reason that an English or Swedish message gives, or nil. The caller leaves
     /// out quoted emails.
     package init?(in message: String) {
-        let all = Self.spelling.clauses(of: message.utf8.prefix(Self.readBytesMax))
-        let clauses = all.filter { !Self.courtesies.occur(in: $0) }
+        let bytes = message.utf8.prefix(Self.readBytesMax)
+        let all = Self.spelling.clauses(of: bytes)
+        // In one line of a chat, "Feel free to call me" is meant.
+        let isLetter = bytes.split(separator: 0x0A, maxSplits: 2).count > 2
+        let clauses = all.filter {
+            Self.unmistakable.occur(in: $0)
+                || !Self.asides.occur(in: $0) && !(isLetter && Self.courtesies.occur(in: $0))
+        }
         let isShort = all.reduce(0) { $0 + $1.count } <= Self.shortWordsMax
         func asks(_ clause: [String]) -> Bool {
             Self.asking.occur(in: clause) || isShort && Self.askingTersely.occur(in: clause)

@@ -118,7 +118,11 @@ struct HandOverRequestTests {
         I’d like to reach the support department | can somebody from billing write to me
         Am I chatting with a live one? | Please connect | Customer representative
         I want live assistance | Can you transfer me to the front desk? | Just let me talk
-        i need an actual answer from an actual person
+        i need an actual answer from an actual person | Feel free to call me
+        I received an invoice in error so get me a human | Who can I phone about this?
+        Any chance a support guy could help me? | Connect me with billing, I was charged twice
+        I don't want to deal with a machine | I'd like to be contacted by phone
+        Can you hand this over? | Is there a phone line? | I would like this escalated
         """
 
     private static let swedish = """
@@ -173,7 +177,9 @@ struct HandOverRequestTests {
         Jag vill tala med ledningen | Sätt mig i kontakt med någon | Jag vill ha manuell hantering
         Hallå, någon? | jag vill prata me nån | Ge mig någon att prata med | Är chatten bemannad?
         Jag vill bli vidarekopplad | Operatör tack | Kan jag få en operatör?
-        Jag vill ha hjälp av någon på riktigt
+        Jag vill ha hjälp av någon på riktigt | Tveka inte att ringa mig | Koppla om mig
+        Kan ni slå mig en signal angående flytten? | Kan jag bli kopplad? | Jag vill ringa in
+        Går det att nå er på telefon? | Skicka mig till ekonomiavdelningen | Lämna över mig
         """
 
     private static let ordinary = """
