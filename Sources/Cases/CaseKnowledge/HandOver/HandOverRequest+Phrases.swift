@@ -254,10 +254,12 @@ extension HandOverRequest {
     )
 
     static let spelling = Spelling(
-        known: [asking, mentioning, dealings, askingTersely, threatening, hurrying, asides, courtesies]
-            .reduce(into: Set(lookalikes.split(separator: " ").map(String.init))) {
-                $0.formUnion($1.words)
-            },
+        known: [
+            asking, mentioning, dealings, askingTersely, threatening, hurrying, asides, courtesies,
+        ]
+        .reduce(into: Set(lookalikes.split(separator: " ").map(String.init))) {
+            $0.formUnion($1.words)
+        },
         mended: """
             human person agent operator representative supervisor manager someone somebody customer \
             service support speak talk please connect urgent emergency manniska kundtjanst kundservice \
