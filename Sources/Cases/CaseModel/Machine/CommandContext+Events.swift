@@ -336,18 +336,13 @@ extension CommandContext {
         if effects.contains(.reopens) { events.append(.reopened) }
         switch (status, command.action) {
         case (.escalated, .escalate(let reason, let target, _)):
-            events.append(escalation(reason, to: target))
+            events.append(.escalated(Escalation(by: actor.id, reason: reason, target: target)))
         case (.escalated, .noAnswer) where record.awaitsAssistant:
-            let reason = "The AI agent did not answer in time."
-            let target = EscalationTarget.queue(record.queue)
-            events.append(
-                .escalated(
-                    Escalation(by: actor.id, reason: reason, target: target, cause: .late)
-                )
-            )
+            events.append(handOver(.late, "The AI agent did not answer in time."))
         case (.escalated, .noAnswer):
-            let reason = "The customer has not replied to the AI agent."
-            events.append(escalation(reason, to: .queue(record.queue)))
+            events.append(handOver(.silence, "The customer has not replied to the AI agent."))
+        case (.escalated, .rejectSolution):
+            events.append(handOver(.rejected, "The AI agent's answer did not help."))
         case (.assigned, _) where record.assignedFrom == nil || record.chat != nil:
             // Record in `from` the status to return to if the new agent declines. A case taken from
             // another owner returns to `new`.
@@ -375,8 +370,13 @@ extension CommandContext {
 
     private var noReplyRule: NoReplyRule { facts.service[record.queue]?.noReply ?? NoReplyRule() }
 
-    private func escalation(_ reason: String, to target: EscalationTarget) -> CaseEvent {
-        .escalated(Escalation(by: actor.id, reason: reason, target: target))
+    /// Escalates an AI agent's case to its own queue. Customers escalate nothing, so their
+    /// rejection does it in the AI agent's name.
+    private func handOver(_ cause: HandOverReason, _ reason: String) -> CaseEvent {
+        let by = actor.role == .requester ? record.owner ?? actor.id : actor.id
+        return .escalated(
+            Escalation(by: by, reason: reason, target: .queue(record.queue), cause: cause)
+        )
     }
 }
 

@@ -77,7 +77,8 @@ extension CaseMachine {
         Row([.resolved], .acceptSolution, by: [.requester, .link], to: .status(.closed)),
         // An AI agent can never declare a case solved, but the customer can.
         Row([.open, .pending], .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentOwns),
-        Row([.open, .pending], .rejectSolution, by: [.requester, .link], to: .status(.new), when: .aiAgentOwns),
+        Row([.open, .pending], .rejectSolution, by: [.requester, .link], to: .status(.new), when: .aiAgentOwns, withdrawn: 5),
+        Row([.open, .pending], .rejectSolution, by: [.requester, .link], to: .status(.escalated), when: .aiAgentOwns, since: 5),
         Row([.resolved], .rejectSolution, by: [.requester, .link], to: .work, effects: .reopens),
         Row([.resolved], .reopen, by: [.owner, .supervisor], to: .work, guards: [.carriedBeforeVersion5(.reason)], effects: .reopens),
         Row([.resolved], .reopen, by: .teamAgent, to: .status(.open), guards: [.carriedBeforeVersion5(.reason), .hasCapacity], effects: [.takes, .reopens]),

@@ -4,11 +4,17 @@ extension CaseRecord {
         switch status {
         case .new, .escalated: .unassigned
         case .assigned: isRinging ? .offered : .toAnswer
+        case .open where isCustomersTurnWithAIAgent: .pending
         case .open: waitsSince != nil || !isAnswered ? .toAnswer : .toFollowUp
         case .pending: .pending
         case .parked: .parked
         case .resolved, .closed, .archived, .deleted: .done
         }
+    }
+
+    /// An AI agent's case stays open after its reply, but people have nothing to follow up.
+    private var isCustomersTurnWithAIAgent: Bool {
+        ownerRole == .aiAgent && (waitsSince == nil || assistant?.awaitsChoice == true)
     }
 }
 
@@ -20,7 +26,7 @@ extension WorkStage {
         case .toAnswer: [.assigned, .open]
         case .offered: [.assigned]
         case .toFollowUp: [.open]
-        case .pending: [.pending]
+        case .pending: [.open, .pending]
         case .parked: [.parked]
         case .done: [.resolved, .closed, .archived, .deleted]
         }

@@ -1204,8 +1204,9 @@ extension CaseClient {
         }
 
         /// Adds the sample cases that are missing, and assigns them to the caller. They are five emails
-        /// and a chat from made-up customers, who reply soon after the first response. Requires a
-        /// supervisor.
+        /// and a chat from made-up customers, who reply soon after the first response. Unless people have
+        /// written articles, it also adds sample articles, and two chats that the AI agent serves.
+        /// Requires a supervisor.
         /// - Parameters:
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The samples that exist after the call. The longest waiting comes first.

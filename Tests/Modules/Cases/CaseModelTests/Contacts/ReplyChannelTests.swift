@@ -135,7 +135,8 @@ import Testing
         let failed = try #require(
             Fixture.result(record, .rejectSolution(reason: ""), by: .requester).value
         ).record
-        #expect(failed.status == .new && failed.owner == nil && failed.returnedFrom == .aiAgent)
+        #expect(failed.status == .escalated && failed.owner == nil)
+        #expect(failed.escalation?.cause == .rejected && failed.escalation?.by == record.owner)
         // The customer rejected the AI agent's reply. The human agent who takes over must therefore
         // write a new message when proposing a solution.
         let taken = try #require(Fixture.result(failed, .assignToMe, by: .agent).value).record

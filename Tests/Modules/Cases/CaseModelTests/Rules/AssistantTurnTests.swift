@@ -77,7 +77,7 @@ import Testing
 
     @Test mutating func anAnswerStopsTheTimerAndIsNoFirstResponse() throws {
         try answer()
-        #expect(dueAt == nil && record.noReply != nil)
+        #expect(dueAt == nil && record.noReply != nil && record.stage == .pending)
         #expect(record.firstResponseAt == nil && record.isAnswered)
         #expect(record.workedOnSince == nil, "the SLA clock stands on the customer's turn")
         try ask()
@@ -96,10 +96,11 @@ import Testing
     @Test mutating func titlesAreNoAnswer() throws {
         try answer(ArticleUse(offered: [Self.article]))
         #expect(!record.awaitsAssistant && !record.isAnswered && record.waitsSince == Fixture.now)
+        #expect(record.stage == .pending)
         now = now + CaseLimits.chatIdleTime
         #expect(dueAt == now)
         try act(.noAnswer, by: Fixture.Who.system.actor)
-        #expect(record.status == .escalated && record.escalation?.cause != .late)
+        #expect(record.status == .escalated && record.escalation?.cause == .silence)
     }
 
     @Test mutating func anUnseenAnswerIsNotEmailed() throws {

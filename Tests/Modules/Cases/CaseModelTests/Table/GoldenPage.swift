@@ -409,7 +409,7 @@ enum GoldenPage {
         open
           propose-solution    A>resolved S>resolved
           accept-solution     R>closed
-          reject-solution     R>new
+          reject-solution     R>escalated
           no-answer           SYS>escalated
 
         parked
@@ -419,7 +419,7 @@ enum GoldenPage {
           no-answer           SYS>escalated
           propose-solution    A>resolved S>resolved
           accept-solution     R>closed
-          reject-solution     R>new
+          reject-solution     R>escalated
         """
 
     /// The expected transitions that differ from `moves` if the queue lets AI agents send replies
