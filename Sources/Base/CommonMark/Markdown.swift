@@ -105,11 +105,8 @@ package struct Markdown: Sendable {
         case CMARK_NODE_CODE_BLOCK: tokens.append(.codeBlock(text))
         case CMARK_NODE_SOFTBREAK, CMARK_NODE_LINEBREAK: tokens.append(.lineBreak)
         case CMARK_NODE_THEMATIC_BREAK: tokens.append(.rule)
-        case CMARK_NODE_HTML_INLINE: if !text.hasPrefix("<!--") { tokens.append(.text(text)) }
-        case CMARK_NODE_HTML_BLOCK:
-            let block = text.drop(while: \.isWhitespace)
-            let end = block.firstRange(of: "-->")?.upperBound ?? block.endIndex
-            appendParagraph(String(block.hasPrefix("<!--") ? block[end...] : block))
+        case CMARK_NODE_HTML_INLINE: tokens.append(.text(text))
+        case CMARK_NODE_HTML_BLOCK: appendParagraph(String(text.drop(while: \.isWhitespace)))
         default: return false
         }
         return true

@@ -22,7 +22,7 @@ import Testing
             <a href="/help/lights" \(rel)>the lights</a> or \
             <a href="https://example.com/a_b" \(rel)>https://example.com/a_b</a>.</p>\
             <ol start="3"><li><p>Off</p></li><li><p>On</p><ul><li><p>Wait</p></li></ul></li></ol>\
-            <blockquote><p>Write &lt;order number&gt; &amp; go. </p></blockquote>
+            <blockquote><p>Write &lt;order number&gt; &amp; go. &lt;!-- staff only --&gt;</p></blockquote>
             """
         #expect(Markdown(Self.article).html() == expected)
     }
@@ -38,12 +38,12 @@ import Testing
             4. On
                - Wait
 
-              Write <order number> & go.\u{20}
+              Write <order number> & go. <!-- staff only -->
             """
         #expect(Markdown(Self.article).plainText(site: "https://help.example") == expected)
     }
 
-    @Test(arguments: ["Hello Åsa,\n\nIt's 5 * 3 -- \"fine\".\nEva", "2024. ", "", "- a\n- b\n\nc"])
+    @Test(arguments: ["Hello Åsa,\n\nIt's 5 * 3 -- \"fine\".\nEva", "2024. ", "", "<!-- a -->", "- a\n- b\n\nc"])
     func proseStaysAsItWasWritten(text: String) {
         #expect(Markdown(text).plainText() == text)
     }
