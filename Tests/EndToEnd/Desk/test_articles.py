@@ -103,6 +103,11 @@ def test_files_are_imported_twice_and_exported(node, tmp_path):
     with pytest.raises(Refused, match="standard input:3: needs a topic"):
         imported("-", given="topic\ttext\na\tb\nno tab\n")
 
+    node.ctl("article", "change", "card_lost", "--text", "Nobody has read this.")
+    with pytest.raises(Refused, match="casectl article change card_lost --public"):
+        imported("-", "--public", given=topics)
+    assert not shown(node, "card_lost")["public"]
+
     folder = tmp_path / "help"
     (folder / "billing").mkdir(parents=True)
     (folder / "billing/Återköp.md").write_text("\n# Återköp\n\n# Så gör du\n")

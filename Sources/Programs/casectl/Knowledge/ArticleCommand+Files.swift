@@ -15,8 +15,9 @@ extension ArticleCommand {
                 are the articles' texts instead. The topic - is skipped.
 
                 An existing article keeps whatever the file does not give, and its example \
-                questions. No article is removed. If some articles are refused, the others are \
-                imported, and the exit status is 2.
+                questions. An internal one is published only if the file has its title and text. \
+                No article is removed. If some articles are refused, the others are imported, and \
+                the exit status is 2.
                 """
         )
 
@@ -48,6 +49,17 @@ extension ArticleCommand {
                 do throws(CaseClientError) {
                     let old =
                         known.contains(change.name) ? try await knowledge.get(change.name) : nil
+                    if let old, change.publishesOtherWords(of: old) {
+                        Terminal.note(
+                            """
+                            casectl: \(source): \(change.name): is internal, and its title or text \
+                            is not from this file; read it, publish it with "casectl article \
+                            change \(change.name) --public", and import again
+                            """
+                        )
+                        refused += 1
+                        continue
+                    }
                     let new = change.applied(to: old)
                     switch try await knowledge.put(new, onlyNew: old == nil) {
                     case old?.version: unchanged += 1
@@ -93,6 +105,18 @@ extension ArticleCommand {
             }
             try session.show(["exported": names.count], "\(names.count) exported to \(folder)\n")
         }
+    }
+}
+
+extension ArticleChange {
+    /// True if the change makes `stored` public with a title or a text that it does not give. Any
+    /// agent may have written those, and the importer has not seen them.
+    fileprivate func publishesOtherWords(of stored: Article) -> Bool {
+        func words(_ article: Article) -> [[Substring]] {
+            [article.title, article.text].map { $0.split(whereSeparator: \.isWhitespace) }
+        }
+        return isPublic == true && !stored.isPublic
+            && words(applied(to: stored)) != words(applied(to: nil))
     }
 }
 
