@@ -94,7 +94,8 @@ package enum SystemLimits {
     package static let articleBytesMax = 2 * Article.textBytesMax
     /// The maximum number of an article's example questions.
     package static let questionsMax = 1_000
-    /// The number of an article's earlier versions that are kept. They are only on disk.
+    /// The number of an article's earlier versions that are kept, and of its earlier texts. They
+    /// are only on disk.
     package static let articleVersionsKept: UInt64 = 20
     /// The maximum size in bytes of a language code, such as `zh-Hant-HK`.
     package static let languageBytesMax = 16

@@ -29,13 +29,19 @@ extension SystemState {
             (new.version, new.changedBy, new.changedAt) = (
                 old.version, old.changedBy, old.changedAt
             )
+            new.textVersions = old.textVersions
             guard new.encodedBytes != old.encodedBytes else { return new.name }
             store(.articleVersion(old))
-            if old.version > SystemLimits.articleVersionsKept {
-                forget(old.version - SystemLimits.articleVersionsKept, of: old.name)
-            }
         }
         (new.version, new.changedBy, new.changedAt) = ((old?.version ?? 0) + 1, author, meta.now)
+        if old?.hasWords(of: new) != true {
+            let earlier = (old?.textVersions ?? []).suffix(Int(SystemLimits.articleVersionsKept))
+            new.textVersions = earlier + [new.version]
+        }
+        let kept = new.keptVersions
+        for version in old?.keptVersions ?? [] where !kept.contains(version) {
+            forget(version, of: new.name)
+        }
         store(new.record)
         meta.articlesVersion += 1
         return new.name
@@ -56,9 +62,7 @@ extension SystemState {
 
     mutating func removeArticle(named name: String) throws(SystemRefusal) -> String {
         guard let article = article(name) else { throw .notFound(field: "name", id: name) }
-        for version in (1..<article.version).suffix(Int(SystemLimits.articleVersionsKept)) {
-            forget(version, of: name)
-        }
+        for version in article.keptVersions { forget(version, of: name) }
         erase(article.record)
         meta.articlesVersion += 1
         return name

@@ -910,6 +910,8 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
     /// Nil if the cluster wrote this version.
     package var changedBy: PrincipalID?
     package var changedAt: Timestamp
+    /// The latest versions that brought a new title or text, oldest first. Ignored in a command.
+    package var textVersions: [UInt64]
 
     package init(
         name: String = "",
@@ -921,7 +923,8 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         questions: [String] = [],
         version: UInt64 = 0,
         changedBy: PrincipalID? = nil,
-        changedAt: Timestamp = .zero
+        changedAt: Timestamp = .zero,
+        textVersions: [UInt64] = []
     ) {
         self.name = name
         self.title = title
@@ -933,9 +936,11 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         self.version = version
         self.changedBy = changedBy
         self.changedAt = changedAt
+        self.textVersions = textVersions
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(11, self.textVersions)
         writer.plain(10, self.changedAt)
         writer.optional(9, self.changedBy)
         writer.plain(8, self.version)
@@ -959,6 +964,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         self.version = try reader.plain(8)
         self.changedBy = try reader.optional(9)
         self.changedAt = try reader.plain(10)
+        self.textVersions = try reader.repeated(11)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -972,6 +978,7 @@ package struct ArticleRecord: Hashable, Sendable, ProtoMessage {
         guard left.version == right.version else { return false }
         guard left.changedBy == right.changedBy else { return false }
         guard left.changedAt == right.changedAt else { return false }
+        guard left.textVersions == right.textVersions else { return false }
         return true
     }
 }

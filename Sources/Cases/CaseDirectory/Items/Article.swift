@@ -17,9 +17,11 @@ extension ArticleRecord: DirectoryItem {
     package var record: SystemRecord { .article(self) }
 
     /// The audit log can't be erased, and an article's words may come from a customer's message.
+    /// The log gets only the number of example questions, which shows who added one.
     package var withoutSecrets: Self {
         var article = self
-        (article.text, article.questions) = ("", [])
+        (article.text, article.textVersions) = ("", [])
+        article.questions = questions.map { _ in "" }
         return article
     }
 
@@ -91,6 +93,17 @@ extension ArticleRecord: DirectoryItem {
 }
 
 extension ArticleRecord {
+    /// The earlier versions that have a row, oldest first: the latest ones, and those that brought
+    /// the latest texts. Replies link to texts, and any agent can make versions by adding questions.
+    package var keptVersions: [UInt64] {
+        let latest = (1..<max(version, 1)).suffix(Int(SystemLimits.articleVersionsKept))
+        return textVersions.filter { $0 < latest.lowerBound } + latest
+    }
+
+    func hasWords(of other: Self) -> Bool {
+        title.hasSameBytes(as: other.title) && text.hasSameBytes(as: other.text)
+    }
+
     /// The key of an earlier version's row. The keys of one article sort together, by version.
     package static func key(of name: String, _ version: UInt64) -> SystemRecordKey {
         SystemRecord.key(.articleVersion, "\(name)/\(SystemRecord.changeKey(version).key)")

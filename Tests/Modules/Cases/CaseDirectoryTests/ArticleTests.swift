@@ -70,9 +70,13 @@ import Testing
             cluster.apply(command, by: sam)
         }
         #expect(try earlierVersions == Array(5...24))
+        for number in 26...50 {
+            cluster.apply(.addQuestion("secret \(number)", article: "lamp"), by: eva)
+        }
+        #expect(try earlierVersions == Array(5...25) + Array(30...49))
         #expect(cluster.apply(.removeArticle("lamp"), by: sam).refusal == nil)
         #expect(try earlierVersions == [])
-        #expect(cluster.state.lastChange.number == 26)
+        #expect(cluster.state.lastChange.number == 51)
         #expect(!cluster.rows.values.contains { $0.contains(Array("secret".utf8)) })
     }
 

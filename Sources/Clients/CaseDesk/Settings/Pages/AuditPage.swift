@@ -106,6 +106,7 @@ struct AuditLabels {
             "reply": labels(data.editor(of: SavedReply())),
             "article": plain([
                 "display_name": t("Title"), "language": t("Language"), "version": t("Version"),
+                "question_count": t("Example questions"),
             ]) + [
                 ({ $0 == "public" }, t("Public"), Toggle()),
                 ({ $0 == "automatic" }, t("The AI agent may send it"), Toggle()),

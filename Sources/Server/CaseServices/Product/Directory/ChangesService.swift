@@ -199,6 +199,7 @@ extension SystemRecord {
                 "display_name": article.title, "language": article.language,
                 "public": article.isPublic ? "true" : "", "version": "\(article.version)",
                 "automatic": article.isAutomatic ? "true" : "",
+                "question_count": article.questions.isEmpty ? "" : "\(article.questions.count)",
             ].filter { !$0.value.isEmpty }
         default: (item as? any PublishedItem)?.message(under: .first).values ?? [:]
         }

@@ -77,9 +77,10 @@ struct ArticleService: Sendable {
         let state = machine.state
         let (article, wanted) = (try current(request.name, in: state), request.version)
         if wanted == 0 || wanted == article.version { return Article(article, state) }
+        // A version that is gone had the title and text of the last one that is kept before it.
         guard wanted < article.version,
             let old = try machine.versions(ofArticle: article.name, below: wanted + 1, limit: 1)
-                .first(where: { $0.version == wanted })
+                .first
         else { throw WireError(SystemRefusal.notFound(field: "version", id: "\(wanted)")) }
         return Article(old, state)
     }
@@ -93,7 +94,7 @@ struct ArticleService: Sendable {
         let earlier = try machine.versions(
             ofArticle: article.name,
             below: article.version,
-            limit: Int(min(article.version - 1, SystemLimits.articleVersionsKept))
+            limit: article.keptVersions.count
         )
         return .with { $0.versions = ([article] + earlier).map { Article(summaryOf: $0, state) } }
     }
