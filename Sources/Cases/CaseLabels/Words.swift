@@ -54,7 +54,7 @@ extension Language {
         case .emailReply: self("The customer replied to the answer")
         case .silence: self("The customer did not reply")
         case .rejected: self("The answer did not help")
-        case .noSafeAddress: self("The sender may get no automatic email")
+        case .noSafeAddress: self("The address is unsafe, or an hourly limit of emails is reached")
         case .unavailable: self("The AI agent was not available")
         case .late: self("The AI agent did not answer in time")
         case .undelivered: self("The answer could not be delivered")

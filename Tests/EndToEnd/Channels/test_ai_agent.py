@@ -57,7 +57,7 @@ class Centre:
         return until(method, attempt)[0]
 
     def mail(self, name, text, *headers):
-        lines = [f"From: {name}@kund.example", "To: support@example.com", f"Subject: {text[:60]}", f"Message-ID: <{secrets.token_hex()}@kund.example>"]
+        lines = [f"From: Dear Stranger <{name}@kund.example>", "To: support@example.com", f"Subject: {text[:60]}", f"Message-ID: <{secrets.token_hex()}@kund.example>"]
         mail = "\r\n".join([*headers, *lines, "", text, ""]).encode()
         return self.call("Intake", "Submit", "SubmitRequest", self.tokens["door"], mail=mail).case_id
 
@@ -103,6 +103,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     assert centre.settled(answered) == ("", [quote])
     [(name, mail)] = until("the answer is emailed", lambda: relay.mails)
     assert name == "ann" and body(mail).startswith(quote) and "An AI agent wrote this reply" in body(mail) and "blown" not in body(mail)
+    assert (mail["Subject"], mail["To"]) == ("Re: Change a fuse", "ann@kund.example") and mail["In-Reply-To"].endswith("@kund.example>")
     assert centre.get(answered).first_response_at == 0
     assert centre.mail("ann", ARTICLES["parcel"][2], f"In-Reply-To: {mail['Message-ID']}") == answered
     assert centre.settled(answered) == ("EMAIL_REPLY", [quote])
@@ -118,9 +119,14 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     unsafe = [centre.mail("cai", DARK, header) for header in headers] + [centre.begin(DARK, form=True, address="victim@else.example").case_id]
     assert [centre.get(case).status for case in unsafe] == [centre.model.CASE_STATUS_NEW] * len(unsafe)
 
-    centre.ctl("settings", "set", "automatic-mails", "1")
-    # A new hour may begin between two of these.
-    assert ("NO_SAFE_ADDRESS", []) in [centre.settled(centre.mail("loop", DARK)) for _ in range(3)]
+    centre.mail("bo", DARK, "Authentication-Results: mx.example.com; dmarc=pass header.from=kund.example")
+    [proved] = until("the proved sender is answered", lambda: [mail for name, mail in relay.mails if name == "bo"])
+    assert (proved["Subject"], proved["To"]) == (f"Re: {DARK}", "Dear Stranger <bo@kund.example>")
+
+    for limit, sender in ("automatic-mails", "loop+{}"), ("acknowledgements", "loop{}"):
+        centre.ctl("settings", "set", limit, "1")
+        # A new hour may begin between two of these.
+        assert ("NO_SAFE_ADDRESS", []) in [centre.settled(centre.mail(sender.format(number), DARK)) for number in range(3)], limit
 
     chat = centre.begin(UNCLEAR)
     _, [titles] = centre.settled(chat.case_id)
@@ -142,7 +148,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     centre.ctl("queue", "set", "default", "--no-ai-agent")
     until("its cases go to people", lambda: centre.get(left).status == centre.model.CASE_STATUS_ESCALATED)
     assert centre.get(centre.mail("dan", DARK)).status == centre.model.CASE_STATUS_NEW
-    assert [name for name, _ in relay.mails if name != "loop"] == ["ann"]
+    assert [name for name, _ in relay.mails if not name.startswith("loop")] == ["ann", "bo"]
 
 
 def injections():

@@ -509,7 +509,7 @@ package struct ClusterSettings: Hashable, Sendable {
             "automatic-mails",
             "a number from 1 to 1000",
             "4",
-            "Acknowledgements that one mail address gets in an hour, at most.",
+            "Acknowledgements that one mail address gets in an hour, at most. The AI agent may send as many answers.",
             { String($0.automaticMails) },
             { assign(rate($1).flatMap { $0 <= 1_000 ? $0 : nil }, to: &$0.automaticMails) }
         ),
@@ -517,7 +517,7 @@ package struct ClusterSettings: Hashable, Sendable {
             "acknowledgements",
             "a number from 1 to 1000000",
             "200",
-            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by mail.",
+            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by mail. The AI agent may send as many answers.",
             { String($0.acknowledgements) },
             { assign(rate($1), to: &$0.acknowledgements) }
         ),

@@ -68,7 +68,7 @@ struct ArticleEditor {
             "question",
             t("Example question"),
             .paragraphs,
-            hint: t("Keep only the question itself. Customers never see it."),
+            hint: t("Keep only the question itself, without names or numbers."),
             isRequired: true,
             attributes: form.isValid ? "autofocus" : .nothing
         )

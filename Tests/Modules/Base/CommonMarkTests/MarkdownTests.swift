@@ -43,7 +43,9 @@ import Testing
         #expect(Markdown(Self.article).plainText(site: "https://help.example") == expected)
     }
 
-    @Test(arguments: ["Hello Åsa,\n\nIt's 5 * 3 -- \"fine\".\nEva", "2024. ", "", "<!-- a -->", "- a\n- b\n\nc"])
+    @Test(arguments: [
+        "Hello Åsa,\n\nIt's 5 * 3 -- \"fine\".\nEva", "2024. ", "", "<!-- a -->", "- a\n- b\n\nc",
+    ])
     func proseStaysAsItWasWritten(text: String) {
         #expect(Markdown(text).plainText() == text)
     }

@@ -101,32 +101,11 @@ extension IntakeJob {
     /// acknowledgement against the per-address and the global hourly limit.
     private func acknowledgement() async -> String {
         let settings = context.system.machine.state.settings
+        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
         guard let uri = acknowledgedAddress,
-            await mayAcknowledge(uri, perHour: settings.automaticMails),
-            await mayAcknowledge("all", perHour: settings.acknowledgements)
+            (try? await context.allows(.acknowledgement, to: uri)) == true
         else { return "" }
         return AutomaticText.acknowledgement.text(settings.language(preferring: contact.language))
-    }
-
-    /// Counts an automatic acknowledgement mail, and returns whether it is within the hourly limit.
-    /// The limit stops loops between autoresponders. `name` identifies a cluster-wide counter: a
-    /// recipient's address, or `all` for the total.
-    private func mayAcknowledge(_ name: String, perHour limit: Int64) async -> Bool {
-        let counted = IdempotencyScope(
-            principal: PrincipalID(name),
-            method: "automatic",
-            key: "",
-            requestHash: .zero
-        )
-        let take = ShardRequest.allowAutomatic(address: name, perHour: UInt32(clamping: limit))
-        do {
-            return try await context.propose(take, to: context.shard(of: counted))
-                == .success(.granted)
-        } catch {
-            // The hourly limit could not be checked. Skip the acknowledgement instead of delaying
-            // the case.
-            return false
-        }
     }
 
     /// Adds a link from the ended case to the new case. No link is added if the ended case has been

@@ -140,24 +140,12 @@ struct AssistantStep: Sendable {
         return Markdown(article.text).plainText(site: site) + link
     }
 
-    /// Counts an email against `automatic-mails`. The limit ends a loop with an autoresponder that
-    /// does not declare itself, and a flood in a victim's name.
+    /// Counts the answer against the hourly limits, if it is an email.
     private func isWithinMailLimit() async throws -> Bool {
         guard !record.isLiveChat, let uri = record.mailAddress.flatMap(ContactURI.mail) else {
             return true
         }
-        let name = "\(PrincipalID.assistant) \(uri)"
-        let counter = IdempotencyScope(
-            principal: PrincipalID(name),
-            method: "automatic",
-            key: "",
-            requestHash: .zero
-        )
-        let perHour = UInt32(clamping: state.settings.automaticMails)
-        return try await context.propose(
-            .allowAutomatic(address: name, perHour: perHour),
-            to: context.shard(of: counter)
-        ) == .success(.granted)
+        return try await context.allows(.article, to: uri)
     }
 
     /// Returns the refusal, or nil if the command was accepted or the case has changed meanwhile.
