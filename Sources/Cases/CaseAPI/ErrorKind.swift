@@ -52,6 +52,7 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case feedTooOld = "feed-too-old"
     case keyReused = "key-reused"
     case attachmentCapacityExceeded = "no-room-for-files"
+    case modelFailed = "model-failed"
     case notLeader = "not-leader"
     case outcomeUnknown = "outcome-unknown"
     case overloaded

@@ -66,6 +66,7 @@ extension Language {
             self("Nothing can be saved right now. Your text is kept here. Please tell an admin.")
         case .attachmentCapacityExceeded:
             self("There is no room for this attachment right now. Send your message without it.")
+        case .modelFailed: self("The language model gave no usable answer.")
         case .keyReused: self("This form was already sent. Reload the page.")
         case .queueClosed: self("That queue is being removed. Choose another one.")
         case .tooManyCalls, .visitorLimit: self("Too many requests. Wait a minute and try again.")

@@ -185,7 +185,7 @@ struct DraftService: Sendable {
                     message: "the language model is busy: wait and try again",
                     retryAfterMilliseconds: 1_000
                 )
-            default: throw Self.refusal("model", "\(error)")
+            default: throw Self.refusal("model", "\(error)", kind: .modelFailed)
             }
         }
     }
@@ -193,10 +193,14 @@ struct DraftService: Sendable {
     private static func fence() -> String { Hex.encode(ServiceContext.randomBytes(6)) }
 
     /// Clients don't retry this error, which matters when each attempt costs money.
-    private static func refusal(_ field: String, _ reason: String) -> WireError {
+    private static func refusal(
+        _ field: String,
+        _ reason: String,
+        kind: ErrorKind = .missing
+    ) -> WireError {
         WireError(
             code: WireError.Code.failedPrecondition,
-            kind: .missing,
+            kind: kind,
             field: field,
             message: "\(field): \(reason)"
         )
