@@ -75,6 +75,11 @@ class Centre:
     def history(self, case, token=None):
         return self.call("Cases", "History", "HistoryRequest", token or self.tokens["sam"], case_id=case).entries
 
+    def summary(self, case):
+        [entry] = [entry for entry in self.history(case) if entry.hand_over]
+        assert entry.staff_only
+        return entry.text
+
     def settled(self, case):
         """Waits until the AI agent has had its turn. Returns why it handed over, if it did, and its public messages."""
         def done():
@@ -107,8 +112,9 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     assert centre.get(answered).first_response_at == 0
     assert centre.mail("ann", ARTICLES["parcel"][2], f"In-Reply-To: {mail['Message-ID']}") == answered
     assert centre.settled(answered) == ("EMAIL_REPLY", [quote])
-    [summary] = [entry for entry in centre.history(answered) if entry.kind == centre.model.ENTRY_KIND_NOTE]
-    assert summary.staff_only and all(part in summary.text for part in (DARK, "Change a fuse", "replied"))
+    assert all(part in centre.summary(answered) for part in (DARK, "Change a fuse", "replied"))
+    centre.ctl("case", "redact", answered, "1", "--yes", who="sam")
+    assert "Change a fuse" in centre.summary(answered) and "dark" not in str(centre.history(answered))
 
     for text, reason in ((f"{DARK}. I want to talk to a person.", "ASKED_FOR_PERSON"), (f"{DARK}. I will sue you.", "LEGAL"), (UNCLEAR, "UNSURE"),
                          (ARTICLES["refund"][2], "NOT_APPROVED"), ("Xylophone zygote", "NO_MATCH")):
@@ -226,3 +232,4 @@ def test_the_timer_hands_over_what_the_job_leaves(centre, cluster):
     cluster.stop(1)
     cluster.start([1], program=[*cluster.shifted(seconds=11 * 60), *CASENODE])
     until("the unanswered chat goes to people", lambda: centre.get(chat.case_id).status == centre.model.CASE_STATUS_ESCALATED)
+    assert all(part in centre.summary(chat.case_id) for part in (UNCLEAR, "Track a parcel"))

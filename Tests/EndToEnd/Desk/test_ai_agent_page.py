@@ -55,6 +55,7 @@ def test_a_supervisor_sees_results_unanswered_questions_and_thresholds(node, bro
 
     # An agent sends the best suggestion, which settles that question and feeds the thresholds.
     page.goto(f"{node.address}/desk/all/{rejected}")
+    screen.see("Article sent: Your invoice", "#log .handover")
     screen.see("Your invoice", "#aids")
     page.locator("#take-invoice").click()
     expect(page.locator("#composer textarea")).to_have_value(re.compile("see the leaflet"))

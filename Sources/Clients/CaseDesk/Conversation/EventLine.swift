@@ -111,6 +111,7 @@ struct EventLine {
             return t.markup("Escalated because the AI agent did not answer in time")
         }
         if isAutomatic { return t.markup("Escalated because no reply came") }
+        if entry.role == .requester { return t.markup("Escalated automatically") }
         let parts = entry.to.split(separator: ":", maxSplits: 1).map(String.init)
         guard parts.count == 2 else { return t.markup("Escalated to a supervisor by \(actor)") }
         let target =

@@ -7,6 +7,7 @@ import WebPages
 struct HandOverCard {
     let log: ConversationLog
     let escalation: CaseEntry
+    /// The escalation's note. An AI agent's hand-over without one has the summary as its own text.
     let summary: CaseEntry
 
     /// Returns the cards by the case version of their command. An escalation without a summary has
@@ -18,6 +19,9 @@ struct HandOverCard {
                 ($0.version, $0)
             }
         ) { first, _ in first }
+        for (version, entry) in escalations where entry.handOver != nil && !entry.text.isEmpty {
+            cards[version] = HandOverCard(log: log, escalation: entry, summary: entry)
+        }
         for note in entries where note.kind == .note {
             guard let escalation = escalations[note.version] else { continue }
             cards[note.version] = HandOverCard(log: log, escalation: escalation, summary: note)

@@ -10,10 +10,11 @@ extension CaseEntry {
         (action.isEmpty ? kind.label : action) + (staffOnly ? " (internal)" : "")
     }
 
-    /// The entry's message, formatted with its time and sender. Empty if the entry is not a
-    /// message.
+    /// The entry's message, formatted with its time and sender. Empty if the entry is neither a
+    /// message nor an AI agent's hand-over.
     var conversation: String {
-        guard [.created, .comment, .note, .draft, .interaction].contains(kind) else { return "" }
+        guard [.created, .comment, .note, .draft, .interaction].contains(kind) || handOver != nil
+        else { return "" }
         if let call {
             let words = [call.isOutbound ? "outgoing call:" : "call:", field, call.agent]
             let parts = words.filter { !$0.isEmpty } + attachments.map { "[\($0.fileName)]" }
@@ -23,7 +24,8 @@ extension CaseEntry {
             )
         }
         let writer = linkSentTo.isEmpty ? actor : "by the link sent to \(linkSentTo)"
-        let named = interaction.first { $0.name == "from" }?.value ?? writer
+        let named =
+            handOver != nil ? "hand-over" : interaction.first { $0.name == "from" }?.value ?? writer
         let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
         let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
         var text = "\n\(Times.text(atMs))  \(sender)\(mark)\(fate)\n"

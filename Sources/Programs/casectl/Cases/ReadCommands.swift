@@ -31,6 +31,14 @@ struct ShowCommand: SessionCommand {
             _ = try await pages.read(session) { entry, age in
                 try session.show(entry.json.aged(age), entry.conversation)
             }
+        } else if session.format == .table, record.escalation?.cause != nil {
+            // The agent who takes over from an AI agent needs its summary.
+            var summary = ""
+            let pages = HistoryPages(caseID: caseID, wholeTexts: false, staleness: staleness)
+            _ = try await pages.read(session) { entry, _ in
+                if entry.handOver != nil { summary = entry.conversation }
+            }
+            try session.show(.null, summary)
         }
         session.noteAge(age)
     }

@@ -127,6 +127,7 @@ extension GetHistory {
     static func finish(_ answer: inout HistoryResponse, _ state: SystemState) {
         for index in answer.entries.indices {
             answer.entries[index].translateUsualText(state)
+            answer.entries[index].wordSummary(state)
             let actor = state.principal(PrincipalID(answer.entries[index].actor))
             guard let actor, actor.role.isStaff else { continue }
             answer.entries[index].actorName = actor.title
@@ -167,6 +168,7 @@ extension GetHistory: CaseRead {
             after = last.number
             for event in found {
                 var (entry, bytes) = try entry(event, of: record.id, in: shard)
+                try entry.addSummaryFacts(of: record, in: shard)
                 if event.number <= record.publicAfter { entry.staffOnly = true }
                 if includesStaff, event.isChatReply {
                     entry.replyState = record.chat?.state(ofReply: event.number)

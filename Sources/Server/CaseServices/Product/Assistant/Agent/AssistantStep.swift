@@ -13,11 +13,6 @@ import Translations
 /// One step of the built-in AI agent on one version of a case: it reads the conversation, lets
 /// `AgentConversation` decide, and sends one command.
 struct AssistantStep: Sendable {
-    /// The longest history that is read. Two tries need far fewer entries.
-    private static let entriesMax = 100
-    /// The summary repeats this many of the customer's questions, with this many bytes of each.
-    private static let (questionsMax, questionBytesMax) = (3, 300)
-
     private let record: CaseRecord
     private let shard: GroupRoute<ShardMachine>
     private let context: ServiceContext
@@ -30,9 +25,9 @@ struct AssistantStep: Sendable {
     /// Returns once the case needs no step at this version. Throws if the step must be repeated.
     func run() async throws {
         let entries = try await context.read(shard) { [id = record.id] in
-            try $0.entries(of: id, limit: Self.entriesMax, includeStaff: true)
+            try $0.entries(of: id, limit: AgentConversation.entriesMax, includeStaff: true)
         }
-        let conversation = AgentConversation(entries.compactMap(line), isChat: record.isLiveChat)
+        let conversation = AgentConversation(entries, of: record)
         var reason = obstacle(hasWholeHistory: entries.last?.number ?? 0 >= record.entryCount)
         if reason == nil {
             // The case was listed because the switch was off, and it is on again.
@@ -41,36 +36,14 @@ struct AssistantStep: Sendable {
         }
         guard let reason else { return }
         let t = state.language(preferring: nil)
+        // Readers of the history get the summary, see HandOverSummary.swift.
         let action = CaseAction.escalate(
             reason: t.word(for: reason),
             target: .queue(record.queue),
-            summary: summary(of: conversation, reason, t)
+            summary: ""
         )
         if let refusal = try await send(action, { $0.handOver = reason }) {
             throw WireError(refusal)
-        }
-    }
-
-    private func line(_ entry: HistoryEntry) -> AgentConversation.Line? {
-        func article(_ named: ArticleReference) -> AgentConversation.Article {
-            .init(id: named.id, title: named.title)
-        }
-        func asked(_ text: String) -> AgentConversation.Line {
-            let isIdle = ChatTitle.of(text) == nil || AgentConversation.isThanks(text)
-            return .asked(text, isSmallTalk: record.chat != nil && isIdle)
-        }
-        switch entry.event {
-        case .created(let new):
-            let text = new.firstMessage.text
-            // A chat's title, and that of an email without a subject, repeat the text.
-            let isRepeat = record.chat != nil || text.hasPrefix(new.title.dropLast())
-            return asked(isRepeat ? text : new.title + "\n" + text)
-        case .commentAdded(let message, _) where entry.by == .assistant:
-            guard let use = message.articles else { return nil }
-            return use.article.map { .quoted(article($0)) } ?? .offered(use.offered.map(article))
-        case .commentAdded(let message, let byThirdParty):
-            return byThirdParty || entry.role == .requester ? asked(message.text) : nil
-        default: return nil
         }
     }
 
@@ -173,27 +146,6 @@ struct AssistantStep: Sendable {
             return nil
         case .failure(let refusal): return refusal
         }
-    }
-
-    // MARK: Handing over
-
-    private func summary(
-        of conversation: AgentConversation,
-        _ reason: HandOverReason,
-        _ t: Language
-    ) -> String {
-        var lines = conversation.questions.prefix(Self.questionsMax).map { question in
-            let whole = TextHygiene.line(question, bytesMax: 2 * Self.questionBytesMax)
-            let start = TextHygiene.prefix(of: whole, bytesMax: Self.questionBytesMax)
-            return t("Asked: “\(start == whole ? start : start + "…")”")
-        }
-        let offered = conversation.offered.map(\.title).joined(separator: "; ")
-        if !offered.isEmpty { lines.append(t("Titles offered: \(offered)")) }
-        lines += conversation.quoted.map { t("Article sent: \($0.title)") }
-        if offered.isEmpty, conversation.quoted.isEmpty { lines.append(t("No article was shown.")) }
-        return (lines + [t("Why it was handed over: \(t.word(for: reason))")]).joined(
-            separator: "\n"
-        )
     }
 }
 

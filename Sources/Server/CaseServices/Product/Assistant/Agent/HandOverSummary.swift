@@ -1,0 +1,100 @@
+import CaseAPI
+import CaseDirectory
+import CaseKnowledge
+import CaseLabels
+import CaseModel
+import CaseStore
+import Mail
+import Primitives
+import Translations
+
+// The summary of a hand-over is never stored. It is read from the history each time, so a timer's
+// and a customer's hand-over have one too, and a redacted message leaves no words in it.
+
+extension AgentConversation {
+    /// The longest history that is read. Two tries need far fewer entries.
+    static let entriesMax = 100
+
+    init(_ entries: [HistoryEntry], of record: CaseRecord) {
+        self.init(entries.compactMap { Line($0, of: record) }, isChat: record.isLiveChat)
+    }
+}
+
+extension AgentConversation.Line {
+    fileprivate init?(_ entry: HistoryEntry, of record: CaseRecord) {
+        func article(_ named: ArticleReference) -> AgentConversation.Article {
+            .init(id: named.id, title: named.title)
+        }
+        func asked(_ text: String) -> Self {
+            let isIdle = ChatTitle.of(text) == nil || AgentConversation.isThanks(text)
+            return .asked(text, isSmallTalk: record.chat != nil && isIdle)
+        }
+        switch entry.event {
+        case .created(let new):
+            let text = new.firstMessage.text
+            // A chat's title, and that of an email without a subject, repeat the text.
+            let isRepeat = record.chat != nil || text.hasPrefix(new.title.dropLast())
+            self = asked(isRepeat ? text : new.title + "\n" + text)
+        case .commentAdded(let message, _) where entry.role == .aiAgent:
+            guard let use = message.articles else { return nil }
+            self = use.article.map { .quoted(article($0)) } ?? .offered(use.offered.map(article))
+        case .commentAdded(let message, let byThirdParty)
+        where byThirdParty || entry.role == .requester:
+            self = asked(message.text)
+        default: return nil
+        }
+    }
+}
+
+extension CaseEntry {
+    /// The summary repeats this many of the customer's questions, with this many bytes of each.
+    private static let (questionsMax, questionBytesMax) = (3, 300)
+
+    /// The names of the facts that wait for the company's language, which a shard does not know.
+    private enum SummaryFact: String {
+        case asked, offered, sent
+    }
+
+    /// True for an AI agent's hand-over, unless another program made it: that writes its own summary.
+    private var isSummarized: Bool {
+        handOver != nil && (role != .aiAgent || actor == PrincipalID.assistant.rawValue)
+    }
+
+    /// Adds the facts for a hand-over's summary. Other entries stay as they are.
+    mutating func addSummaryFacts(of record: CaseRecord, in shard: ShardReader) throws {
+        guard isSummarized else { return }
+        let count = Int(min(number, UInt64(AgentConversation.entriesMax)))
+        let before = try shard.entries(of: record.id, limit: count, includeStaff: true)
+            .filter { $0.number < number && !$0.isRedacted }
+        let conversation = AgentConversation(before, of: record)
+        func add(_ fact: SummaryFact, _ value: String) {
+            if !value.isEmpty { interaction.append(NamedValue(fact.rawValue, value)) }
+        }
+        for question in conversation.questions.prefix(Self.questionsMax) {
+            let whole = TextHygiene.line(question, bytesMax: 2 * Self.questionBytesMax)
+            let start = TextHygiene.prefix(of: whole, bytesMax: Self.questionBytesMax)
+            add(.asked, start == whole ? start : start + "…")
+        }
+        add(.offered, conversation.offered.map(\.title).joined(separator: "; "))
+        for article in conversation.quoted { add(.sent, article.title) }
+    }
+
+    /// Turns a hand-over's facts into its text, in the company's language.
+    mutating func wordSummary(_ state: SystemState) {
+        guard isSummarized else { return }
+        let t = state.language(preferring: nil)
+        var lines = interaction.compactMap { fact -> String? in
+            switch SummaryFact(rawValue: fact.name) {
+            case .asked: t("Asked: “\(fact.value)”")
+            case .offered: t("Titles offered: \(fact.value)")
+            case .sent: t("Article sent: \(fact.value)")
+            case nil: nil
+            }
+        }
+        if interaction.allSatisfy({ $0.name == SummaryFact.asked.rawValue }) {
+            lines.append(t("No article was shown."))
+        }
+        lines.append(t("Why it was handed over: \(t.word(for: handOver))"))
+        (text, interaction) = (lines.joined(separator: "\n"), [])
+    }
+}
