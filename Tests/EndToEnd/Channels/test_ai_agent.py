@@ -57,7 +57,7 @@ class Centre:
         return until(method, attempt)[0]
 
     def mail(self, name, text, *headers):
-        lines = [f"From: Dear Stranger <{name}@kund.example>", "To: support@example.com", f"Subject: {text[:60]}", f"Message-ID: <{secrets.token_hex()}@kund.example>"]
+        lines = [f"From: Victim <{name}@kund.example>", "To: support@example.com", f"Subject: {text[:60]}", f"Message-ID: <{secrets.token_hex()}@kund.example>"]
         mail = "\r\n".join([*headers, *lines, "", text, ""]).encode()
         return self.call("Intake", "Submit", "SubmitRequest", self.tokens["door"], mail=mail).case_id
 
@@ -127,7 +127,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
 
     centre.mail("bo", DARK, "Authentication-Results: mx.example.com; dmarc=pass header.from=kund.example")
     [proved] = until("the proved sender is answered", lambda: [mail for name, mail in relay.mails if name == "bo"])
-    assert (proved["Subject"], proved["To"]) == (f"Re: {DARK}", "Dear Stranger <bo@kund.example>")
+    assert (proved["Subject"], proved["To"]) == (f"Re: {DARK}", "Victim <bo@kund.example>")
 
     for limit, sender in ("automatic-mails", "loop+{}"), ("acknowledgements", "loop{}"):
         centre.ctl("settings", "set", limit, "1")
