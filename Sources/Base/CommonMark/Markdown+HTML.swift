@@ -3,8 +3,9 @@ extension Markdown {
     /// `li`, `blockquote`, `pre`, `code`, `hr`, `em`, `strong` and `a`, and no class or style.
     ///
     /// The text's largest headings get the level `topHeading`, from 2 to 6. With `opensNewTab`,
-    /// links open in a new tab, so that a chat or a draft stays.
-    package func html(topHeading: Int = 2, opensNewTab: Bool = false) -> String {
+    /// links open in a new tab, so that a chat or a draft stays. `site` stands before a link that
+    /// is only a path.
+    package func html(topHeading: Int = 2, opensNewTab: Bool = false, site: String = "") -> String {
         let levels = tokens.compactMap { token -> Int? in
             if case .open(.heading(let level)) = token { level } else { nil }
         }
@@ -13,7 +14,8 @@ extension Markdown {
         var html = ""
         for (index, token) in tokens.enumerated() {
             switch token {
-            case .open(.link(let address)):
+            case .open(.link(let written)):
+                let address = written.utf8.starts(with: "/".utf8) ? site + written : written
                 html += #"<a href="\#(Self.escaped(address))" rel="noopener noreferrer"\#(target)>"#
                 if case .close = tokens[index + 1] { html += Self.escaped(address) }
             case .open(.list(let start?, _)) where start != 1: html += #"<ol start="\#(start)">"#

@@ -105,13 +105,14 @@ def body(mail):
 def test_it_quotes_offers_and_hands_over(centre, relay):
     answered = centre.mail("ann", DARK)
     quote = "Turn the lamp off, and change the fuse.\n\nhttps://desk.example.com/help/fuse"
-    assert centre.settled(answered) == ("", [quote])
+    assert centre.settled(answered) == ("", [ARTICLES["fuse"][1]])
     [(name, mail)] = until("the answer is emailed", lambda: relay.mails)
     assert name == "ann" and body(mail).startswith(quote) and "An AI agent wrote this reply" in body(mail) and "blown" not in body(mail)
     assert (mail["Subject"], mail["To"]) == ("Re: Change a fuse", "ann@kund.example") and mail["In-Reply-To"].endswith("@kund.example>")
+    assert re.search(r'/help/fuse"[^>]*>Change a fuse</a></h2><p>Turn the lamp <strong>off</strong>', mail.get_body(("html",)).get_content())
     assert centre.get(answered).first_response_at == 0
     assert centre.mail("ann", ARTICLES["parcel"][2], f"In-Reply-To: {mail['Message-ID']}") == answered
-    assert centre.settled(answered) == ("EMAIL_REPLY", [quote])
+    assert centre.settled(answered) == ("EMAIL_REPLY", [ARTICLES["fuse"][1]])
     assert all(part in centre.summary(answered) for part in (DARK, "Change a fuse", "replied"))
     centre.ctl("case", "redact", answered, "1", "--yes", who="sam")
     assert "Change a fuse" in centre.summary(answered) and "dark" not in str(centre.history(answered))
@@ -138,7 +139,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     _, [titles] = centre.settled(chat.case_id)
     assert set(titles.splitlines()) >= {"Track a parcel", "Return a parcel"}
     assert centre.say(chat, "Return a parcel") == [titles, "Use the label in the box."]
-    assert len(centre.say(chat, "Thanks!")) == 2 and centre.get(chat.case_id).owner == AI
+    assert len(centre.say(chat, "Thanks, that helped!")) == 2 and centre.get(chat.case_id).owner == AI
     assert centre.say(chat, DARK)[2:] == [ARTICLES["fuse"][1]]
     centre.say(chat, ARTICLES["parcel"][2])
     assert centre.settled(chat.case_id)[0] == "TRIED_TWICE"
@@ -183,7 +184,7 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
         in_chats = [text for chat in chats for text in centre.say(chat, "Staff discount")]
     assert all(request["path"].endswith("/embeddings") for request in liar.requests)
     sendable = {name: article for name, article in ARTICLES.items() if "--automatic" in article}
-    quotes = {f"{text.replace('*', '')}\n\nhttps://desk.example.com/help/{name}" for name, (_, text, *_) in sendable.items()}
+    quotes = {text for _, text, *_ in sendable.values()}
     assert len(by_mail) >= 20 and set(by_mail) <= quotes
     assert len(in_chats) >= 50 and {line for text in in_chats for line in text.splitlines()} <= {part for article in sendable.values() for part in article[:2]}
     for chat in chats:

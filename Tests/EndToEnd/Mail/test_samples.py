@@ -61,11 +61,22 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     mia("case", "delete", elin, "--reason", "spam")
     cluster.refuses("supervisor", "eva", "samples", "remove")
     assert ids("samples", "list") == added
+
+    # A real customer gets no sample article: not while there are only samples, and not beside an edited one.
+    def ask(name):
+        mail = f"From: {name}@kund.example\nTo: help@example.com\nSubject: Wifi password\n\nI have forgotten our wifi password. Where can I find it?"
+        return mia("intake", "email", "-", text=mail)[0]["id"]
+    cluster.ctl("admin", "queue", "set", "default", "--ai-agent")
+    early = ask("kim")
+    assert mia("case", "show", early)[0]["status"] == "new"
     mia("article", "change", "sample-cancel", "--text", "Our own words.")
+    late = ask("lee")
+    until("the AI agent hands over", lambda: mia("case", "show", late)[0]["status"] == "escalated")
+    assert not any("under the router" in text for text in said(late))
     mia("samples", "remove")
     assert [article["name"] for article in mia("article", "list")] == ["sample-cancel"]
-    assert ids("case", "list") == [real] and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
-    assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(1, 0, 1)]
+    assert set(ids("case", "list")) == {real, early, late} and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
+    assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(3, 0, 1)]
     assert mia("customer", "show", real)[0]["company"] is None, "the profile goes with the samples"
     again = ids("samples", "add")
     assert len(again) == 8 and not set(again) & set(added), "a desk with an article of its own gets no chats with the AI agent"

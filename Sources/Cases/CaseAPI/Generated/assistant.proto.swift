@@ -92,16 +92,20 @@ public struct Suggestion: Hashable, Sendable, CallMessage {
     public var language: String = ""
     /// True if customers may read the article.
     public var isPublic: Bool = false
-    /// True if the AI agent may send the article: it is public, has a text, and is approved for that.
+    /// True if the AI agent may send the article: it is public, has a text, is approved for that, and
+    /// is no sample.
     public var isSendable: Bool = false
     /// The similarity to the question, from 0 to 1,000.
     public var score: UInt32 = 0
     /// The article's text in Markdown, if the request asked for it.
     public var text: String = ""
+    /// True for a made-up article from the samples, which no person has edited.
+    public var isSample: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.isSample)
         writer.plain(8, self.text)
         writer.plain(7, self.score)
         writer.plain(6, self.isSendable)
@@ -121,9 +125,10 @@ public struct Suggestion: Hashable, Sendable, CallMessage {
         self.isSendable = try reader.plain(6)
         self.score = try reader.plain(7)
         self.text = try reader.plain(8)
+        self.isSample = try reader.plain(9)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "version", 4: "language", 5: "is_public", 6: "is_sendable", 7: "score", 8: "text"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "version", 4: "language", 5: "is_public", 6: "is_sendable", 7: "score", 8: "text", 9: "is_sample"] }
 }
 
 /// Questions to measure the suggestions with.

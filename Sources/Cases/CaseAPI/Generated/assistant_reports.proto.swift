@@ -77,12 +77,15 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
     public var articleCount: UInt32 = 0
     /// The number of public articles.
     public var publicCount: UInt32 = 0
-    /// The number of articles that the AI agent may send.
+    /// The number of articles that the AI agent may send to real customers.
     public var automaticCount: UInt32 = 0
+    /// The number of made-up articles from the samples, which no person has edited.
+    public var sampleCount: UInt32 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(18, self.sampleCount)
         writer.plain(17, self.automaticCount)
         writer.plain(16, self.publicCount)
         writer.plain(15, self.articleCount)
@@ -120,9 +123,10 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
         self.articleCount = try reader.plain(15)
         self.publicCount = try reader.plain(16)
         self.automaticCount = try reader.plain(17)
+        self.sampleCount = try reader.plain(18)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "handled", 3: "answered", 4: "resolved", 5: "handed_over", 6: "ended", 7: "working", 8: "hand_overs", 9: "articles", 10: "choices", 11: "thresholds", 12: "scoring", 13: "threshold_thousandths", 14: "queues", 15: "article_count", 16: "public_count", 17: "automatic_count"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "handled", 3: "answered", 4: "resolved", 5: "handed_over", 6: "ended", 7: "working", 8: "hand_overs", 9: "articles", 10: "choices", 11: "thresholds", 12: "scoring", 13: "threshold_thousandths", 14: "queues", 15: "article_count", 16: "public_count", 17: "automatic_count", 18: "sample_count"] }
 }
 
 /// The number of hand-overs for one reason.

@@ -104,10 +104,13 @@ public struct PublicArticle: Hashable, Sendable, CallMessage {
     public var excerpt: String = ""
     /// The text in Markdown. Only from `Read`.
     public var text: String = ""
+    /// True for a made-up article from the samples, which no person has edited.
+    public var isSample: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.isSample)
         writer.plain(5, self.text)
         writer.plain(4, self.excerpt)
         writer.plain(3, self.language)
@@ -121,9 +124,10 @@ public struct PublicArticle: Hashable, Sendable, CallMessage {
         self.language = try reader.plain(3)
         self.excerpt = try reader.plain(4)
         self.text = try reader.plain(5)
+        self.isSample = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "language", 4: "excerpt", 5: "text"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "title", 3: "language", 4: "excerpt", 5: "text", 6: "is_sample"] }
 }
 
 /// The methods of `casecluster.v1.Help`.

@@ -57,7 +57,8 @@ extension SystemState {
             throw .invalid(field: "question", reason: "is empty")
         }
         article.questions.append(question)
-        return try put(article, by: author)
+        // A question approves no text, so a sample stays one.
+        return try put(article, by: article.isSample ? nil : author)
     }
 
     mutating func removeArticle(named name: String) throws(SystemRefusal) -> String {

@@ -93,6 +93,12 @@ extension ArticleRecord: DirectoryItem {
 }
 
 extension ArticleRecord {
+    /// True for a made-up article that the cluster wrote, and that no person has edited.
+    package var isSample: Bool { changedBy == nil }
+
+    /// True if the AI agent may send the article to a real customer.
+    package var isSendable: Bool { isAutomatic && !isSample }
+
     /// The earlier versions that have a row, oldest first: the latest ones, and those that brought
     /// the latest texts. Replies link to texts, and any agent can make versions by adding questions.
     package var keptVersions: [UInt64] {

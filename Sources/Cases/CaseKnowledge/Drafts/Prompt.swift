@@ -33,6 +33,8 @@ package struct Prompt: Equatable, Sendable {
     package let material: String
     /// The texts in which the answer's facts must stand.
     private let sources: [String]
+    /// Small models repeat the fence, so it is removed from their answers.
+    private let fence: String
 
     /// Asks for a reply. Only the articles count as sources: a number or link that the customer wrote
     /// is not the company's word.
@@ -74,7 +76,8 @@ package struct Prompt: Equatable, Sendable {
 
                 Write the agent's reply to the customer's last message.
                 """,
-            sources: sources
+            sources: sources,
+            fence: fence
         )
     }
 
@@ -104,12 +107,13 @@ package struct Prompt: Equatable, Sendable {
 
                 Write the summary, and then the line that begins with "\(nextStep)".
                 """,
-            sources: [title] + messages.map(\.text)
+            sources: [title] + messages.map(\.text),
+            fence: fence
         )
     }
 
     package func draft(from answer: String) -> MarkedText {
-        MarkedText(answer, sources: sources, hasCitations: true)
+        MarkedText(withoutFence(answer), sources: sources, hasCitations: true)
     }
 
     /// The next step is empty if the model named none.
@@ -121,11 +125,16 @@ package struct Prompt: Equatable, Sendable {
             let trimmed = rest.lastIndex(where: isContent).map { String(rest[...$0]) } ?? ""
             return MarkedText(trimmed, sources: sources, hasCitations: false)
         }
+        let answer = withoutFence(answer)
         let label = #/next steps?\**:/#.ignoresCase()
         guard let found = answer.firstRange(of: label) else {
             return (marked(answer[...]), marked(""))
         }
         return (marked(answer[..<found.lowerBound]), marked(answer[found.upperBound...]))
+    }
+
+    private func withoutFence(_ answer: String) -> String {
+        answer.replacing(fence + "\n", with: "").replacing(fence, with: "")
     }
 
     private static func warning(_ fence: String) -> String {

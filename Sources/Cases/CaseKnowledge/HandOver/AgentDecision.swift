@@ -136,10 +136,16 @@ package struct AgentConversation: Sendable {
     }
 
     private static let thanksBytesMax = 80
-    private static let thanks: Set<Substring> = ["thanks", "thank", "thx", "tack", "tackar"]
+    private static let thanks: Set<Substring> = [
+        "thanks", "thank", "thx", "helped", "tack", "tackar", "hjälpte",
+    ]
+    /// No word here may negate or ask.
     private static let aroundThanks = Set(
         """
         a bye for good great help lot many much ok okay perfect so the very yes you your \
+        answered answers awesome brilliant excellent fixed got helpful helps it now really s solved \
+        super that this was worked works \
+        det detta fungerade fungerar funkade funkar hjälper jättebra löste nu sig stort svaret var \
         bra då för ha hej hjälpen ja mycket okej perfekt ska du så toppen tusen
         """.split(separator: " ")
     )

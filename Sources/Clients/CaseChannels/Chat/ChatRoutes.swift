@@ -100,13 +100,14 @@ extension ChannelRoutes {
                 String(decoding: text, as: UTF8.self),
                 options: .forVisitor()
             )
-            let articles = found.articles.map { ChatArticle(id: $0.id, title: $0.title) }
+            let t = language(of: request)
+            let articles = found.articles.map { ChatArticle(id: $0.id, title: $0.title(t)) }
             return try Response(json: ["articles": articles])
         }
         route(router, .post, "article") { request, _ in
             let found = try await client.help.read(chatForm(request)["id"], options: .forVisitor())
             let article = found.articles.first.map {
-                ChatArticle(id: $0.id, title: $0.title, text: $0.text)
+                ChatArticle(id: $0.id, title: $0.title(language(of: request)), text: $0.text)
             }
             return try Response(json: ["article": article])
         }

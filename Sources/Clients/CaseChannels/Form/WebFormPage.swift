@@ -88,7 +88,7 @@ struct WebFormPage {
         return """
             <div id="suggestions" aria-live="polite" data-source="\(path)/suggestions"><div\(hidden)>\
             <h2>\(t("These articles may help"))</h2>\
-            <ul class="articles">\(HelpPage.items(articles ?? [], opensNewTab: true))</ul></div>\(none)</div>
+            <ul class="articles">\(HelpPage.items(articles ?? [], t, opensNewTab: true))</ul></div>\(none)</div>
             """
     }
 

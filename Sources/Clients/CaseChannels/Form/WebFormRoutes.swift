@@ -38,7 +38,8 @@ extension ChannelRoutes {
                 let text = try FormValues(decoding: Array(body.readableBytesView))["text"]
                 do throws(CaseClientError) {
                     let found = try await articles(matching: text).articles
-                    return Response("\(HelpPage.items(found, opensNewTab: true))")
+                    let t = language(of: request)
+                    return Response("\(HelpPage.items(found, t, opensNewTab: true))")
                 } catch {
                     return Response(status: ChatRefusal.status(of: error, hasToken: false))
                 }

@@ -44,7 +44,7 @@ struct HelpPage {
             let heading: HTML = codes.count > 1 ? Self.name(of: code) : "\(t("All articles"))"
             return """
                 <section id="in-\(code)"><h2>\(heading)</h2>\
-                <ul class="articles">\(Self.items(groups[code] ?? []))</ul></section>
+                <ul class="articles">\(Self.items(groups[code] ?? [], t))</ul></section>
                 """
         }
         let languages: HTML? =
@@ -56,7 +56,7 @@ struct HelpPage {
         let content: HTML =
             found.articles.isEmpty
             ? "<p>\(t("No article matches your search. Try other words."))</p>"
-            : #"<ul class="articles">\#(Self.items(found.articles))</ul>"#
+            : #"<ul class="articles">\#(Self.items(found.articles, t))</ul>"#
         return response(
             t("Search results"),
             search: query,
@@ -78,7 +78,7 @@ struct HelpPage {
         }
         let (text, language) = (Markdown(article.text), Self.attributes(of: article))
         return response(
-            article.title,
+            article.title(t),
             titleAttributes: language,
             head: #"<meta name="description" content="\#(text.excerpt())">"#,
             "<article\(language)>\(HTML(stringLiteral: text.html()))</article>\(back)"
@@ -90,13 +90,17 @@ struct HelpPage {
     }
 
     /// The items of a `ul.articles`. With `opensNewTab`, a form that is filled in stays.
-    static func items(_ articles: [PublicArticle], opensNewTab: Bool = false) -> [HTML] {
+    static func items(
+        _ articles: [PublicArticle],
+        _ t: Language,
+        opensNewTab: Bool = false
+    ) -> [HTML] {
         let target: HTML? = opensNewTab ? #" target="_blank""# : nil
         return articles.map { article in
             let excerpt: HTML? = article.excerpt.isEmpty ? nil : "<small>\(article.excerpt)</small>"
             return """
                 <li\(attributes(of: article))>\
-                <a href="\(HelpLink.path(of: article.id))"\(target)>\(article.title)</a>\(excerpt)</li>
+                <a href="\(HelpLink.path(of: article.id))"\(target)>\(article.title(t))</a>\(excerpt)</li>
                 """
         }
     }
@@ -154,4 +158,9 @@ struct HelpPage {
             policy: "form-action 'self'; frame-ancestors 'self'"
         )
     }
+}
+
+extension PublicArticle {
+    /// The title to show. It names a sample as one, since its promises are made up.
+    func title(_ t: Language) -> String { isSample ? t("\(title) (sample)") : title }
 }

@@ -23,7 +23,13 @@ struct AIAgentPage {
             let text =
                 report.articleCount == 0
                 ? t("There are no articles yet. The AI agent only quotes articles.")
-                : t("No article may be sent automatically yet. Allow that for a public article.")
+                : report.sampleCount > 0
+                    ? t(
+                        "Real customers never get a sample article. Write your own, make it public, and let the AI agent send it."
+                    )
+                    : t(
+                        "No article may be sent automatically yet. Allow that for a public article."
+                    )
             missing.append("<li>\(text) \(link(ArticleFrame.home, t("Open the articles")))</li>")
         }
         if report.queues.isEmpty {

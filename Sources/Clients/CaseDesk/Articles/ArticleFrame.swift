@@ -100,6 +100,7 @@ struct ArticleFrame {
         let mark: HTML? = article.name == current ? #" aria-current="true""# : nil
         let count = Int(article.questionCount)
         let facts = [
+            article.changedBy.isEmpty ? t("Sample") : "",
             article.language.isEmpty ? "" : t.name(ofLanguage: article.language),
             article.textBytes == 0 ? t("No text yet") : "",
             t("\(count) question", "\(count) questions", count: count),

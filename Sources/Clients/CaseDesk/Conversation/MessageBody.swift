@@ -42,12 +42,18 @@ struct MessageBody {
         return #"<p class="text">\#(Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
     }
 
-    /// An AI agent's chat line as the visitor reads it: a quoted article, or titles to choose from.
+    /// An AI agent's message as the customer reads it: a quoted article, or titles to choose from.
     private var articles: HTML? {
-        guard entry.role == .aiAgent, entry.fact("channel") != "email", let use = entry.articles
+        guard entry.role == .aiAgent, let use = entry.articles,
+            entry.isByBuiltInAIAgent || entry.fact("channel") != "email"
         else { return nil }
-        if use.article != nil {
-            return HTML(stringLiteral: Markdown(entry.text).html(topHeading: 3, opensNewTab: true))
+        if let article = use.article {
+            let title: HTML? =
+                article.title.isEmpty
+                ? nil
+                : #"<p translate="no"><b><a href="\#(HelpLink.path(of: article.id))" target="_blank">\#(article.title)</a></b></p>"#
+            let text = Markdown(entry.text).html(topHeading: 3, opensNewTab: true)
+            return "\(title)\(HTML(stringLiteral: text))"
         }
         let titles = use.offered.map { article -> HTML in #"<li dir="auto">\#(article.title)</li>"#
         }

@@ -121,10 +121,18 @@ struct CustomerCasePage: Component {
             "comment",
             #"class="composer write" data-live data-case="\#(record.id)""#,
             """
-            \(question)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
+            \(question)\(handOverNotice)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
             <footer><button class="primary">\(t("Send"))</button></footer>\(MessageBody.filePicker(t, takesPhotos: true))
             """
         )
+    }
+
+    /// Says that an AI agent's answer is not the last word.
+    private var handOverNotice: HTML? {
+        guard [.new, .escalated, .assigned].contains(record.status),
+            entries.last(where: { $0.kind == .comment && $0.isByStaff })?.role == .aiAgent
+        else { return nil }
+        return #"<p class="ask-you" role="status">\#(t("A person will answer you."))</p>"#
     }
 
     private var mergeNotice: HTML? {

@@ -38,6 +38,8 @@ struct CaseRow {
         // After our reply, only a rejection or a bounce makes the customer wait without a message.
         let isBack = isOurs && record.status == .open && record.stage == .toAnswer
         let isRejected = isBack && record.reopenCount > 0 && !record.messageIsOptional
+        // The AI agent's message is no first response, so a person who takes over has yet to answer.
+        let hasBounced = isBack && last.from != PrincipalID.assistant.rawValue
         let bounced: HTML = #"<span class="late">\#(t("Not delivered"))</span> · "#
         let text: HTML =
             if record.lastMessage == nil, record.call?.hasVoicemail == true {
@@ -47,9 +49,9 @@ struct CaseRow {
             } else if isRejected {
                 "\(t("Solution rejected by \(t.customer(of: record))"))"
             } else if isOurs {
-                "\(isBack ? bounced : nil)\(who)\(Self.withoutMarkup(last.text))"
+                "\(hasBounced ? bounced : nil)\(who)\(Self.withoutMarkup(last.text))"
             } else {
-                "\(who)\(last.text)"
+                "\(who)\(record.preview)"
             }
         let isWaiting = last.customers || isOthers || isBack || record.needsCallBack
         let mark: HTML = isOpen ? #" aria-current="true""# : .nothing
@@ -148,6 +150,19 @@ extension Case {
     /// The time shown in lists: when the case ended, or otherwise its last update. For another
     /// team's case, this is the creation time.
     var shownAt: Int64 { closedAtMs > 0 ? closedAtMs : max(updatedAtMs, createdAtMs) }
+
+    /// The start of the last message. The chat's button for a person says nothing about the matter,
+    /// so the title, which is the visitor's question, stands in for its words.
+    var preview: String {
+        guard let text = lastMessage?.text else { return title }
+        guard chat != nil, Language.all.contains(where: { t in t("Talk to a person") == text })
+        else { return text }
+        let who = requester.name.isEmpty ? requester.address : requester.name
+        let hasQuestion = Language.all.allSatisfy { t in
+            title != t("Chat with a visitor") && title != t("Chat with \(who)")
+        }
+        return hasQuestion ? title : text
+    }
 }
 
 extension Language {

@@ -62,7 +62,7 @@ struct Ring: Equatable, Sendable {
         return Ring(
             record: record,
             title: t("Chat from \(t.customer(of: record))"),
-            detail: record.lastMessage?.text ?? record.title,
+            detail: record.preview,
             buttons: [
                 Button(label: t("Accept"), effect: .take("accept")),
                 Button(label: t("Decline"), effect: .dismiss("decline")),
@@ -80,7 +80,7 @@ struct Ring: Equatable, Sendable {
         return Ring(
             record: record,
             title: session.t.customer(of: record),
-            detail: last.customers ? last.text : "",
+            detail: last.customers ? record.preview : "",
             buttons: [Button(label: session.t("Open", context: "verb"), effect: .open)],
             lineAtMs: last.customers ? last.atMs : 0
         )

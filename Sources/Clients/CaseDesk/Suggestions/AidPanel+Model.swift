@@ -60,7 +60,8 @@ extension AidPanel {
         marked parts: [TextPart],
         end: HTML? = nil
     ) -> HTML {
-        let marks = parts.filter(\.isUnsupported).map {
+        var seen: Set<String> = []
+        let marks = parts.filter { $0.isUnsupported && seen.insert($0.text).inserted }.map {
             #"<mark translate="no">\#($0.text)</mark> "# as HTML
         }
         let list: HTML = "\(marks)"

@@ -39,11 +39,12 @@ struct ArticleList: Component {
             <button class="bare" id="take-\(article.id)" data-take="\(article.id)" aria-label="\(label)" data-command\(shortcut)>\
             \(t("Insert"))\(hint)</button>
             """ : AidPanel(t: t).internalTag
+        let sample: HTML? = article.isSample ? #"<span class="tag">\#(t("Sample"))</span>"# : nil
         return """
             <li><button id="read-\(article.id)" data-read="\(article.id)" aria-expanded="false" \
             data-command="\(t("Read “\(article.title)”"))"\(article.isPublic ? nil : shortcut)>\((article.isPublic ? Icon.book : .lock).html())\
             <span class="cut" translate="no">\(article.title)</span>\
-            <small class="cut" aria-hidden="true" translate="no">\(Markdown(article.text).excerpt(count: 100))</small></button>\(end)</li>
+            <small class="cut" aria-hidden="true" translate="no">\(Markdown(article.text).excerpt(count: 100))</small></button>\(sample)\(end)</li>
             """
     }
 }

@@ -974,6 +974,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var by: PrincipalID
         internal var answered: ForwardedMessage?
         internal var replies: [ForwardedMessage]
+        internal var articleID: String
+        internal var articleTitle: String
 
         internal init(
             record: CaseRecord,
@@ -992,7 +994,9 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             history: [ForwardedMessage] = [],
             by: PrincipalID = PrincipalID(""),
             answered: ForwardedMessage? = nil,
-            replies: [ForwardedMessage] = []
+            replies: [ForwardedMessage] = [],
+            articleID: String = "",
+            articleTitle: String = ""
         ) {
             self.record = record
             self.text = text
@@ -1011,9 +1015,13 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.by = by
             self.answered = answered
             self.replies = replies
+            self.articleID = articleID
+            self.articleTitle = articleTitle
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(97, self.articleTitle)
+            writer.plain(96, self.articleID)
             writer.repeated(95, self.replies)
             writer.optional(56, self.answered)
             writer.plain(55, self.by)
@@ -1051,6 +1059,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.by = try reader.plain(55)
             self.answered = try reader.optional(56)
             self.replies = try reader.repeated(95)
+            self.articleID = try reader.plain(96)
+            self.articleTitle = try reader.plain(97)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1071,6 +1081,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             guard left.by == right.by else { return false }
             guard left.answered == right.answered else { return false }
             guard left.replies == right.replies else { return false }
+            guard left.articleID.hasSameBytes(as: right.articleID) else { return false }
+            guard left.articleTitle.hasSameBytes(as: right.articleTitle) else { return false }
             return true
         }
 
@@ -1082,6 +1094,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             for item in self.history { needed = max(needed, item.versionNeeded) }
             if let item = self.answered { needed = max(needed, item.versionNeeded) }
             for item in self.replies { needed = max(needed, item.versionNeeded) }
+            if !self.articleID.isProtoDefault { needed = max(needed, 5) }
+            if !self.articleTitle.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -1174,6 +1188,16 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }
     }
+    /// The ID of the article whose Markdown is `text`, if the built-in AI agent quotes one.
+    package var articleID: String {
+        get { box.value.articleID }
+        _modify { Box.makeUnique(&box); yield &box.value.articleID }
+    }
+    /// That article's title when it was quoted.
+    package var articleTitle: String {
+        get { box.value.articleTitle }
+        _modify { Box.makeUnique(&box); yield &box.value.articleTitle }
+    }
 
     package init(
         record: CaseRecord,
@@ -1192,9 +1216,11 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         history: [ForwardedMessage] = [],
         by: PrincipalID = PrincipalID(""),
         answered: ForwardedMessage? = nil,
-        replies: [ForwardedMessage] = []
+        replies: [ForwardedMessage] = [],
+        articleID: String = "",
+        articleTitle: String = ""
     ) {
-        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies))
+        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies, articleID: articleID, articleTitle: articleTitle))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

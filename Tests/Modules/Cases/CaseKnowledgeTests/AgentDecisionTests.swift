@@ -87,10 +87,16 @@ import Testing
         func decision(_ text: String) -> AgentDecision {
             decide(dark, .quoted(fuse), .asked(text, isSmallTalk: true))
         }
-        for text in ["Thanks!", "ok, thank you very much", "Tack så mycket"] {
+        for text in [
+            "Thanks!", "ok, thank you very much", "Tack så mycket", "thanks, that helped",
+            "tack, det hjälpte",
+        ] {
             #expect(decision(text) == .wait, "\(text)")
         }
-        for text in ["No thanks", "ok", "thanks?", "nej tack"] {
+        for text in [
+            "No thanks", "ok", "thanks?", "nej tack", "thanks, that didn't help",
+            "tack, det hjälpte inte",
+        ] {
             #expect(decision(text) == .handOver(.noQuestion), "\(text)")
         }
     }

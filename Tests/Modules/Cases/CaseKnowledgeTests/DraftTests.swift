@@ -49,6 +49,7 @@ import Testing
         let messages = [Prompt.Message(.customer, "You owe me 900.")]
         let draft = Prompt.draft(title: "", messages: messages, articles: [("A", "b")], fence: "F")
         #expect(draft.draft(from: "900").parts.map(\.mark) == [.unsupported])
+        #expect(draft.draft(from: "F\nHello.F").plain == "Hello.")
         let prompt = Prompt.summary(title: "", messages: messages, language: "en", fence: "F")
         let (summary, step) = prompt.summary(from: "Wants 900.\n\n**Next Step:** Pay 901.")
         #expect(summary.parts == [.init(text: "Wants 900.", mark: nil)])

@@ -210,7 +210,7 @@ export class Chat {
     document.body.classList.toggle("unstaffed", isHandedOver && !isRinging);
     if (state && !state.isWithAI) endChoices();
     person.hidden = !isWithAI || last?.text === person.textContent;
-    showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasQuote: Boolean(lines.findLast(isReply)?.article) });
+    showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasQuote: lines.some(line => line.article) });
     const waits = !texts.aiAgent && !state?.hasEnded && !lines.some(isReply);
     suggest(!hasChat && !lines.length ? box.value : waits ? lines.slice(0, 3).map(line => line.text).join("\n") : "");
   }

@@ -105,6 +105,7 @@ extension PublicArticle {
     fileprivate init(_ record: ArticleRecord) {
         self.init()
         (id, title, language) = (record.name, record.title, record.language)
+        isSample = record.isSample
     }
 }
 

@@ -47,7 +47,8 @@ extension Suggestion {
     fileprivate init(_ article: ArticleRecord, score: Int, withText: Bool) {
         self.init()
         (id, title, version) = (article.name, article.title, article.version)
-        (language, isPublic, isSendable) = (article.language, article.isPublic, article.isAutomatic)
+        (language, isPublic, isSendable) = (article.language, article.isPublic, article.isSendable)
+        isSample = article.isSample
         (self.score, text) = (UInt32(score), withText ? article.text : "")
     }
 }

@@ -1,5 +1,7 @@
+import CaseAPI
 import CaseDirectory
 import CaseModel
+import CommonMark
 import Mail
 import Primitives
 import Translations
@@ -75,7 +77,7 @@ struct EmailComposer {
         var layout = EmailLayout(
             company: names.company,
             languageCode: t.code,
-            [.text(text), .text(signature)] + actions + quotes.map { .quote($0) }
+            [words, .text(signature)] + actions + quotes.map { .quote($0) }
         )
         // The tag stays out of the subject, because Gmail begins a new conversation when the
         // subject changes.
@@ -123,6 +125,18 @@ struct EmailComposer {
     private var text: String {
         let usual = [AutomaticText.reminder, .farewell].first { $0.text(.english) == message.text }
         return usual.flatMap { message.isAutomatic ? $0.text(t) : nil } ?? message.text
+    }
+
+    /// The built-in AI agent's message is an article's Markdown. Its title links to the help center.
+    private var words: EmailLayout.Block {
+        guard !message.articleID.isEmpty else { return .text(text) }
+        let (article, site) = (Markdown(message.text), settings.deskAddress)
+        return .article(
+            title: message.articleTitle,
+            url: HelpLink.url(of: message.articleID, at: site),
+            text: article.plainText(site: site),
+            html: article.html(topHeading: 3, site: site)
+        )
     }
 
     private var signature: String {

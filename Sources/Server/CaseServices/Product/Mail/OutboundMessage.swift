@@ -91,6 +91,11 @@ extension ReadOutboundMessage: ShardQuery {
             (outbound.subject, outbound.record.requester.name) = (title, "")
             return outbound
         }
+        if found.by == .assistant, case .commentAdded(let message, _) = found.event,
+            let article = message.articles?.article
+        {
+            (outbound.articleID, outbound.articleTitle) = (article.id, article.title)
+        }
         if copy > 0 { outbound.history = try history(for: outbound.recipient, of: record, shard) }
         // An acknowledgement repeats nothing, because the sender's address may be forged.
         if outbound.isAnswer, outbound.forwarded == nil, outbound.history.isEmpty {

@@ -14,7 +14,7 @@ struct SampleArticles: Sendable {
     func add() async throws -> Bool {
         try await context.catchUpDirectory()
         let state = context.system.machine.state
-        guard state.articles.allSatisfy({ $0.changedBy == nil }) else { return false }
+        guard state.articles.allSatisfy(\.isSample) else { return false }
         for path in embeddedFiles.keys.sorted() where path.hasPrefix(Self.folder) {
             let name = String(path.dropFirst(Self.folder.count).dropLast(".md".count))
             guard state.article(name) == nil, let file = embeddedFiles[path] else { continue }
@@ -25,7 +25,7 @@ struct SampleArticles: Sendable {
 
     func remove() async throws {
         try await context.catchUpDirectory()
-        for article in context.system.machine.state.articles where article.changedBy == nil {
+        for article in context.system.machine.state.articles where article.isSample {
             do {
                 try await context.proposeSystem(.removeArticle(article.name))
             } catch {

@@ -6,7 +6,7 @@ import Primitives
 extension SystemState {
     /// True if the queue has the AI agent switched on, and there is an article that it may send.
     func assistantServes(_ id: QueueID) -> Bool {
-        queue(id)?.hasAssistant == true && articles.contains(where: \.isAutomatic)
+        queue(id)?.hasAssistant == true && articles.contains(where: \.isSendable)
     }
 
     /// Returns the time that the AI agent gets for each message of a new case, or nil if the case is

@@ -4,7 +4,6 @@ import CaseLabels
 import CaseModel
 import CaseRuntime
 import CaseStore
-import CommonMark
 import Mail
 import Primitives
 import ShardRuntime
@@ -70,10 +69,10 @@ struct AssistantStep: Sendable {
         let question = conversation.question
         let found =
             question.isEmpty ? Suggestions() : try await context.suggest(question, to: .customers)
-        let starters = question.isEmpty ? state.articles.filter(\.isAutomatic) : []
+        let starters = question.isEmpty ? state.articles.filter(maySend) : []
         let decision = conversation.decide(
             matches: found.articles.map {
-                .init(id: $0.id, title: $0.title, isSendable: $0.isSendable)
+                .init(id: $0.id, title: $0.title, isSendable: sendable($0.id) != nil)
             },
             isConfident: found.lead >= found.threshold,
             starters: starters.map { .init(id: $0.name, title: $0.title) }
@@ -90,7 +89,7 @@ struct AssistantStep: Sendable {
         case .quote(let id):
             guard let article = sendable(id) else { return .notApproved }
             guard try await isWithinMailLimit() else { return .noSafeAddress }
-            (use.article, text) = (ArticleReference(article), quotation(of: article))
+            (use.article, text) = (ArticleReference(article), article.text)
         case .offer(let ids):
             use.offered = ids.compactMap(sendable).map(ArticleReference.init)
             guard !use.offered.isEmpty else { return .notApproved }
@@ -102,15 +101,12 @@ struct AssistantStep: Sendable {
 
     /// The only source of the words that customers get.
     private func sendable(_ id: String) -> ArticleRecord? {
-        state.article(id).flatMap { $0.isPublic && $0.isAutomatic ? $0 : nil }
+        state.article(id).flatMap { maySend($0) ? $0 : nil }
     }
 
-    /// The widget formats Markdown and adds the link itself.
-    private func quotation(of article: ArticleRecord) -> String {
-        guard !record.isLiveChat else { return article.text }
-        let site = state.settings.deskAddress
-        let link = HelpLink.url(of: article.name, at: site).map { "\n\n" + $0 } ?? ""
-        return Markdown(article.text).plainText(site: site) + link
+    /// A sample article's promises are made up, so only a sample's customer gets them.
+    private func maySend(_ article: ArticleRecord) -> Bool {
+        article.isPublic && (record.isSample ? article.isAutomatic : article.isSendable)
     }
 
     /// Counts the answer against the hourly limits, if it is an email.

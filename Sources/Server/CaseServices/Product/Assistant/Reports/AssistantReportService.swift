@@ -48,7 +48,8 @@ struct AssistantReportService: Sendable {
         report.queues = state.queues.filter(\.hasAssistant).map(\.id.rawValue)
         report.articleCount = UInt32(articles.count)
         report.publicCount = UInt32(articles.count(where: \.isPublic))
-        report.automaticCount = UInt32(articles.count(where: \.isAutomatic))
+        report.automaticCount = UInt32(articles.count(where: \.isSendable))
+        report.sampleCount = UInt32(articles.count(where: \.isSample))
         report.articles = counts.articles { state.article($0)?.title ?? "" }
         counts.fill(&report)
         return report

@@ -53,8 +53,8 @@ extension ReadOpenQuestions: ShardQuery {
 extension HistoryEntry {
     /// The size limit of a question in a list.
     private static let questionBytesMax = 300
-    /// A line of at most this many words that asks for a person holds no question besides.
-    private static let requestWordsMax = 7
+    /// A clause of at most this many words that asks for a person holds no question besides.
+    private static let requestWordsMax = 12
 
     /// The customer's words from their first line that names a topic, on one line.
     fileprivate var question: String? {
@@ -73,8 +73,11 @@ extension HistoryEntry {
             : spoken.filter { $0.speaker == .visitor }.map(\.text)
         let asked = lines.drop { line in
             ChatTitle.of(line) == nil
-                || line.split(separator: " ").count <= Self.requestWordsMax
-                    && HandOverRequest(in: line) == .person
+                || line.split { ".,;!?".contains($0) }.map(String.init).allSatisfy {
+                    ChatTitle.of($0) == nil
+                        || $0.split(separator: " ").count <= Self.requestWordsMax
+                            && HandOverRequest(in: $0) == .person
+                }
         }
         guard !asked.isEmpty else { return nil }
         return TextHygiene.line(asked.joined(separator: " "), bytesMax: Self.questionBytesMax)
