@@ -55,6 +55,8 @@ def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browse
         expect(button(bob, "Return a shade")).to_be_disabled()
         expect(button(bob, "Return a lamp")).to_be_enabled()
         expect(bob.frame.get_by_role("link", name="Open in the help center")).to_have_attribute("href", "/help/return-shade")
+        bob.say("thanks, that helped")
+        bob.see("thanks, that helped", "#log")
         expect(button(bob, "That helped")).to_be_visible()
         check_accessibility(inner(bob))
         case = sam.case("Can I return my order, please?")
