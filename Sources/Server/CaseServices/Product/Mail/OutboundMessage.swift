@@ -83,6 +83,11 @@ extension ReadOutboundMessage: ShardQuery {
             try addReplies(after: after, to: &outbound, shard)
             return outbound
         }
+        if found.by == .assistant, case .commentAdded(let message, _) = found.event,
+            let article = message.articles?.article
+        {
+            (outbound.articleID, outbound.articleTitle) = (article.id, article.title)
+        }
         if outbound.isAutomatic, found.by == .assistant || record.answers == 0,
             let title = try articleSentToUnprovedSender(of: record, shard)
         {
@@ -90,11 +95,6 @@ extension ReadOutboundMessage: ShardQuery {
             // subject, name and text must not reach them in the company's name.
             (outbound.subject, outbound.record.requester.name) = (title, "")
             return outbound
-        }
-        if found.by == .assistant, case .commentAdded(let message, _) = found.event,
-            let article = message.articles?.article
-        {
-            (outbound.articleID, outbound.articleTitle) = (article.id, article.title)
         }
         if copy > 0 { outbound.history = try history(for: outbound.recipient, of: record, shard) }
         // An acknowledgement repeats nothing, because the sender's address may be forged.
