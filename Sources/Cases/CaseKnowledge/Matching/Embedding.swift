@@ -6,7 +6,7 @@ package enum Embedding {
     private static let (questionsMax, bodyPassagesMax) = (23, 8)
     private static let questionPassagesMax = 12
     /// A question that shares no words with any article needs this cosine to get suggestions.
-    private static let cosineMin: Float = 0.3
+    static let cosineMin: Float = 0.3
 
     /// The texts whose mean vector stands for an article: its title, questions from all over the
     /// list, and the beginning of its body.
@@ -48,7 +48,7 @@ package enum Embedding {
         return zip(scores, cosines).map { ($0 + $1) / 2 }
     }
 
-    private static func product(_ left: [Float], _ right: [Float]) -> Float {
+    static func product(_ left: [Float], _ right: [Float]) -> Float {
         let count = min(left.count, right.count)
         var (sum, index): (Float, Int) = (0, 0)
         while index < count {

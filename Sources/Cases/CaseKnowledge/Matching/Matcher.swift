@@ -44,19 +44,42 @@ package struct Matcher: Sendable {
 
     /// Returns a score for each article: 0 for no likeness, and about 1 for the same words.
     package func scores(for question: Question) -> [Float] {
+        highest(of: scoresOfPassages(of: question))
+    }
+
+    /// Returns each article's highest score.
+    func highest(of rows: [[Float]]) -> [Float] {
+        rows.reduce([Float](repeating: 0, count: lengths.count)) { zip($0, $1).map { max($0, $1) } }
+    }
+
+    /// Returns a row of the articles' scores for each passage.
+    func scoresOfPassages(of question: Question) -> [[Float]] {
         let (passages, count) = (question.passages.map { Pieces([$0]) }, lengths.count)
         var sums = [Sum](repeating: Sum(), count: passages.count * count)
         let squares = sums.withUnsafeMutableBufferPointer { add(passages, to: $0) }
-        var best = [Float](repeating: 0, count: count)
+        var rows = passages.map { _ in [Float](repeating: 0, count: count) }
         for (passage, square) in squares.enumerated() where square > 0 {
             let row = sums[(passage * count)...].prefix(count)
             let scores = zip(row, lengths).map { $0.product / ($1 * square.squareRoot()) }
             guard let first = scores.indices.max(by: { scores[$0] < scores[$1] }),
                 row[row.startIndex + first].covered >= Self.coverageMin * square
             else { continue }
-            best = zip(best, scores).map { max($0, $1) }
+            rows[passage] = scores
         }
-        return best
+        return rows
+    }
+
+    /// Returns for each word the share of its pieces that an article has, from 0 to 1.
+    func shares(of words: [Pieces], in article: Int) -> [Float] {
+        let own = parts.filter { $0.positions.contains(article) }.map { part in
+            Part(block: part.block, positions: part.positions.map { $0 == article ? $0 : -1 })
+        }
+        let reader = Reader(own, piecesMax: 1)
+        defer { reader.deallocate() }
+        return words.map { word in
+            Float(word.hashes.count { reader.read(piece: $0) > 0 })
+                / Float(max(word.hashes.count, 1))
+        }
     }
 
     /// Adds up the products of the weights, in a row of `sums` for each passage. Returns the

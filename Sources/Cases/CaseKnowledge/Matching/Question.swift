@@ -23,6 +23,8 @@ package struct Question: Equatable, Sendable {
     package let text: String
     /// The whole text, and then its sentences if it has several.
     package let passages: [Substring]
+    /// All sentences, also the short and the late ones.
+    let sentences: [Substring]
 
     package init(_ message: String) {
         let lines = message.prefix(bytes: Self.bytesMax).utf8
@@ -37,7 +39,7 @@ package struct Question: Equatable, Sendable {
         }
         if wordCount == 0 { own = lines }
         text = String(own.joined(separator: "\n")[...].trimmed)
-        let sentences = Self.sentences(of: text)
+        sentences = Self.sentences(of: text)
         let long = sentences.lazy.filter { $0.wordCount >= Self.sentenceWordsMin }
         passages =
             text.isEmpty

@@ -9,28 +9,62 @@ package struct Ranking: Equatable, Sendable {
 
     /// An article with less than this share of the best score is not worth showing.
     private static let shareMin: Float = 0.2
-    /// Among many articles, the second scores about this much by chance. With fewer than `rivalsMin`
-    /// others, a share of it stands in for the missing ones: otherwise "exchange rate" would be a
-    /// confident match for the only article, "Change the bulb".
-    private static let chanceScore: Float = 0.1
-    private static let rivalsMin = 8
+    /// Beside a clear match, the others need a larger share.
+    private static let (clearScore, shareBesideClearMin): (Float, Float) = (0.5, 0.4)
+    /// An article is related if it has this share of a content word's pieces, as with a typing error.
+    private static let wordShareMin: Float = 0.2
+    private static let guessScoreMin: Float = 0.06
 
     /// The best article first. Of two with the same score, the earlier one comes first.
     package let matches: [Match]
-    /// The best score minus the second best, in thousandths, at most 1,000.
+    /// The best score minus that of its strongest rival, in thousandths, at most 1,000. The rivals
+    /// are the second article and the `MissingArticle`.
     package let lead: Int
 
     /// - Parameters:
-    ///   - scores: a finite score for each article.
+    ///   - vectors: those of `Embedding.texts(of: question)`, and one for each article.
     ///   - limit: the most matches to keep.
-    package init(scores: [Float], limit: Int) {
+    ///   - guesses: true also keeps articles that share only fillers with the question, such as
+    ///     "how can I". Now and then one is right. It does not change the lead.
+    package init(
+        _ question: Question,
+        by matcher: Matcher,
+        vectors: (question: [[Float]], articles: [[Float]])? = nil,
+        limit: Int,
+        guesses: Bool = true
+    ) {
+        let rows = matcher.scoresOfPassages(of: question)
+        let pieces = matcher.highest(of: rows)
+        let scores =
+            vectors.map { Embedding.mix(pieces, question: $0.question, articles: $0.articles) }
+            ?? pieces
         let order = scores.indices.filter { scores[$0] > 0 }.sorted { scores[$0] > scores[$1] }
-        let best = order.first.map { scores[$0] } ?? 0
-        let second = order.dropFirst().first.map { scores[$0] } ?? 0
-        matches = order.prefix(limit).filter { scores[$0] >= best * Self.shareMin }
+        guard let first = order.first else {
+            (matches, lead) = ([], 0)
+            return
+        }
+        let (best, words) = (scores[first], ContentWords(question))
+        let cut = words.all.map { Pieces([$0[...]]) }
+        func cosines(_ article: Int) -> [Float]? {
+            vectors.map { all in all.question.map { Embedding.product($0, all.articles[article]) } }
+        }
+        func isRelated(_ article: Int) -> Bool {
+            cut.isEmpty || cosines(article)?.contains { $0 >= Embedding.cosineMin } == true
+                || matcher.shares(of: cut, in: article).contains { $0 >= Self.wordShareMin }
+        }
+        let scoreMin = best * (best >= Self.clearScore ? Self.shareBesideClearMin : Self.shareMin)
+        matches = order.prefix(limit).filter { scores[$0] >= scoreMin }
+            .filter { guesses && scores[$0] >= Self.guessScoreMin || isRelated($0) }
             .map { Match(article: $0, score: Int(min(scores[$0], 1) * 1_000)) }
-        let missing = max(0, Self.rivalsMin + 1 - scores.count)
-        let chance = Self.chanceScore * Float(missing) / Float(Self.rivalsMin)
-        lead = Int(min(max(0, best - max(second, chance)), 1) * 1_000)
+        let missing = MissingArticle(
+            beside: best,
+            among: scores.count,
+            words: words,
+            shares: matcher.shares(of: cut, in: first),
+            pieces: rows.map { $0[first] },
+            cosines: cosines(first)
+        )
+        let rival = max(order.dropFirst().first.map { scores[$0] } ?? 0, missing.score)
+        lead = isRelated(first) ? Int(min(max(0, best - rival), 1) * 1_000) : 0
     }
 }

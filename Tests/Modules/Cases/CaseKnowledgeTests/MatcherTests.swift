@@ -11,8 +11,7 @@ struct MatcherTests {
     ]
 
     private func best(_ text: String, among articles: [ArticleText]? = nil) -> Int? {
-        let scores = Matcher(articles ?? self.articles).scores(for: Question(text))
-        return Ranking(scores: scores, limit: 3).matches.first?.article
+        Ranking(Question(text), by: Matcher(articles ?? self.articles), limit: 3).matches.first?.article
     }
 
     /// Words of six letters that differ from those of any other seed.

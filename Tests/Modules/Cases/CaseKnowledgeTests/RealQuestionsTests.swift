@@ -82,7 +82,7 @@ private struct QuestionSet {
         let matcher = Matcher(known.map { ArticleText(title: $0.topic, questions: $0.texts) })
         let evaluation = Evaluation(
             asked.map { topic, text in
-                let ranking = Ranking(scores: matcher.scores(for: Question(text)), limit: 3)
+                let ranking = Ranking(Question(text), by: matcher, limit: 3)
                 let right = known.firstIndex { $0.topic == topic }
                 let place = ranking.matches.firstIndex { $0.article == right }.map { $0 + 1 }
                 return .init(hasArticle: right != nil, place: place ?? 0, lead: ranking.lead)

@@ -24,14 +24,19 @@ extension ServiceContext {
             // An article may have become internal meanwhile.
             readable = try await articleIndex.articles(for: readers, self)
         }
-        var (scores, scoring) = (readable.matcher.scores(for: question), Scoring.pieces)
-        if let embedded, let known = articleVectors.complete(for: readable.articles),
-            known.space == embedded.space
-        {
-            scores = Embedding.mix(scores, question: embedded.vectors, articles: known.vectors)
-            scoring = .mixed
+        let vectors = embedded.flatMap { embedded in
+            articleVectors.complete(for: readable.articles).flatMap { known in
+                known.space == embedded.space ? (embedded.vectors, known.vectors) : nil
+            }
         }
-        let ranking = Ranking(scores: scores, limit: limit)
+        let scoring: Scoring = vectors == nil ? .pieces : .mixed
+        let ranking = Ranking(
+            question,
+            by: readable.matcher,
+            vectors: vectors,
+            limit: limit,
+            guesses: readers == .staff
+        )
         var result = Suggestions()
         result.articles = ranking.matches.map {
             Suggestion(readable.articles[$0.article], score: $0.score, withText: withText)

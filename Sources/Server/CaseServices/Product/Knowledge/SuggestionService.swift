@@ -79,11 +79,8 @@ struct SuggestionService: Sendable {
         let embedded = try await vectors(of: questions, like: known)
         var response = EvaluateResponse()
         for (number, question) in questions.enumerated() {
-            var scores = readable.matcher.scores(for: question)
-            if let known, let embedded {
-                scores = Embedding.mix(scores, question: embedded[number], articles: known.vectors)
-            }
-            let ranking = Ranking(scores: scores, limit: 3)
+            let vectors = known.flatMap { known in embedded.map { ($0[number], known.vectors) } }
+            let ranking = Ranking(question, by: readable.matcher, vectors: vectors, limit: 3)
             let right = readable.articles.firstIndex {
                 $0.name == request.questions[number].article
             }
