@@ -7,7 +7,8 @@ struct SuggestCommand: SessionCommand {
         commandName: "suggest",
         abstract: "List the articles that match a question, or a case's last message.",
         discussion: """
-            The lead is the best score minus the second. The AI agent answers if the lead among \
+            The lead is the best score minus the second, or less if the best article lacks words of \
+            the question. The AI agent answers if the lead among \
             the public articles (--public) reaches the threshold, and it may send the article.
 
             EXAMPLES

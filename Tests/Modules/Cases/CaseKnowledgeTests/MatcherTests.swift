@@ -11,7 +11,8 @@ struct MatcherTests {
     ]
 
     private func best(_ text: String, among articles: [ArticleText]? = nil) -> Int? {
-        Ranking(Question(text), by: Matcher(articles ?? self.articles), limit: 3).matches.first?.article
+        Ranking(Question(text), by: Matcher(articles ?? self.articles), limit: 3).matches.first?
+            .article
     }
 
     /// Words of six letters that differ from those of any other seed.
