@@ -114,7 +114,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     assert centre.mail("ann", ARTICLES["parcel"][2], f"In-Reply-To: {mail['Message-ID']}") == answered
     assert centre.settled(answered) == ("EMAIL_REPLY", [ARTICLES["fuse"][1]])
     assert all(part in centre.summary(answered) for part in (DARK, "Change a fuse", "replied"))
-    centre.ctl("case", "redact", answered, "1", "--yes", who="sam")
+    centre.ctl("case", "redact", answered, "--entry", "1", "--yes", who="sam")
     assert "Change a fuse" in centre.summary(answered) and "dark" not in str(centre.history(answered))
 
     for text, reason in ((f"{DARK}. I want to talk to a person.", "ASKED_FOR_PERSON"), (f"{DARK}. I will sue you.", "LEGAL"), (UNCLEAR, "UNSURE"),

@@ -69,7 +69,7 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     cluster.ctl("admin", "queue", "set", "default", "--ai-agent")
     early = ask("kim")
     assert mia("case", "show", early)[0]["status"] == "new"
-    mia("article", "change", "sample-cancel", "--text", "Our own words.")
+    mia("article", "change", "sample-cancel", "--text", "Our own words.", "--automatic")
     late = ask("lee")
     until("the AI agent hands over", lambda: mia("case", "show", late)[0]["status"] == "escalated")
     assert not any("under the router" in text for text in said(late))
