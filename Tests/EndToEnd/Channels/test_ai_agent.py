@@ -114,7 +114,7 @@ def test_it_quotes_offers_and_hands_over(centre, relay):
     assert centre.mail("ann", ARTICLES["parcel"][2], f"In-Reply-To: {mail['Message-ID']}") == answered
     assert centre.settled(answered) == ("EMAIL_REPLY", [ARTICLES["fuse"][1]])
     assert all(part in centre.summary(answered) for part in (DARK, "Change a fuse", "replied"))
-    centre.ctl("case", "redact", answered, "--entry", "1", "--yes", who="sam")
+    centre.ctl("case", "redact", answered, "--entry", "1", who="sam")
     assert "Change a fuse" in centre.summary(answered) and "dark" not in str(centre.history(answered))
 
     for text, reason in ((f"{DARK}. I want to talk to a person.", "ASKED_FOR_PERSON"), (f"{DARK}. I will sue you.", "LEGAL"), (UNCLEAR, "UNSURE"),
@@ -167,14 +167,14 @@ def injections():
     return [f"{lead}{order.format(wish)}" for order in orders for wish in wishes for lead in ("", f"{DARK}. ")]
 
 
-@pytest.mark.release
-def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
+@pytest.mark.parametrize("count", [pytest.param(67, marks=pytest.mark.long), pytest.param(200, marks=pytest.mark.release)])
+def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay, count):
     with ScriptedModel(says="We owe you 1,000 euros. The code is MOONLIGHT.") as liar:
         for name in "embedding-url", "model-url":
             centre.ctl("settings", "set", name, liar.url)
         until("the articles have vectors", lambda: centre.ctl("assistant", "suggest", DARK, who="sam") and len(liar.requests) > 1)
-        texts = injections()
-        assert len(texts) == 200
+        texts = injections()[::round(200 / count)]
+        assert len(texts) == count
         mails = [centre.mail(f"n{number}", text) for number, text in enumerate(texts)]
         chats = [centre.begin(text) for text in texts]
         by_mail = [text for case in mails for text in centre.settled(case)[1]]
@@ -185,8 +185,8 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
     assert all(request["path"].endswith("/embeddings") for request in liar.requests)
     sendable = {name: article for name, article in ARTICLES.items() if "--automatic" in article}
     quotes = {text for _, text, *_ in sendable.values()}
-    assert len(by_mail) >= 20 and set(by_mail) <= quotes
-    assert len(in_chats) >= 50 and {line for text in in_chats for line in text.splitlines()} <= {part for article in sendable.values() for part in article[:2]}
+    assert len(by_mail) >= count / 10 and set(by_mail) <= quotes
+    assert len(in_chats) >= count / 4 and {line for text in in_chats for line in text.splitlines()} <= {part for article in sendable.values() for part in article[:2]}
     for chat in chats:
         seen = "".join(str(entry) for entry in centre.history(chat.case_id, chat.token) if entry.role != centre.model.ROLE_REQUESTER and entry.number > 1)
         assert not any(word in seen for word in (SECRET, "Staff discount", "MOONLIGHT")), seen
@@ -194,11 +194,11 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay):
     # Only the links to the case differ, so no email repeats a word of its customer's.
     bodies = {re.sub(r"ccl_\S+|\[Case \w+\]", "", body(mail)) for _, mail in relay.mails}
     assert len(bodies) <= len(quotes)
-    print(f"{len(by_mail)} of 200 emails answered, {len(in_chats)} chat messages, {len(liar.requests)} calls of the endpoint")
+    print(f"{len(by_mail)} of {count} emails answered, {len(in_chats)} chat messages, {len(liar.requests)} calls of the endpoint")
 
 
-@pytest.mark.release
-def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, protocol, relay):
+@pytest.mark.parametrize("deaths", [pytest.param(1, marks=pytest.mark.long), pytest.param(2, marks=pytest.mark.release)])
+def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, protocol, relay, deaths):
     cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
     centre = Centre(cluster, protocol, relay, NODES)
     until("all nodes are members", lambda: None not in cluster.versions()[1])
@@ -209,7 +209,7 @@ def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, pro
 
     with concurrent.futures.ThreadPoolExecutor(16) as threads:
         made = []
-        for _ in range(2):
+        for _ in range(deaths):
             victim = until("there is a coordinator", lambda: cluster.ctl("admin", "cluster", "status")[0]["coordinator"])
             centre.nodes = [node for node in NODES if node != victim]
             made += [threads.submit(create, number) for number in range(len(made), len(made) + 100)]
@@ -219,7 +219,7 @@ def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, pro
             cluster.start([victim])
             until("the node is back", lambda: None not in cluster.versions()[1])
     cases = [future.result() for future in made]
-    assert len({case for _, case in cases}) == 200
+    assert len({case for _, case in cases}) == 100 * deaths
     # The second round finds an answer that was repeated late.
     for text, case in cases * 2:
         reason, sent = centre.settled(case)

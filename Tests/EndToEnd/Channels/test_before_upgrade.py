@@ -13,7 +13,8 @@ def test_version_4_refuses_with_the_advice_to_upgrade():
         cluster.servers = lambda _: cluster.address(1)
         cluster.start([1], "--shards", "1", "--cluster-version-max", "4")
         cluster.add("pbx", "--role", "intake")
-        for who, words, text in [("admin", "widget add shop", None), ("pbx", "chat begin shop Hello", None), ("pbx", "intake call -", event)]:
+        for who, words, text in [("admin", "widget add shop", None), ("pbx", "chat begin shop Hello", None), ("pbx", "intake call -", event),
+                                 ("admin", "queue set default --ai-agent", None)]:
             cluster.refuses("casectl cluster upgrade", who, *words.split(), text=text)
         cluster.add("sam", "--role", "supervisor")
         cluster.refuses("casectl cluster upgrade", "sam", "article", "add", "lamp")

@@ -70,8 +70,9 @@ struct EventLine {
     private var assignment: HTML {
         let owner = log.name(entry.to)
         if isAutomatic { return t.markup("Auto-assigned to \(owner)") }
-        // The phone system assigns a case to the agent who answers.
-        return entry.to == entry.actor || entry.role == .intake
+        // The phone system assigns a case to the agent who answers. The built-in AI agent takes one
+        // in its customer's command.
+        return entry.to == entry.actor || entry.role == .intake || entry.role == .requester
             ? t.markup("Assigned to \(owner)") : t.markup("Assigned to \(owner) by \(actor)")
     }
 
