@@ -22,6 +22,8 @@ package struct Ranking: Equatable, Sendable {
     package let lead: Int
 
     /// - Parameters:
+    ///   - question: any text.
+    ///   - matcher: scores the articles that the reader may see.
     ///   - vectors: those of `Embedding.texts(of: question)`, and one for each article.
     ///   - limit: the most matches to keep.
     ///   - guesses: true also keeps articles that share only fillers with the question, such as
