@@ -18,6 +18,8 @@ struct MissingArticle {
 
     /// - Parameters:
     ///   - best: the best article's score.
+    ///   - articleCount: the number of articles that the reader may see.
+    ///   - words: those of the question.
     ///   - shares: for each of `words.all`, the share of its pieces that the best article has.
     ///   - pieces: the best article's score by pieces, for each passage.
     ///   - cosines: its cosines with the first passages, if `best` is mixed.

@@ -9,8 +9,8 @@ package struct Ranking: Equatable, Sendable {
 
     /// An article with less than this share of the best score is not worth showing.
     private static let shareMin: Float = 0.2
-    /// Beside a clear match, the others need a larger share.
-    private static let (clearScore, shareBesideClearMin): (Float, Float) = (0.5, 0.4)
+    /// Beside a clear match, the others need this score.
+    private static let (clearScore, scoreBesideClearMin): (Float, Float) = (0.5, 0.2)
     /// An article is related if it has this share of a content word's pieces, as with a typing error.
     private static let wordShareMin: Float = 0.2
     private static let guessScoreMin: Float = 0.06
@@ -54,7 +54,7 @@ package struct Ranking: Equatable, Sendable {
             cut.isEmpty || cosines(article)?.contains { $0 >= Embedding.cosineMin } == true
                 || matcher.shares(of: cut, in: article).contains { $0 >= Self.wordShareMin }
         }
-        let scoreMin = best * (best >= Self.clearScore ? Self.shareBesideClearMin : Self.shareMin)
+        let scoreMin = best >= Self.clearScore ? Self.scoreBesideClearMin : best * Self.shareMin
         matches = order.prefix(limit).filter { scores[$0] >= scoreMin }
             .filter { guesses && scores[$0] >= Self.guessScoreMin || isRelated($0) }
             .map { Match(article: $0, score: Int(min(scores[$0], 1) * 1_000)) }
