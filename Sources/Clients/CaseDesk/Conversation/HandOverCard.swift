@@ -22,7 +22,8 @@ struct HandOverCard {
         for (version, entry) in escalations where entry.handOver != nil && !entry.text.isEmpty {
             cards[version] = HandOverCard(log: log, escalation: entry, summary: entry)
         }
-        for note in entries where note.kind == .note {
+        // The cluster's own notes are stored in English, and their event lines say the same.
+        for note in entries where note.kind == .note && note.role != .system {
             guard let escalation = escalations[note.version] else { continue }
             cards[note.version] = HandOverCard(log: log, escalation: escalation, summary: note)
         }
