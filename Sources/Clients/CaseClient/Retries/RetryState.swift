@@ -17,6 +17,8 @@ struct RetryState {
     var givesUp: NIODeadline?
     /// True if an earlier attempt may have taken effect, or still may.
     private var isOpen = false
+    /// The last response of a server, if it told the caller to wait.
+    private var limit: CaseClientError?
 
     init(retry: CaseRetryPolicy, ends: NIODeadline) {
         self.retry = retry
@@ -45,6 +47,9 @@ struct RetryState {
             failure.outcomeUnknown = !isNeverSent
         }
         if failure.outcomeUnknown { isOpen = true }
+        if failure.code != .deadlineExceeded {
+            limit = failure.code == .resourceExhausted ? failure : nil
+        }
         return failure
     }
 
@@ -74,8 +79,11 @@ struct RetryState {
     /// However, if the server refused the last attempt, the call has definitely failed. If an
     /// earlier attempt had succeeded, the server would have recognized the idempotency key and
     /// returned that success again.
+    ///
+    /// A read that spent its time waiting for a rate limit reports that limit, also if the deadline
+    /// cut its last attempt short.
     func verdict(_ failure: CaseClientError) -> CaseClientError {
-        var failure = failure
+        var failure = isRead && failure.code == .deadlineExceeded ? limit ?? failure : failure
         failure.attempts = attempts
         failure.outcomeUnknown = isOpen && !isRead && !failure.refused
         return failure

@@ -55,6 +55,18 @@ import Testing
         #expect(trial.verdict(denied).outcomeUnknown, "the first attempt may have been carried out")
     }
 
+    @Test func deadlineDoesNotHideARateLimit() {
+        var trial = RetryState(retry: CaseRetryPolicy(), ends: .distantFuture)
+        let late = CaseClientError(code: .deadlineExceeded, kind: "", message: "")
+        _ = trial.note(.init(code: .resourceExhausted, kind: "too-many-calls", message: ""))
+        let cutShort = trial.note(late)
+        #expect(trial.verdict(cutShort).code == .deadlineExceeded, "a command may have happened")
+        trial.isRead = true
+        #expect(trial.verdict(cutShort).kind == .tooManyCalls)
+        _ = trial.note(.init(code: .unavailable, kind: "not-leader", message: ""))
+        #expect(trial.verdict(late).code == .deadlineExceeded)
+    }
+
     @Test func leaderHintIsIgnoredAfterAnUnknownOutcome() {
         let trial = RetryState(retry: CaseRetryPolicy(), ends: .distantFuture)
         var failure = CaseClientError(code: .unavailable, kind: "not-leader", message: "")
