@@ -4,7 +4,7 @@ import Primitives
 
 /// A question, as a text or as a case.
 public struct SuggestRequest: Hashable, Sendable, CallMessage {
-    /// The question. Only its first 4,096 bytes count, and no quoted mail or signature.
+    /// The question. Only its first 2,048 bytes count, and no quoted mail or signature.
     public var text: String = ""
     /// Instead of `text`: a case that the caller may read. Not for customers.
     package var caseIDText: String = ""

@@ -15,7 +15,7 @@ public struct ListPublicArticlesRequest: Hashable, Sendable, CallMessage {
 
 /// A question.
 public struct SearchPublicArticlesRequest: Hashable, Sendable, CallMessage {
-    /// The question. Only its first 4,096 bytes count, and the request may have 16 KiB.
+    /// The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
     public var text: String = ""
     /// The most articles to return, from 1 to 20. 0 selects the default of 3.
     public var limit: UInt32 = 0

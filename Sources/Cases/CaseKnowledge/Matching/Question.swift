@@ -1,7 +1,8 @@
 /// A customer's own words, bounded and split into sentences. Any text is valid.
 package struct Question: Equatable, Sendable {
-    /// The bytes that count, from the start of a text. People ask before they explain.
-    package static let bytesMax = 4_096
+    /// The bytes that count, from the start of a text: about 350 words. People ask before they
+    /// explain, and each kilobyte costs 5 ms among 500 long articles.
+    package static let bytesMax = 2_048
     /// The most sentences that are scored by themselves. Later ones still count in the whole.
     static let sentencesMax = 32
     /// A sentence with fewer words, such as a greeting or a name, counts only in the whole.
@@ -25,19 +26,23 @@ package struct Question: Equatable, Sendable {
     package let passages: [Substring]
     /// All sentences, also the short and the late ones.
     let sentences: [Substring]
+    /// False if the customer's own words go on after `bytesMax`.
+    let isWhole: Bool
 
     package init(_ message: String) {
         let lines = message.prefix(bytes: Self.bytesMax).utf8
             .split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             .map { Substring($0).trimmed }
         var own: [Substring] = []
-        var wordCount = 0
+        var (wordCount, hasEnded) = (0, false)
         for line in lines where line.first != ">" {
-            if wordCount >= Self.sentenceWordsMin, Self.endsOwnWords(line) { break }
+            hasEnded = wordCount >= Self.sentenceWordsMin && Self.endsOwnWords(line)
+            if hasEnded { break }
             own.append(line)
             wordCount += line.wordCount
         }
         if wordCount == 0 { own = lines }
+        isWhole = hasEnded || message.utf8.count <= Self.bytesMax
         text = String(own.joined(separator: "\n")[...].trimmed)
         sentences = Self.sentences(of: text)
         let long = sentences.lazy.filter { $0.wordCount >= Self.sentenceWordsMin }

@@ -18,7 +18,8 @@ package struct Ranking: Equatable, Sendable {
     /// The best article first. Of two with the same score, the earlier one comes first.
     package let matches: [Match]
     /// The best score minus that of its strongest rival, in thousandths, at most 1,000. The rivals
-    /// are the second article and the `MissingArticle`.
+    /// are the second article and the `MissingArticle`. It is 0 if the question was not read to its
+    /// end.
     package let lead: Int
 
     /// - Parameters:
@@ -67,6 +68,6 @@ package struct Ranking: Equatable, Sendable {
             cosines: cosines(first)
         )
         let rival = max(order.dropFirst().first.map { scores[$0] } ?? 0, missing.score)
-        lead = isRelated(first) ? Int(min(max(0, best - rival), 1) * 1_000) : 0
+        lead = question.isWhole && isRelated(first) ? Int(min(max(0, best - rival), 1) * 1_000) : 0
     }
 }

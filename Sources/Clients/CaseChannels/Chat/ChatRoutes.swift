@@ -27,7 +27,7 @@ extension ChannelRoutes {
     /// JWT.
     private static let chatFormBytesMax = 224 << 10
     /// `Help.Search` reads no more of a question.
-    private static let questionBytesMax = 4_096
+    private static let questionBytesMax = 2_048
 
     private typealias ChatRoute = @Sendable (Request, Parameters) async throws -> Response
 

@@ -8,7 +8,7 @@ import WebPages
 extension ChannelRoutes {
     private static let resultsMax: UInt32 = 10
     /// The start of a question that is matched. The cluster would read no more.
-    private static let questionBytesMax = 4_096
+    private static let questionBytesMax = 2_048
     /// No article's ID is longer.
     private static let idBytesMax = 256
 

@@ -1157,7 +1157,7 @@ extension CaseClient {
 
         /// Returns the public articles that match a question, the best first, each with an excerpt.
         /// - Parameters:
-        ///   - text: The question. Only its first 4,096 bytes count, and the request may have 16 KiB.
+        ///   - text: The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
         ///   - limit: The most articles to return, from 1 to 20. 0 selects the default of 3.
         ///   - options: The deadline and token of this call.
         public func search(

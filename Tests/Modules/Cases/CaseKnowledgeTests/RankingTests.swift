@@ -57,6 +57,13 @@ struct RankingTests {
         for others in [0, 8, 56] { #expect(rank(text, shop(and: others)).lead >= Self.threshold) }
     }
 
+    @Test func aMessageThatIsNotReadToItsEndHasNoLead() {
+        let padding = String(repeating: "Thank you. ", count: Question.bytesMax / 10)
+        let ranking = rank("I want a refund. \(padding)My lamp caught fire.", shop(and: 8))
+        #expect(!ranking.matches.isEmpty && ranking.lead == 0)
+        #expect(rank("I want a refund.\n--\n\(padding)", shop(and: 8)).lead >= Self.threshold)
+    }
+
     @Test func customersGetNoArticleThatSharesOnlyFillers() {
         let text = "What is your privacy policy?"
         #expect(rank(text, [returns]).matches.isEmpty)
