@@ -94,7 +94,8 @@ def test_files_are_imported_twice_and_exported(node, tmp_path):
 
     topics = '\ufefftopic\ttext\r\nCard_lost?\t"Lost" it\r\n-\tHello\r\nfees\tWhy a fee?\r\nCard_lost?\tIt is gone\r\n'
     assert imported("-", given=topics) == {"added": 2}
-    node.ctl("article", "change", "fees", "--question", "Too dear")
+    node.ctl("agent", "add", "kim")
+    node.ctl("article", "change", "fees", "--question", "Too dear", token=node.ctl("token", "issue", "kim")[0]["secret"])
     assert imported("-", given=topics) == {"unchanged": 2}
     assert imported("-", "--public", given="topic\ttext\nfees\tNone.\n") == {"changed": 1}
     assert [shown(node, "card_lost")[key] for key in ("title", "text", "questions")] == ["Card lost?", "", ['"Lost" it', "It is gone"]]

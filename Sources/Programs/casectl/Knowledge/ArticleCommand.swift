@@ -130,7 +130,17 @@ struct ArticleCommand: AsyncParsableCommand {
             }
             article.questions.removeAll(where: removeQuestion.contains)
             article.version = expectVersion ?? before
-            let version = try await knowledge.put(change.applied(to: article))
+            var version = before
+            if change.onlyAddsQuestions, restore == nil, expectVersion == nil,
+                removeQuestion.isEmpty
+            {
+                // An agent may add questions to a public article, but may not put one.
+                for question in change.questions {
+                    version = try await knowledge.addQuestion(question, to: change.name)
+                }
+            } else {
+                version = try await knowledge.put(change.applied(to: article))
+            }
             let outcome = version == before ? "is as it was" : "is changed"
             try session.show(article: change.name, version: version, outcome)
         }
@@ -230,6 +240,10 @@ struct ArticleChange {
     var language: String?
     var isPublic: Bool?
     var isAutomatic: Bool?
+
+    var onlyAddsQuestions: Bool {
+        title == nil && text == nil && language == nil && isPublic == nil && isAutomatic == nil
+    }
 
     /// Returns `stored` after the change, or a new article.
     func applied(to stored: Article?) -> Article {
