@@ -104,6 +104,10 @@ package struct AgentConversation: Sendable {
         guard isChat || quoted.isEmpty && unanswered.count == 1 else { return .handOver(.replied) }
         guard !question.isEmpty else { return withoutQuestion(starters) }
         guard tries < Self.triesMax else { return .handOver(.triedTwice) }
+        // "That did not help" resembles many articles, but asks for none.
+        guard quoted.isEmpty || !ContentWords(Question(question)).all.isEmpty else {
+            return .handOver(.noQuestion)
+        }
         guard let best = matches.first else { return .handOver(.noMatch) }
         // A visitor who asks for the same article again has not been helped by it.
         guard !wasQuoted(best) else { return .handOver(.triedTwice) }

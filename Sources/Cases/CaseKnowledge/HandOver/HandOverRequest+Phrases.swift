@@ -50,7 +50,7 @@ extension HandOverRequest {
 
     static let asking = PhraseList(
         """
-        human|humans|humanbeing|representative|representatives|livechat|livehelp|livesupport
+        human|humans|hooman|hoomans|humen|hoomin|humanbeing|representative|representatives|livechat|livehelp|livesupport
         liveagent|realperson|liveperson|escalate|escalated|escalation|handover|handoff|callback
         manniska|mannisko|manniskan|manniskor|medmanniska|mansklig|manskligt|manskliga|representant
         kundtjanstmedarbetare|kundtjanstpersonal|supportmedarbetare|livechatt|eskalera|eskaleras|eskalerat|uppringd
@@ -85,9 +85,11 @@ extension HandOverRequest {
         skicka|skickar|lamna _ vidare * $
         nagra ord med
         out of this loop|chat
-        manual|manuell review|handling|help|hantering|hjalp|granskning
+        manual|manuell|manuellt review|handling|help|reply|answer|response|hantering|hjalp|granskning|svar
+        reply|answer|respond|handle|handled|svara|hantera|hanteras _ manually|manuellt|personally|personligen
         let me through|thru|talk|speak
-        is in charge
+        is|whos|who in charge
+        want|like|have|need a word * $
         real ? being|member|one|guy|man|woman|soul
         chat|chatting|chatta|chattar with|to|med
         flesh|kott ? blood|blod
@@ -145,12 +147,14 @@ extension HandOverRequest {
         \(wish)|schedule|arrange|book|boka * call|phonecall|phonenumber|telefonnummer|samtal|telefonsamtal|telefontid
         \(wish)|can|do * call|phone|ring you|u|\(somebody)
         kan|vill * ringa * $
-        number|nummer _ call|ring|ringa
+        number|nummer _ call|ring|phone|dial|ringa
+        ^ ? 1 help|support * $
+        one on|to one
         your|ert|ditt|\(staff) ? telefonnummer|phonenumber|contactnumber|number|nummer * $
         this|it|det|detta over|by|on|per|pa|via|i ? phone|telefon * $
         bot|bots|chatbot|chatbots|chattbot|chattbott|chatboten|chattboten|boten|bott|chattrobot|chatgpt
         this|virtual|digital|har|virtuell|virtuella ? assistant|robot|assistent|assistenten|roboten
-        no|not|stop|enough|inte|inga|sluta _ articles|faq|faqs|artiklar
+        no|not|dont|stop|enough|inte|inga|ingen|sluta _ article|articles|faq|faqs|artiklar|artikel|standardsvar
         are|r|ar you|u|du|ni _ \(machine)|real|alive|person|riktig|riktigt|verklig|levande
         youre|ur _ \(machine)
         you|du are|ar _ \(machine)

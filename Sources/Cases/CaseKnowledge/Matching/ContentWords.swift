@@ -86,7 +86,7 @@ struct ContentWords {
         alla allt alltid att bara blev bli blir blivit borde dem den denna deras dessa det detta \
         dig din dina ditt där efter eller era ert ett fick finns från får fått för genom gäller \
         gärna gör göra hade han hans har hej hejsan hennes hjälp hjälpa hjälpen hon hos hur här \
-        hälsning hälsningar idag igen igår inga ingen inget innan inte jag kan kanske kommer kund \
+        hjälpte hälsning hälsningar idag igen igår inga ingen inget innan inte jag kan kanske kommer kund \
         kunde kundtjänst kunna man med men mer mig min mina mitt mot mvh mycket måste möjligt nej \
         någon något några när och också oss redan samma sedan sig sin sina sitt ska skall skulle \
         snälla som svar tack tacksam till trevlig undrar under upp utan vad var vara varför varit \

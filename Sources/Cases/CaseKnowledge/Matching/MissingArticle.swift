@@ -12,7 +12,7 @@ struct MissingArticle {
     private static let chanceScore: Float = 0.1
     private static let fewArticlesMax: Float = 8
     /// With this share of a message's words in other matters, the article has no lead left.
-    private static let otherMattersMax: Float = 2 / 3
+    private static let otherMattersMax: Float = 0.5
 
     let score: Float
 

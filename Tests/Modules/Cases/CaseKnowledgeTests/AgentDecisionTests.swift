@@ -100,4 +100,9 @@ import Testing
             #expect(decision(text) == .handOver(.noQuestion), "\(text)")
         }
     }
+
+    @Test(arguments: ["That did not help", "This doesn't answer my question", "Det hjälpte inte"])
+    func aComplaintAboutTheAnswerGetsNoMoreArticles(text: String) {
+        #expect(decide(dark, .quoted(fuse), .asked(text)) == .handOver(.noQuestion))
+    }
 }

@@ -59,6 +59,9 @@ struct HandOverRequestTests {
         Give me the manager | Put me in touch with support | I want someone to look at my case
         Is there a real person behind this? | Let me speak to whoever runs this place
         please forward to your support | can i have an actual conversation with someone
+        Who's in charge there? | I want a word. | Is there a number I can phone? | hooman pls
+        How do I cancel my order? Don't send me an article. | I'd prefer a manual reply.
+        I need 1:1 help
         I'm not talking to a program | Do real people work here? | I want a case handler
         Can you get someone for me | Please get help from a colleague | I need the support staff
         talk human | speak person | operator now | I'd like to chat to somebody

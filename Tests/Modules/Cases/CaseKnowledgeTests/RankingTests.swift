@@ -33,6 +33,7 @@ struct RankingTests {
         "Your lamp caught fire last night and burned my daughter's hand. We were at the hospital "
             + "all night. I am furious. I want a refund.",
         "My lamp caught fire. I want a refund.",
+        "You charged me twice\nWhen will my order arrive?",
         "Hej! Ni har dragit pengar två gånger från mitt kort. Var är mitt paket?",
     ])
     func oneMatchingSentenceDoesNotHideAComplaint(text: String) {
