@@ -161,14 +161,29 @@ private struct Reader {
     init(_ parts: [Matcher.Part], piecesMax: Int) {
         self.parts = parts
         // An article has each piece at most once.
-        hits = .allocate(capacity: parts.count * PieceBlock.articlesMax * piecesMax)
+        hits = .allocate(capacity: max(parts.count, 1) * PieceBlock.articlesMax * piecesMax)
     }
 
     func deallocate() { hits.deallocate() }
 
     /// Returns the number of articles that have a piece.
     func read(piece hash: UInt32) -> Int {
-        read(bucket: Int(hash >> 7), piece: Int(hash & 0x7F))
+        prefetch(bucket: Int(hash >> 7))
+        return read(bucket: Int(hash >> 7), piece: Int(hash & 0x7F))
+    }
+
+    /// Touches the bucket in every block, so that the cache misses overlap. In `read` each would
+    /// wait for the one before. The sum is stored only so that the compiler keeps the loads.
+    private func prefetch(bucket: Int) {
+        var (sum, number) = (0, 0)
+        while number < parts.count {
+            let start = Int(parts[number].block.starts[bucket])
+            if start < parts[number].block.entries.count {
+                sum &+= Int(parts[number].block.entries[start])
+            }
+            number += 1
+        }
+        hits[0] = Hit(article: sum, piece: 0, weight: 0)
     }
 
     /// Returns the number of entries. A `piece` of -1 stands for all of the bucket.

@@ -1,7 +1,7 @@
 /// A customer's own words, bounded and split into sentences. Any text is valid.
 package struct Question: Equatable, Sendable {
     /// The bytes that count, from the start of a text: about 350 words. People ask before they
-    /// explain, and each kilobyte costs 5 ms among 500 long articles.
+    /// explain, and a longer text takes longer to score.
     package static let bytesMax = 2_048
     /// The most sentences that are scored by themselves. Later ones still count in the whole.
     static let sentencesMax = 32
