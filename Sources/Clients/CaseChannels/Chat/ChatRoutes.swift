@@ -26,8 +26,6 @@ extension ChannelRoutes {
     /// Fits the longest line that the settings allow, if percent-encoding triples each byte, and a
     /// JWT.
     private static let chatFormBytesMax = 224 << 10
-    /// `Help.Search` reads no more of a question.
-    private static let questionBytesMax = 2_048
 
     private typealias ChatRoute = @Sendable (Request, Parameters) async throws -> Response
 
@@ -95,11 +93,7 @@ extension ChannelRoutes {
     /// These need no token. A question is posted, so that no proxy's log has it.
     private func addArticles(_ router: ChannelRouter) {
         route(router, .post, "suggestions") { request, _ in
-            let text = try await chatForm(request)["text"].utf8.prefix(Self.questionBytesMax)
-            let found = try await client.help.search(
-                String(decoding: text, as: UTF8.self),
-                options: .forVisitor()
-            )
+            let found = try await self.articles(matching: chatForm(request)["text"])
             let t = language(of: request)
             let articles = found.articles.map { ChatArticle(id: $0.id, title: $0.title(t)) }
             return try Response(json: ["articles": articles])
