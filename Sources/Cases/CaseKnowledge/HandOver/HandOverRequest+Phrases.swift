@@ -50,7 +50,7 @@ extension HandOverRequest {
 
     static let asking = PhraseList(
         """
-        human|humans|hooman|hoomans|humen|hoomin|humanbeing|representative|representatives|livechat|livehelp|livesupport
+        human|humans|hooman|humanbeing|representative|representatives|livechat|livehelp|livesupport
         liveagent|realperson|liveperson|escalate|escalated|escalation|handover|handoff|callback
         manniska|mannisko|manniskan|manniskor|medmanniska|mansklig|manskligt|manskliga|representant
         kundtjanstmedarbetare|kundtjanstpersonal|supportmedarbetare|livechatt|eskalera|eskaleras|eskalerat|uppringd
@@ -154,7 +154,8 @@ extension HandOverRequest {
         this|it|det|detta over|by|on|per|pa|via|i ? phone|telefon * $
         bot|bots|chatbot|chatbots|chattbot|chattbott|chatboten|chattboten|boten|bott|chattrobot|chatgpt
         this|virtual|digital|har|virtuell|virtuella ? assistant|robot|assistent|assistenten|roboten
-        no|not|dont|stop|enough|inte|inga|ingen|sluta _ article|articles|faq|faqs|artiklar|artikel|standardsvar
+        no|not|dont|stop|enough|inte|inga|ingen|sluta _ article|articles|faq|faqs|artiklar|standardsvar
+        skicka ? ingen|inte ? artikel
         are|r|ar you|u|du|ni _ \(machine)|real|alive|person|riktig|riktigt|verklig|levande
         youre|ur _ \(machine)
         you|du are|ar _ \(machine)

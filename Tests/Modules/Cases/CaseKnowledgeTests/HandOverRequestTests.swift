@@ -61,7 +61,7 @@ struct HandOverRequestTests {
         please forward to your support | can i have an actual conversation with someone
         Who's in charge there? | I want a word. | Is there a number I can phone? | hooman pls
         How do I cancel my order? Don't send me an article. | I'd prefer a manual reply.
-        I need 1:1 help
+        I need 1:1 help | Can I get one on one help? | Please answer manually | humen
         I'm not talking to a program | Do real people work here? | I want a case handler
         Can you get someone for me | Please get help from a colleague | I need the support staff
         talk human | speak person | operator now | I'd like to chat to somebody
@@ -167,7 +167,7 @@ struct HandOverRequestTests {
         Kan jag få komma till kundtjänst? | Släpp fram mig till någon | Jag vill hellre ha en person
         Jag vill att någon ansvarig tar hand om detta | Lämna över till personalen
         Går det att få tag på någon? | Jag väntar på en handläggare | Kan jag få skriva med någon?
-        Jag vill nå en av era medarbetare | Sluta skicka artiklar
+        Jag vill nå en av era medarbetare | Sluta skicka artiklar | Skicka ingen artikel
         Jag orkar inte med den här roboten | Jag önskar kontakt med er support
         Är det någon som jobbar där? | Kan jag bli kopplad till växeln? | Jag behöver prata
         Mitt paket är borta och jag vill ha en handläggare nu | Jag vill prata med er
@@ -197,6 +197,6 @@ struct HandOverRequestTests {
         Hur byter jag operatör? | Vad är mitt personnummer i appen?
         Hur ändrar jag mina personuppgifter? | Det är inte bråttom. Hur byter jag lösenord?
         Jag kan inte ringa utomlands | Beloppet stämmer inte | Routern blinkar rött
-        Can I call abroad? | How do I get a number?
+        Can I call abroad? | How do I get a number? | Jag har inte fått min artikel
         """
 }
