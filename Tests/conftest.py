@@ -35,8 +35,15 @@ def pytest_itemcollected(item):
 def pytest_runtest_makereport(item, call):
     report = yield
     if call.when == "call" or not report.passed:
-        write(item, outcome=report.outcome, reason=call.excinfo and call.excinfo.exconly().partition("\n")[0][:300])
+        write(item, outcome=report.outcome, reason=call.excinfo and reason(item, call.excinfo))
     return report
+
+
+def reason(item, error):
+    """One line. A failure ends with its place in the test's file, because a timeout's own text does not say where it struck."""
+    lines = [str(entry.lineno + 1) for entry in error.traceback if entry.path == item.path]
+    place = f" (line {', '.join(lines)})" if lines and not error.errisinstance(pytest.skip.Exception) else ""
+    return error.exconly().partition("\n")[0][:300] + place
 
 
 @pytest.fixture

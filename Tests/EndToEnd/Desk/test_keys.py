@@ -4,6 +4,8 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
+from cluster import until
+
 
 @pytest.mark.long
 def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
@@ -19,8 +21,7 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
         page.route(pattern, lambda route: held.append(route))
 
         def release():
-            while not held:
-                page.wait_for_timeout(10)
+            until(f"the browser requests {pattern}", lambda: page.wait_for_timeout(10) or held)
             held[0].continue_()
             page.unroute(pattern)
         return release
