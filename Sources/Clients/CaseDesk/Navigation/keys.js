@@ -3,7 +3,7 @@
 import { commands, fields, run } from "./commands.js";
 import { close, openPalette } from "./palette.js";
 
-const chordMilliseconds = 1500, heldMilliseconds = 10_000, heldMax = 500;
+const chordMilliseconds = 5000, heldMilliseconds = 10_000, heldMax = 500;
 const offName = `single keys off ${document.documentElement.dataset.reader}`;
 const isOff = () => localStorage.getItem(offName) !== null;
 
