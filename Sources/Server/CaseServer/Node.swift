@@ -50,6 +50,9 @@ package final class Node: Service, Sendable {
     package let operationsAddress: String?
     /// The table that tracks and limits connections to the web UI.
     package var deskConnections: ConnectionTable { parts.listenerLimits.desk }
+    /// The event loops. They outlive `run`, because the task of an aborted call may still set a
+    /// timer. `casenode` lets them end with the process.
+    package var eventLoops: any EventLoopGroup { parts.group }
 
     private let parts: NodeAssembly
     private let network: PeerNetwork?
@@ -117,6 +120,7 @@ package final class Node: Service, Sendable {
             } catch {
                 assembly.ticker.abandon()
                 await assembly.close {}
+                try await assembly.group.shutdownGracefully()
                 throw error
             }
         } catch {

@@ -163,8 +163,8 @@ final class NodeAssembly: Sendable {
             ? directory.adminTokenPath : configuration.adminTokenPath
     }
 
-    /// Closes all components. `last` must close the stores; it runs after the worker threads, the
-    /// log and the readers have stopped.
+    /// Closes all components but the event loops; see `Node.eventLoops`. `last` must close the
+    /// stores; it runs after the worker threads, the log and the readers have stopped.
     func close(_ last: () throws -> Void) async {
         do {
             indexer.stop()
@@ -174,7 +174,6 @@ final class NodeAssembly: Sendable {
             log.close()
             try await readers.shutdownGracefully()
             try last()
-            try await group.shutdownGracefully()
         } catch {
             logger.error("shutdown did not complete cleanly", metadata: ["error": "\(error)"])
         }

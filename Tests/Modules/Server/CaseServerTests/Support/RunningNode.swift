@@ -52,7 +52,13 @@ final class RunningNode: Sendable {
             group: NIOSingletons.posixEventLoopGroup
         )
         services = ServiceGroup(services: [node], logger: logger)
-        serving = Task { [services] in try await services.run() }
+        serving = Task { [services, loops = node.eventLoops] in
+            let outcome = await Task { try await services.run() }.result
+            // A timer that is set after the shutdown must still find its event loop.
+            try await loops.next().scheduleTask(in: .zero) {}.futureResult.get()
+            try await loops.shutdownGracefully()
+            try outcome.get()
+        }
     }
 
     deinit {
