@@ -7,8 +7,8 @@ import Glibc
 ///
 /// A node that a test drops, as it does by throwing, is killed.
 package final class NodeProcess: Sendable {
-    /// The node exited before it began to listen.
-    package struct DidNotStart: Error, CustomStringConvertible {
+    /// The node exited before it began to listen, or did not shut down cleanly.
+    package struct Failed: Error, CustomStringConvertible {
         /// The exit code, or the negated signal number.
         package let status: Int32
         /// The node's error output.
@@ -80,7 +80,7 @@ package final class NodeProcess: Sendable {
         let said = await output.nextLine()
         guard said.contains("listens on") else {
             let status = await exit()
-            throw DidNotStart(status: status, errors: try complaint)
+            throw Failed(status: status, errors: try complaint)
         }
     }
 
@@ -103,9 +103,11 @@ package final class NodeProcess: Sendable {
     }
 
     /// Requests a graceful shutdown and waits for the node to exit.
-    package func stop() async -> Int32 {
+    /// - Throws: `Failed` unless the exit code is 0.
+    package func stop() async throws {
         signal(SIGTERM)
-        return await exit()
+        let status = await exit()
+        if status != 0 { throw Failed(status: status, errors: try complaint) }
     }
 
     /// The token of the first admin.

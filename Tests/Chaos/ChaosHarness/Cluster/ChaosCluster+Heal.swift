@@ -30,7 +30,8 @@ extension ChaosCluster {
             do { try await Task.sleep(for: Self.stopLimit) } catch { return }
             process.signal(SIGKILL)
         }
-        let status = await process.stop()
+        process.signal(SIGTERM)
+        let status = await process.exit()
         watch.cancel()
         let hadDiskFault = slot.state.withLock { state in
             state.process = nil

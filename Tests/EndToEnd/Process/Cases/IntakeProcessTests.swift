@@ -24,7 +24,7 @@ struct IntakeProcessTests {
     private func withNode(_ body: (Cast) async throws -> Void) async throws {
         let cast = try await Cast(.init(["--shards", "8"]))
         try await body(cast)
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 
     typealias Outcome = Result<SubmitResponse, CaseClientError>

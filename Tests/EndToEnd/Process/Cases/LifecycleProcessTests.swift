@@ -35,7 +35,7 @@ struct LifecycleProcessTests {
         #expect(try await cast.supervisor.cases.verify(long).valid)
         print("lifecycle: \(script.count) commands of \(kinds.count) kinds, each sent four times")
         try await noRequesterSeesWhatStaffWrite(cast)
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 
     /// Takes one case through all ten statuses.
@@ -221,7 +221,7 @@ struct LifecycleProcessTests {
         }
         #expect(dues.count == 10)
         #expect(try await anna.cases.verify(id).valid)
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 
     @Test func removedAgentsCasesAreReleased() async throws {
@@ -245,7 +245,7 @@ struct LifecycleProcessTests {
         }
         let stranger = await refusal { try await bert.cases.get(ids[0]) }
         #expect(stranger?.code == .unauthenticated)
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 
     // MARK: The feed
@@ -307,6 +307,6 @@ struct LifecycleProcessTests {
             }
         }
         print("feed: \(total) changes over \(rounds - 1) kills, twice without gap or repeat")
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 }

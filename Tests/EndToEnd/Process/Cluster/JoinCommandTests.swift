@@ -56,12 +56,12 @@ struct JoinCommandTests {
         #expect(try await reader.cases.get(receipt.caseID).version == 1)
         await reader.shutdown()
         // The first node finds the others when it is restarted with its original options.
-        #expect(await nodes[0].stop() == 0)
+        try await nodes[0].stop()
         nodes[0] = try await NodeProcess.start(first)
         let again = try nodes[0].client(token: reader.token)
         #expect(try await again.cases.get(receipt.caseID).version == 1)
         await again.shutdown()
-        for node in nodes { #expect(await node.stop() == 0) }
+        for node in nodes { try await node.stop() }
     }
 
     private struct Node: Decodable {
@@ -119,7 +119,7 @@ struct JoinCommandTests {
         #expect(done.output.contains("node 2 holds all 17 groups"), "\(done.errors)")
         // Restart the node. The corrected address must stay in effect, although the node's
         // configuration file still has the old one.
-        #expect(try await starting.stop() == 0)
+        try await starting.stop()
         let second = try await NodeProcess.start(options)
 
         let never = join + ["3", "--peer-address", "127.0.0.1:\(freePort())"]
@@ -139,7 +139,7 @@ struct JoinCommandTests {
         let client = try node.admin()
         _ = try await client.cluster.setSetting("centre-name", to: "Alone")
         await client.shutdown()
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 
     /// Returns the peer address that the cluster has recorded for each node.

@@ -112,7 +112,7 @@ struct MembershipTests {
         try await cluster.admit(4, replacing: 2)
         // The node lost its record of Raft votes with its disk. It must not restart under the same
         // ID, because it could vote twice in one term.
-        let wiped = try await #require(throws: NodeProcess.DidNotStart.self) {
+        let wiped = try await #require(throws: NodeProcess.Failed.self) {
             try await cluster.start(2)
         }
         #expect(wiped.errors.contains("node 2 has taken part in this cluster"), "\(wiped)")
@@ -134,7 +134,7 @@ struct MembershipTests {
         // With its old disk, the node learns that it was removed, reports this and exits.
         try FileManager.default.removeItem(atPath: disk)
         try FileManager.default.moveItem(atPath: disk + ".kept", toPath: disk)
-        let refused = await thrown(NodeProcess.DidNotStart.self) { try await cluster.start(2) }
+        let refused = await thrown(NodeProcess.Failed.self) { try await cluster.start(2) }
         if let refused {
             #expect(refused.status == 77, "\(refused)")
         } else {

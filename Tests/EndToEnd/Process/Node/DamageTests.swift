@@ -113,7 +113,7 @@ struct DamageTests {
                 options: key
             )
             #expect(try await comments(scene) == 1, "\(context)")
-            #expect(await node.stop() == 0, "\(context)")
+            await #expect(throws: Never.self, "\(context)") { try await node.stop() }
         }
         print(
             "cut writes: \(Self.tailCuts) starts over \(tail.count) bytes in \(batches.count) batches, kept \(kept) times"
@@ -130,7 +130,7 @@ struct DamageTests {
     @Test(arguments: [UInt64(1)])
     func corruptionOfDurableLogIsReportedAndUntouched(seed: UInt64) async throws {
         let (scene, node) = try await prepare(comments: 60)
-        #expect(await node.stop() == 0)
+        try await node.stop()
         let whole = LogOnDisk(dataDirectory: scene.options.dataDirectory)
         let mark = try whole.mark()
         let name = LogOnDisk.segmentName(mark.generation)
@@ -171,7 +171,7 @@ struct DamageTests {
         // Control: an undamaged copy starts and has all data.
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
         try await scene.load.expectIntact()
-        #expect(await again.stop() == 0)
+        try await again.stop()
         print("damage: \(Self.damagedOffsets) offsets below \(mark), all refused by name")
     }
 
@@ -196,7 +196,7 @@ struct DamageTests {
             guard number == 19 else { continue }
             try await eventually { try Data(contentsOf: storeFile).contains("later 0".utf8) }
         }
-        #expect(await later.stop() == 0)
+        try await later.stop()
 
         func expect(
             _ name: String,
@@ -258,7 +258,7 @@ struct DamageTests {
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
         try await scene.load.expectIntact()
         #expect(try await comments(scene) == 40)
-        #expect(await again.stop() == 0)
+        try await again.stop()
     }
 
     /// A missing store is rebuilt if the log still holds all entries.
@@ -269,6 +269,6 @@ struct DamageTests {
         try FileManager.default.removeItem(atPath: options.dataDirectory + "/store")
         let again = try await NodeProcess.start(options)
         try await scene.load.expectIntact()
-        #expect(await again.stop() == 0)
+        try await again.stop()
     }
 }

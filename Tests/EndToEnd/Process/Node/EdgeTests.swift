@@ -53,7 +53,7 @@ struct EdgeTests {
         ready.send(Array("GET /readyz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".utf8))
         #expect(String(decoding: ready.receive(), as: UTF8.self).hasPrefix("HTTP/1.1 200"))
         print("\(strangers.count) strangers, \(descriptors) descriptors: slowest page \(slowest)")
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 
     /// The web server presents a renewed certificate to browsers without a restart. Its calls to
@@ -84,7 +84,7 @@ struct EdgeTests {
         // sees the renewed certificate.
         let admin = try Browser(port: local, token: try nodes[1].adminToken)
         #expect(try admin.status("/people") == "200")
-        for node in nodes { #expect(await node.stop() == 0) }
+        for node in nodes { try await node.stop() }
     }
 
     /// Returns the certificate that a listener presents, as PEM.

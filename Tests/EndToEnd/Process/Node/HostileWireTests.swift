@@ -55,7 +55,7 @@ struct HostileWireTests {
         try await body(Scene(cast: cast, caseID: caseID))
         // After any input, the node must still respond and shut down gracefully.
         #expect(try await cast.kim.cases.get(caseID).title == "a case")
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 
     // MARK: Requests

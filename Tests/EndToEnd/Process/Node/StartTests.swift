@@ -80,13 +80,13 @@ struct StartTests {
         for _ in 0..<3 {
             await load.advance(by: 150)
             let began = ContinuousClock.now
-            #expect(await node.stop() == 0)
+            try await node.stop()
             times.append((ContinuousClock.now - began).inMilliseconds)
             node = try await NodeProcess.start(options)
         }
         await load.advance(by: 32)
         try await load.expectIntact()
-        #expect(await node.stop() == 0)
+        try await node.stop()
         print("stops under load after \(times); acknowledged \(load.total.acknowledged), all there")
     }
 
@@ -108,7 +108,7 @@ struct StartTests {
 
         let options = try NodeProcess.Options(["--shards", "1"])
         let node = try await NodeProcess.start(options)
-        #expect(await node.stop() == 0)
+        try await node.stop()
         let identity = options.dataDirectory + "/identity"
         let text = try String(contentsOfFile: identity, encoding: .utf8)
         func rewrite(_ old: String, _ new: String) throws {
@@ -131,7 +131,7 @@ struct StartTests {
         #expect(before.changes(to: try FileTree(options.dataDirectory)) == [])
         // Sanity check: the node starts again once the original identity file is restored.
         try Data(text.utf8).write(to: URL(filePath: identity))
-        #expect(await (try NodeProcess.start(options)).stop() == 0)
+        try await NodeProcess.start(options).stop()
     }
 
     @Test func aDirectoryInUseIsRefused() async throws {
@@ -150,7 +150,7 @@ struct StartTests {
         var third = try NodeProcess.Options()
         third.port = options.port
         try await third.expectRefusal(1, saying: ["127.0.0.1:\(options.port)"])
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 
     // MARK: Configuration

@@ -20,7 +20,7 @@ struct AIAgentTests {
         try await cast.admin.directory.put(queue)
         let created = try await cast.kim.cases.create(.with { $0.message = "No internet." })
         try await body(cast, created.caseID)
-        #expect(await cast.node.stop() == 0)
+        try await cast.node.stop()
     }
 
     /// An AI agent's draft reply is visible only to staff who answer cases. It does not change the

@@ -50,7 +50,7 @@ struct PythonClientTests {
         // The Swift client sees the Python client's changes.
         let found = try await node.client(token: token).cases.get(CaseID(parsing: report.caseID))
         #expect(found.requester.name == "Ödla" && found.version == report.version)
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 
     private func run(_ node: NodeProcess, token: String) async throws -> Report {

@@ -31,7 +31,7 @@ import Testing
         #expect(status.status == 0, "\(status)")
         let foreign = try await casectl("case", "list", without: "CASECTL_CA")
         #expect(foreign.status != 0 && foreign.errors.contains("--ca"), "\(foreign)")
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 
     /// Goal: `add` never replaces an existing entry, and `set` changes only the given fields.
@@ -75,7 +75,7 @@ import Testing
         let billing = try await admin.directory.queues().first { $0.name == "billing" }
         #expect(billing?.addresses == ["mailto:billing@example.com"] && billing?.team == "night")
         await admin.shutdown()
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 
     /// Goal: a newcomer who types the examples of `casectl --help` in order meets no error, and one
@@ -137,6 +137,6 @@ import Testing
                 "\(line): \(done)"
             )
         }
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 }

@@ -60,7 +60,7 @@ struct ClockStepTests {
         #expect(answered.output == "answered\n", "\(answered.errors)")
         #expect(try await admin.cluster.status().clockStep?.refused == true)
         await admin.shutdown()
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 
     @Test func forwardClockJumpNeedsAdminApproval() async throws {
@@ -104,7 +104,7 @@ struct ClockStepTests {
         let mark = options.dataDirectory + "/clock-step"
         while !FileManager.default.fileExists(atPath: mark) { await Task.yield() }
         await admin.shutdown()
-        #expect(await node.stop() == 0)
+        try await node.stop()
         node = try await start()
         admin = try node.admin()
         #expect(try await admin.cluster.status().clockStep != nil)
@@ -116,6 +116,6 @@ struct ClockStepTests {
         await #expect(throws: CaseClientError.self) { _ = try await solved.now(agent) }
         await agent.shutdown()
         await admin.shutdown()
-        #expect(await node.stop() == 0)
+        try await node.stop()
     }
 }
