@@ -502,6 +502,18 @@ extension CaseClient {
             try await client.read(CasesMethods.figures, .with { $0.days = days; $0.by = by }, options).rows
         }
 
+        /// Returns the statistics of any period: totals, a series, a breakdown and the busiest hours. For
+        /// supervisors, reviewers and admins.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func report(
+            _ request: ReportRequest = .init(),
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> CaseReport {
+            try await client.read(CasesMethods.report, request, options)
+        }
+
         /// Reads a page of a case's history.
         /// - Parameters:
         ///   - caseID: The 13-character case ID. Required.

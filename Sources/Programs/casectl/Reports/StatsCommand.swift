@@ -76,6 +76,7 @@ extension Statistics {
         case .team: team
         case .agent: agent
         case .channel: channel.label
+        case .tag: tag
         }
     }
 

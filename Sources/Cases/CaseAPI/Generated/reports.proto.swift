@@ -1,0 +1,456 @@
+// Written by Protocol/generate from casecluster/v1/reports.proto. Do not edit.
+
+import Primitives
+
+/// The length of each point of a series.
+public enum ReportInterval: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// An hour.
+    case hour = 1
+    /// A day.
+    case day = 2
+    /// A week that begins on Monday.
+    case week = 3
+    /// A calendar month.
+    case month = 4
+
+    public var label: String {
+        switch self {
+        case .hour: "hour"
+        case .day: "day"
+        case .week: "week"
+        case .month: "month"
+        }
+    }
+}
+
+/// A dimension that statistics can be grouped by.
+public enum StatisticsDimension: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case's queue.
+    case queue = 1
+    /// The queue's team.
+    case team = 2
+    /// The agent who replied or owned the case.
+    case agent = 3
+    /// The channel of the case's first contact.
+    case channel = 4
+    /// The case's tags. A case counts under each of its tags, and without one under none.
+    case tag = 5
+
+    public var label: String {
+        switch self {
+        case .queue: "queue"
+        case .team: "team"
+        case .agent: "agent"
+        case .channel: "channel"
+        case .tag: "tag"
+        }
+    }
+}
+
+/// A request for a report. Days are those of the cluster's time zone, written as 2026-12-19.
+public struct ReportRequest: Hashable, Sendable, CallMessage {
+    /// The period's first day. Empty selects the period of `days` days that ends with `last_day`.
+    public var firstDay: String = ""
+    /// The period's last day. Empty selects today.
+    public var lastDay: String = ""
+    /// The period's length if `first_day` is empty. 0 selects 7. A period has at most 400 days.
+    public var days: UInt32 = 0
+    /// The length of each point of the series. If unset: hours for up to 2 days, days for up to 62,
+    /// weeks for up to 182, and else months. A series by hour covers at most 31 days.
+    public var interval: ReportInterval?
+    /// The dimension of the breakdown. If unset, the report has none.
+    public var by: StatisticsDimension?
+    /// Counts only this queue, unless empty. All filters apply together, and to the whole report.
+    public var queue: String = ""
+    /// Counts only this team, unless empty.
+    public var team: String = ""
+    /// Counts only this agent, unless empty.
+    public var agent: String = ""
+    /// Counts only this channel, if set.
+    public var channel: CaseChannel?
+    /// Counts only cases with this tag, unless empty. It can't be combined with a breakdown by tag.
+    public var tag: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.tag)
+        writer.optional(9, self.channel)
+        writer.plain(8, self.agent)
+        writer.plain(7, self.team)
+        writer.plain(6, self.queue)
+        writer.optional(5, self.by)
+        writer.optional(4, self.interval)
+        writer.plain(3, self.days)
+        writer.plain(2, self.lastDay)
+        writer.plain(1, self.firstDay)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.firstDay = try reader.plain(1)
+        self.lastDay = try reader.plain(2)
+        self.days = try reader.plain(3)
+        self.interval = try reader.known(4)
+        self.by = try reader.known(5)
+        self.queue = try reader.plain(6)
+        self.team = try reader.plain(7)
+        self.agent = try reader.plain(8)
+        self.channel = try reader.known(9)
+        self.tag = try reader.plain(10)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "days", 4: "interval", 5: "by", 6: "queue", 7: "team", 8: "agent", 9: "channel", 10: "tag"] }
+}
+
+/// The statistics of a period.
+public struct CaseReport: Hashable, Sendable, CallMessage {
+    /// The period's first day.
+    public var firstDay: String = ""
+    /// The period's last day.
+    public var lastDay: String = ""
+    /// The name of the cluster's time zone.
+    public var zone: String = ""
+    /// The length of each point of `series`.
+    public var interval: ReportInterval?
+    /// The whole period. Its `waiting`, `open` and `pending` are the backlog at the period's end.
+    public var total: Statistics = .init()
+    /// One point for each interval, also for an empty one, oldest first. The period may cut the first
+    /// and the last one short. The backlog of each point gives the backlog trend.
+    public var series: [Statistics] = []
+    /// The whole period for each value of the request's `by` that has any data, sorted by name.
+    public var groups: [Statistics] = []
+    /// The cases created in each hour of the week: 168 numbers, beginning with Monday 00:00.
+    public var busiestHours: [UInt64] = []
+    /// The present backlog, whatever the period: only `waiting`, `open` and `pending` are set.
+    public var now: Statistics = .init()
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(9, self.now)
+        writer.repeated(8, self.busiestHours)
+        writer.repeated(7, self.groups)
+        writer.repeated(6, self.series)
+        writer.unlessEmpty(5, self.total)
+        writer.optional(4, self.interval)
+        writer.plain(3, self.zone)
+        writer.plain(2, self.lastDay)
+        writer.plain(1, self.firstDay)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.firstDay = try reader.plain(1)
+        self.lastDay = try reader.plain(2)
+        self.zone = try reader.plain(3)
+        self.interval = try reader.known(4)
+        if let value: Statistics = try reader.optional(5) { self.total = value }
+        self.series = try reader.repeated(6)
+        self.groups = try reader.repeated(7)
+        self.busiestHours = try reader.repeated(8)
+        if let value: Statistics = try reader.optional(9) { self.now = value }
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "zone", 4: "interval", 5: "total", 6: "series", 7: "groups", 8: "busiest_hours", 9: "now"] }
+}
+
+/// A request for statistics.
+public struct FiguresRequest: Hashable, Sendable, CallMessage {
+    /// The number of recent days, including today, in the cluster's time zone: 1 to 366. 0 selects the
+    /// default of 1.
+    public var days: UInt32 = 0
+    /// The dimensions to group each day by. The result is limited to 10,000 rows.
+    public var by: [StatisticsDimension] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.by)
+        writer.plain(1, self.days)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.days = try reader.plain(1)
+        self.by = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "by"] }
+}
+
+/// The statistics of one interval or group. Cases are counted, not events: see "How cases are
+/// counted" in the guide's page on reports.
+public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var day: String = ""
+        internal var queue: String = ""
+        internal var team: String = ""
+        internal var agent: String = ""
+        internal var channel: CaseChannel?
+        internal var created: UInt64 = 0
+        internal var resolved: UInt64 = 0
+        internal var closed: UInt64 = 0
+        internal var reopened: UInt64 = 0
+        internal var solvedAtOnce: UInt64 = 0
+        internal var surveys: UInt64 = 0
+        internal var ratings: UInt64 = 0
+        internal var firstAnswer: Durations = .init()
+        internal var solution: Durations = .init()
+        internal var promised: UInt64 = 0
+        internal var inTime: UInt64 = 0
+        internal var waiting: UInt64 = 0
+        internal var open: UInt64 = 0
+        internal var pending: UInt64 = 0
+        internal var thanks: UInt64 = 0
+        internal var resolvedByAI: UInt64 = 0
+        internal var tag: String = ""
+        internal var hour: UInt32 = 0
+        internal var satisfied: UInt64 = 0
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(190, self.resolvedByAI)
+            writer.plain(23, self.satisfied)
+            writer.plain(22, self.hour)
+            writer.plain(21, self.tag)
+            writer.plain(20, self.thanks)
+            writer.plain(19, self.pending)
+            writer.plain(18, self.open)
+            writer.plain(17, self.waiting)
+            writer.plain(16, self.inTime)
+            writer.plain(15, self.promised)
+            writer.unlessEmpty(14, self.solution)
+            writer.unlessEmpty(13, self.firstAnswer)
+            writer.plain(12, self.ratings)
+            writer.plain(11, self.surveys)
+            writer.plain(10, self.solvedAtOnce)
+            writer.plain(9, self.reopened)
+            writer.plain(8, self.closed)
+            writer.plain(7, self.resolved)
+            writer.plain(6, self.created)
+            writer.optional(5, self.channel)
+            writer.plain(4, self.agent)
+            writer.plain(3, self.team)
+            writer.plain(2, self.queue)
+            writer.plain(1, self.day)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.day = try reader.plain(1)
+            self.queue = try reader.plain(2)
+            self.team = try reader.plain(3)
+            self.agent = try reader.plain(4)
+            self.channel = try reader.known(5)
+            self.created = try reader.plain(6)
+            self.resolved = try reader.plain(7)
+            self.closed = try reader.plain(8)
+            self.reopened = try reader.plain(9)
+            self.solvedAtOnce = try reader.plain(10)
+            self.surveys = try reader.plain(11)
+            self.ratings = try reader.plain(12)
+            if let value: Durations = try reader.optional(13) { self.firstAnswer = value }
+            if let value: Durations = try reader.optional(14) { self.solution = value }
+            self.promised = try reader.plain(15)
+            self.inTime = try reader.plain(16)
+            self.waiting = try reader.plain(17)
+            self.open = try reader.plain(18)
+            self.pending = try reader.plain(19)
+            self.thanks = try reader.plain(20)
+            self.tag = try reader.plain(21)
+            self.hour = try reader.plain(22)
+            self.satisfied = try reader.plain(23)
+            self.resolvedByAI = try reader.plain(190)
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// The date, for example 2026-12-19. In a series, the interval's first day within the period.
+    public var day: String {
+        get { box.value.day }
+        _modify { Box.makeUnique(&box); yield &box.value.day }
+    }
+    /// Set if the statistics are grouped by queue.
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
+    /// Set if the statistics are grouped by team.
+    public var team: String {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
+    /// Set if the statistics are grouped by agent. Empty for activity that involved no staff member.
+    public var agent: String {
+        get { box.value.agent }
+        _modify { Box.makeUnique(&box); yield &box.value.agent }
+    }
+    /// Set if the statistics are grouped by channel.
+    public var channel: CaseChannel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
+    /// The number of cases created. Spam, samples, merged cases and mere thank-yous don't count.
+    public var created: UInt64 {
+        get { box.value.created }
+        _modify { Box.makeUnique(&box); yield &box.value.created }
+    }
+    /// The number of cases resolved. A case counts once, with its last resolution, and not while it is
+    /// reopened.
+    public var resolved: UInt64 {
+        get { box.value.resolved }
+        _modify { Box.makeUnique(&box); yield &box.value.resolved }
+    }
+    /// The number of cases that ended.
+    public var closed: UInt64 {
+        get { box.value.closed }
+        _modify { Box.makeUnique(&box); yield &box.value.closed }
+    }
+    /// The number of cases that were reopened after a solution and got another reply.
+    public var reopened: UInt64 {
+        get { box.value.reopened }
+        _modify { Box.makeUnique(&box); yield &box.value.reopened }
+    }
+    /// The number of first-contact resolutions among `resolved`: without a transfer, a second question
+    /// or a second staff reply. A call or a chat is one reply.
+    public var solvedAtOnce: UInt64 {
+        get { box.value.solvedAtOnce }
+        _modify { Box.makeUnique(&box); yield &box.value.solvedAtOnce }
+    }
+    /// The number of surveys that customers answered.
+    public var surveys: UInt64 {
+        get { box.value.surveys }
+        _modify { Box.makeUnique(&box); yield &box.value.surveys }
+    }
+    /// The sum of the survey ratings, each from 1 to 5.
+    public var ratings: UInt64 {
+        get { box.value.ratings }
+        _modify { Box.makeUnique(&box); yield &box.value.ratings }
+    }
+    /// The time from case creation to the first reply by human staff. Counted on the day of the reply.
+    public var firstAnswer: Durations {
+        get { box.value.firstAnswer }
+        _modify { Box.makeUnique(&box); yield &box.value.firstAnswer }
+    }
+    /// The time from case creation to its last resolution. Counted on the day of that resolution.
+    public var solution: Durations {
+        get { box.value.solution }
+        _modify { Box.makeUnique(&box); yield &box.value.solution }
+    }
+    /// The number of replies and solutions that had a service-level deadline.
+    public var promised: UInt64 {
+        get { box.value.promised }
+        _modify { Box.makeUnique(&box); yield &box.value.promised }
+    }
+    /// The number of replies and solutions that met their deadline.
+    public var inTime: UInt64 {
+        get { box.value.inTime }
+        _modify { Box.makeUnique(&box); yield &box.value.inTime }
+    }
+    /// The number of cases without an owner at the end of the interval, or now if that is earlier.
+    public var waiting: UInt64 {
+        get { box.value.waiting }
+        _modify { Box.makeUnique(&box); yield &box.value.waiting }
+    }
+    /// The number of assigned and open cases at the end of the interval, or now if that is earlier.
+    public var open: UInt64 {
+        get { box.value.open }
+        _modify { Box.makeUnique(&box); yield &box.value.open }
+    }
+    /// The number of parked and pending cases at the end of the interval, or now if that is earlier.
+    public var pending: UInt64 {
+        get { box.value.pending }
+        _modify { Box.makeUnique(&box); yield &box.value.pending }
+    }
+    /// The number of thank-you messages that customers sent after their case was resolved or had
+    /// ended.
+    public var thanks: UInt64 {
+        get { box.value.thanks }
+        _modify { Box.makeUnique(&box); yield &box.value.thanks }
+    }
+    /// The number of cases that ended with an AI agent's answer, which the customer accepted. They
+    /// count in `closed`, but not in `resolved`, `solved_at_once` or `solution`.
+    public var resolvedByAI: UInt64 {
+        get { box.value.resolvedByAI }
+        _modify { Box.makeUnique(&box); yield &box.value.resolvedByAI }
+    }
+    /// Set if the statistics are grouped by tag.
+    public var tag: String {
+        get { box.value.tag }
+        _modify { Box.makeUnique(&box); yield &box.value.tag }
+    }
+    /// In a series by hour, the hour of the day on the cluster's clock, from 0 to 23.
+    public var hour: UInt32 {
+        get { box.value.hour }
+        _modify { Box.makeUnique(&box); yield &box.value.hour }
+    }
+    /// The number of surveys with a rating of 4 or 5. CSAT is their share of `surveys`.
+    public var satisfied: UInt64 {
+        get { box.value.satisfied }
+        _modify { Box.makeUnique(&box); yield &box.value.satisfied }
+    }
+
+    public init(
+    ) {
+        box = Box(Fields())
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks", 190: "resolved_by_ai", 21: "tag", 22: "hour", 23: "satisfied"] }
+}
+
+/// A summary of durations. The average is exact, and the percentiles are accurate to 3%.
+public struct Durations: Hashable, Sendable, CallMessage {
+    /// The number of durations.
+    public var count: UInt64 = 0
+    /// The average, in milliseconds.
+    public var averageMs: UInt64 = 0
+    /// The median, in milliseconds.
+    public var medianMs: UInt64 = 0
+    /// The 90th percentile, in milliseconds.
+    public var p90Ms: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.p90Ms)
+        writer.plain(3, self.medianMs)
+        writer.plain(2, self.averageMs)
+        writer.plain(1, self.count)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+        self.averageMs = try reader.plain(2)
+        self.medianMs = try reader.plain(3)
+        self.p90Ms = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "average_ms", 3: "median_ms", 4: "p90_ms"] }
+}
+
+/// The requested statistics.
+public struct FiguresResponse: Hashable, Sendable, CallMessage {
+    /// The rows, sorted by day and then by group. Rows without data are omitted.
+    public var rows: [Statistics] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.rows)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.rows = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rows"] }
+}
