@@ -1,12 +1,12 @@
 import CaseClient
+import CaseLabels
 import Foundation
 import Translations
 import WebPages
 
-/// Shows the team's load, why cases wait, and the statistics of the last days.
+/// Shows the present: which cases are overdue or unassigned and why, each agent's load, and today
+/// by the hour.
 struct DashboardPage {
-    /// The number of days of statistics.
-    static let days: UInt32 = 14
     /// The most overdue cases that are counted, and the most that are listed.
     static let (overdueMax, overdueShown) = (100, 5)
 
@@ -17,26 +17,12 @@ struct DashboardPage {
     let teams: [Team]
     /// The cases with the earliest SLA targets, earliest first.
     let due: [Case]
-    /// The last days that have data, oldest first. Nil for a user who may not read statistics.
-    let statistics: [Statistics]?
+    /// Today by hour and by agent. Nil for a user who may not read statistics.
+    let today: CaseReport?
 
     private var t: Language { session.t }
-
-    /// The last days, oldest first, with zeros for those without data.
-    private var days: [Statistics] {
-        guard let statistics else { return [] }
-        let style = Date.ISO8601FormatStyle().year().month().day()
-        // The days are those of the cluster's time zone, which is at most 12 hours behind UTC.
-        let today = max(style.format(session.now - 12 * 3_600), statistics.last?.day ?? "")
-        let dates = (-1...Int(Self.days)).map { style.format(session.now - Double($0) * 86_400) }
-        return dates.filter { $0 <= today }.prefix(Int(Self.days)).reversed().map { day in
-            statistics.first { $0.day == day } ?? .with { $0.day = day }
-        }
-    }
-
-    private var overdue: [Case] {
-        due.filter { Double($0.slaTargetMs ?? .max) / 1_000 < session.now.timeIntervalSince1970 }
-    }
+    private var nowMs: Int64 { Int64(session.now.timeIntervalSince1970 * 1_000) }
+    private var overdue: [Case] { due.filter { $0.slaTargetMs ?? .max < nowMs } }
 
     var html: HTML {
         Frame.page(
@@ -47,80 +33,89 @@ struct DashboardPage {
             body: Navigation(session: session, destination: .board).body(
                 t("Dashboard"),
                 """
-                <main class="page"><header><h1>\(t("Dashboard"))</h1></header><div id="board">\(metrics)
-                <div class="halves">\(chart)\(overdueCases)</div>\(section(agents))\(section(unassigned))\(section(lastDays))</div></main>
+                <main class="page"><header><h1>\(t("Dashboard"))</h1>\(reports)</header><div id="board">\(metrics)
+                <div class="halves">\(chart)\(overdueCases)</div>\(section(unassigned, id: "unassigned"))\(section(agents, id: "agents"))</div></main>
                 """
             )
         )
     }
 
+    private static let todayPath = "\(ReportAddress.path)?period=\(ReportPeriod.today.rawValue)"
+
+    private var reports: HTML? {
+        guard session.seesReports else { return nil }
+        return #"<a class="button" href="\#(ReportAddress.path)">\#(t("Earlier days and weeks"))</a>"#
+    }
+
+    private func path(to view: DeskView) -> String? { session.seesCases ? view.path : nil }
+
     private var metrics: HTML {
-        func metric(_ title: String, _ value: String, _ note: HTML, isBad: Bool = false) -> HTML {
-            #"<div><dt>\#(title)</dt><dd class="\#(isBad ? "late" : "")">\#(value)</dd><dd class="soft">\#(note)</dd></div>"#
-        }
         let oldest = board.lines.map(\.oldestAtMs).min().map { Frame.time($0) }
         let available = board.agents.count { $0.presence == .available }
-        var all = [
-            metric(
-                t("Unassigned"),
-                "\(board.lines.reduce(0) { $0 + $1.waiting })",
-                oldest.map { t.markup("Oldest since \($0)") } ?? .nothing
-            ),
-            metric(
-                t("In progress"),
-                "\(board.agents.reduce(0) { $0 + $1.inHand })",
-                "\(t("\(available) agent available", "\(available) agents available", count: available))"
-            ),
-        ]
-        if session.seesCases {
-            let count = overdue.count
-            let value = count < Self.overdueMax ? "\(count)" : "\(count)+"
-            all.insert(
-                metric(t("Overdue"), value, "\(t("Past an SLA target"))", isBad: count > 0),
-                at: 1
-            )
+        let unassigned = Figure(
+            title: t("Unassigned"),
+            value: "\(board.lines.reduce(0) { $0 + $1.waiting })",
+            note: oldest.map { t.markup("Oldest since \($0)") } ?? .nothing,
+            link: path(to: .unassigned)
+        )
+        let inProgress = Figure(
+            title: t("In progress"),
+            value: "\(board.agents.reduce(0) { $0 + $1.inHand })",
+            note: "\(t("\(available) agent available", "\(available) agents available", count: available))",
+            link: "#agents"
+        )
+        let all = [unassigned, overdueFigure, inProgress].compactMap { $0 } + (today.map(figures) ?? [])
+        return #"<dl class="figures">\#(all.map(\.html))</dl>"#
+    }
+
+    private var overdueFigure: Figure? {
+        guard session.seesCases else { return nil }
+        // The list is cut, so a count that reaches its end is only a lower bound.
+        func text(_ count: Int, upTo end: Int) -> String { end < Self.overdueMax ? "\(count)" : "\(count)+" }
+        let (count, withSoon) = (overdue.count, due.count { $0.slaTargetMs ?? .max < nowMs + 3_600_000 })
+        let soon = t("\(text(withSoon - count, upTo: withSoon)) due within an hour")
+        return Figure(
+            title: t("Overdue"),
+            value: text(count, upTo: count),
+            note: "\(withSoon > count ? soon : t("Past an SLA target"))",
+            link: path(to: DeskView(.due)),
+            isBad: count > 0
+        )
+    }
+
+    private func figures(_ today: CaseReport) -> [Figure] {
+        func figure(_ metric: Metric, _ title: String, _ note: String) -> Figure {
+            Figure(title: title, value: metric.text(in: today.total, t), note: "\(note)", link: Self.todayPath)
         }
-        if let days = statistics {
-            let latest = days.last { $0.firstAnswer.count > 0 }
-            let note = latest.map { t("Median on \($0.day)") } ?? ""
-            let met = share(
-                days.reduce(0) { $0 + $1.inTime },
-                of: days.reduce(0) { $0 + $1.promised }
-            )
-            all.append(
-                metric(t("First response"), median(latest?.firstAnswer ?? Durations()), "\(note)")
-            )
-            all.append(metric(t("SLA met"), met, "\(t("Last \(Self.days) days"))"))
-            let byAI = days.reduce(0) { $0 + $1.resolvedByAI }
-            if byAI > 0 {
-                let period: HTML = "\(t("Last \(Self.days) days"))"
-                all.append(metric(t("Resolved by the AI agent"), "\(byAI)", period))
+        let lists = [CaseStatus.pending, .parked].compactMap { status in
+            path(to: DeskView(.all).choosing(.status, status.label)).map {
+                #"<a href="\#($0)">\#(t.word(for: status))</a> "# as HTML
             }
         }
-        return #"<dl class="figures">\#(all)</dl>"#
+        let byAI = today.total.resolvedByAI
+        return [
+            Figure(title: t("Pending or parked"), value: "\(today.now.pending)", note: "\(lists)"),
+            figure(.resolved, t("Resolved today"), byAI > 0 ? t("and \(byAI) by the AI agent") : ""),
+            figure(.responseMedian, t("First response"), t("Median today")),
+            figure(.slaMet, t("SLA met"), t("Today")),
+        ]
     }
 
     private var chart: HTML? {
-        let days = days
-        guard !days.isEmpty else { return nil }
-        return Chart(
-            t: t,
-            title: t("Cases per day"),
-            labelsTitle: t("Day"),
-            labels: days.map { (String($0.day.suffix(2).drop { $0 == "0" }), $0.day) },
-            series: [
-                .init(name: t("Created", context: "cases"), values: days.map(\.created)),
-                .init(name: t("Resolved", context: "cases"), values: days.map(\.resolved)),
-            ]
-        ).html
+        today.map {
+            let csv = "\(ReportAddress.path)/\(ReportChart.volume.rawValue).csv?from=\($0.firstDay)&to=\($0.lastDay)"
+            return ReportChart.volume.chart(of: $0, now: session.now, t, title: t("Today by the hour"), csv: csv).html
+        }
     }
+
+    // MARK: Overdue cases
 
     private var overdueCases: HTML? {
         guard session.seesCases else { return nil }
         let rows = overdue.prefix(Self.overdueShown).map { record -> HTML in
             """
-            <li><a class="cut" href="/desk/due/\(record.id)"><b>\(record.title)</b><br>\
-            <small>\(record.owner.isEmpty ? t("Unassigned", context: "case") : t.staffName(record.ownerName))</small></a>\
+            <li><a href="/desk/due/\(record.id)"><b class="cut">\(record.title)</b>\
+            <small>\(missedTarget(of: record)) · \(whyOverdue(record))</small></a>\
             <span class="due late">\(Frame.time(record.slaTargetMs ?? 0, .due))</span></li>
             """
         }
@@ -128,13 +123,37 @@ struct DashboardPage {
             rows.isEmpty
             ? #"<p class="soft">\#(t("No case is overdue."))</p>"#
             : #"<ul class="overdue">\#(rows)</ul>"#
-        return "<section><h2>\(t("Overdue"))</h2>\(list)</section>"
+        let more: HTML? =
+            overdue.count > rows.count
+            ? #"<a class="csv" href="\#(DeskView(.due).path)">\#(t("Show all overdue cases"))</a>"# : nil
+        return "<section><h2>\(t("Overdue"))</h2>\(list)\(more)</section>"
+    }
+
+    private func missedTarget(of record: Case) -> String {
+        guard record.slaTargetMs == record.answerDueMs else { return t("Not resolved") }
+        return record.firstResponseAtMs == 0 ? t("No first response") : t("No reply")
+    }
+
+    private func whyOverdue(_ record: Case) -> String {
+        guard !record.owner.isEmpty else {
+            // A queue's escalated cases wait for other people than its new ones.
+            let obstacles = Set(board.lines.filter { $0.queue == record.queue }.map(\.obstacle))
+            let reason = obstacles.count == 1 ? why(obstacles.first ?? nil) : ""
+            return t("Unassigned", context: "case") + (reason.isEmpty ? "" : ": \(reason)")
+        }
+        let name = t.staffName(record.ownerName)
+        guard let agent = board.agents.first(where: { $0.name == record.owner }) else { return name }
+        if record.stage == .offered { return t("\(name) has not accepted it") }
+        if [.parked, .pending].contains(record.status) { return "\(name): \(t.word(for: record.status))" }
+        guard agent.presence == .available else { return "\(name): \(t.word(for: agent.presence))" }
+        let load = agent.inHand
+        return t("\(name) has \(load) case in progress", "\(name) has \(load) cases in progress", count: load)
     }
 
     // MARK: Tables
 
-    private func section(_ table: Table?) -> HTML? {
-        table.map { "<section><h2>\($0.label)</h2>\($0)</section>" }
+    private func section(_ table: Table, id: String) -> HTML {
+        #"<section id="\#(id)"><h2>\#(table.label)</h2>\#(table)</section>"#
     }
 
     /// Links to a view, for those who can open it.
@@ -144,6 +163,8 @@ struct DashboardPage {
 
     private var agents: Table {
         let names = Dictionary(people.map { ($0.name, $0.title) }) { first, _ in first }
+        let results = Dictionary((today?.groups ?? []).map { ($0.agent, $0) }) { first, _ in first }
+        let metrics: [Metric] = today == nil ? [] : [.pending, .resolved]
         let rows = board.agents.map { agent -> [HTML] in
             let (name, load) = (
                 names[agent.name] ?? agent.name, t("\(agent.inHand) of \(agent.maximum)")
@@ -155,11 +176,12 @@ struct DashboardPage {
                 <span class="row"><progress class="\(agent.inHand >= agent.maximum ? "full" : "")" max="\(max(1, agent.maximum))" \
                 value="\(min(agent.inHand, agent.maximum))" aria-label="\(name): \(load)"></progress>\(load)</span>
                 """,
-            ]
+            ] + metrics.map { "\($0.text(in: results[agent.name] ?? Statistics(), t))" }
         }
         return Table(
             label: t("Agents"),
-            columns: [t("Name"), t("Availability"), t("In progress")].map { .init(title: $0) },
+            columns: [t("Name"), t("Availability"), t("In progress")].map { .init(title: $0) }
+ + [t("Pending or parked"), t("Resolved today")].prefix(metrics.count).map { .init(title: $0, isNumber: true) },
             rows: rows,
             empty: t("No agents yet.")
         )
@@ -197,47 +219,6 @@ struct DashboardPage {
         case .offers: t("Each agent has an offer to accept")
         case .declined: t("Just offered to every free agent")
         case nil: ""
-        }
-    }
-
-    private var lastDays: Table? {
-        guard let days = statistics else { return nil }
-        let rows = days.reversed().map { day -> [HTML] in
-            let tenths = day.surveys == 0 ? 0 : (day.ratings * 10 + day.surveys / 2) / day.surveys
-            return [
-                day.day, "\(day.reopened)", "\(day.waiting + day.open + day.pending)",
-                median(day.firstAnswer), median(day.solution),
-                tenths == 0 ? Self.none : t("\(tenths / 10).\(tenths % 10) of 5"),
-                share(day.inTime, of: day.promised),
-            ].map { "\($0)" }
-        }
-        let numbers = [
-            t("Reopened", context: "cases"), t("Backlog"), t("First response"),
-            t("Resolution time"),
-            t("CSAT"), t("SLA met"),
-        ]
-        return Table(
-            label: t("Last \(Self.days) days"),
-            columns: [.init(title: t("Day"))] + numbers.map { .init(title: $0, isNumber: true) },
-            rows: rows
-        )
-    }
-
-    /// Stands for a number that nothing has been measured for.
-    private static let none = "–"
-
-    private func share(_ part: UInt64, of whole: UInt64) -> String {
-        whole == 0 ? Self.none : t("\(part * 100 / whole)%")
-    }
-
-    /// Formats the median in whole minutes, hours or days.
-    private func median(_ lengths: Durations) -> String {
-        guard lengths.count > 0 else { return Self.none }
-        let minutes = lengths.medianMs / 60_000
-        switch minutes {
-        case 0..<120: return t("\(minutes) min")
-        case 120..<2_880: return t("\(minutes / 60) h")
-        default: return t("\(minutes / 1_440) d")
         }
     }
 }

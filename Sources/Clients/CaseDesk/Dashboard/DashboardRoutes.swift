@@ -3,7 +3,7 @@ import Foundation
 import Hummingbird
 
 extension Area {
-    /// The team's load and statistics.
+    /// The team's present load.
     static let dashboard = Area(loads: ["Dashboard"], routes: DeskRoutes.addDashboard)
 }
 
@@ -32,14 +32,13 @@ extension DeskRoutes {
         let due = DeskView(.due).filter(for: session.me.name).query.with {
             $0.pageSize = UInt32(DashboardPage.overdueMax)
         }
-        let mayCount = [.supervisor, .reviewer].contains(session.me.role) || session.me.isAdmin
+        let today = ReportRequest.with { ($0.days, $0.interval, $0.by) = (1, .hour, .agent) }
         async let board = client.directory.board(options: options)
         async let people = client.directory.principals(options: options)
         async let queues = client.directory.queues(options: options)
         async let teams = client.directory.teams(options: options)
         async let cases = session.seesCases ? client.cases.list(due, options: options).cases : []
-        async let days =
-            mayCount ? client.cases.statistics(days: DashboardPage.days, options: options) : []
+        async let report = session.seesReports ? client.cases.report(today, options: options) : nil
         return try await DashboardPage(
             session: session,
             board: board,
@@ -47,7 +46,7 @@ extension DeskRoutes {
             queues: queues,
             teams: teams,
             due: cases,
-            statistics: mayCount ? days : nil
+            today: report
         )
     }
 }

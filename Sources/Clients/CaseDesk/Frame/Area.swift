@@ -20,6 +20,7 @@ struct Area: Sendable {
         .profiles,
         .search,
         .redact,
+        .reports,
         .settings,
         .setup,
         .signIn,

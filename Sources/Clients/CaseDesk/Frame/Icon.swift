@@ -11,7 +11,7 @@ enum Icon: String, CaseIterable {
     // Writing
     case bold, list, link
     // Navigation
-    case filter, inbox, people, clock, board, gear, changes, person, book
+    case filter, inbox, people, clock, board, trend, gear, changes, person, book
     // Indicators
     case clip, eye, program, warning, bell, copy, lock
 
@@ -92,6 +92,7 @@ enum Icon: String, CaseIterable {
             )
         case .clock: line("M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12zM8 4.8V8l2.2 1.5")
         case .board: line("M3 13V8M6.3 13V3M9.7 13V6M13 13V9.5")
+        case .trend: line("M2.5 2.5v11h11M5 10l3-3.5 2 2 3.5-4")
         case .gear:
             line(
                 "M8 10a2 2 0 1 0 0-4 2 2 0 0 0 0 4zM8 2v1.7M8 12.3V14M2 8h1.7M12.3 8H14M3.8 3.8 5 5M11 11l1.2 1.2"

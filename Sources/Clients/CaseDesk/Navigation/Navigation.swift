@@ -10,7 +10,7 @@ struct Navigation {
         case view(DeskView)
         /// The results for these words.
         case search(String)
-        case new, board, articles, aiAgent, settings, setup, none
+        case new, board, reports, articles, aiAgent, settings, setup, none
     }
 
     let session: Session
@@ -75,10 +75,12 @@ struct Navigation {
     }
 
     private var pages: HTML {
+        let reports = link(ReportAddress.path, t("Reports"), .trend, key: "G R", isCurrent: destination == .reports)
         let aiAgent = link("/ai-agent", t("AI agent"), .program, isCurrent: destination == .aiAgent)
         let settings = link("/settings", t("Settings"), .gear, isCurrent: destination == .settings)
         return """
             <h2>\(t("Team"))</h2>\(link("/board", t("Dashboard"), .board, key: "G B", isCurrent: destination == .board))\
+            \(session.seesReports ? reports : nil)\
             \(link(ArticleFrame.home, t("Articles"), .book, key: "G K", isCurrent: destination == .articles))\
             \(session.me.isAdmin || role == .supervisor ? [aiAgent, settings] : [])
             """

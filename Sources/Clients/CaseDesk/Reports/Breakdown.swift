@@ -1,0 +1,88 @@
+import CaseClient
+import CaseLabels
+import Translations
+import WebPages
+
+/// A report's table by queue, agent, channel or tag, with the slowest first.
+struct Breakdown: Component {
+    /// The most rows on the page. The CSV file has all of them.
+    static let rowsMax = 100
+    private static let metrics: [Metric] = [
+        .resolutionAverage, .responseAverage, .created, .resolved, .firstContact, .reopened,
+        .slaMet, .csat, .open, .pending,
+    ]
+
+    let address: ReportAddress
+    let names: ReportNames
+    let groups: [Statistics]
+
+    private var t: Language { names.t }
+
+    /// The group with the longest time. Nil unless at least two groups have one to compare.
+    func slowest(in metric: Metric) -> Statistics? {
+        let measured = groups.filter { metric.value(in: $0) != nil && !name(of: $0).isEmpty }
+        return measured.count > 1 ? metric.ranking(measured).first : nil
+    }
+
+    func title(of row: Statistics) -> String { names.title(of: name(of: row), in: address.by) }
+
+    private func name(of row: Statistics) -> String { row.name(in: address.by) }
+
+    var html: HTML {
+        let tabs = ReportAddress.dimensions.filter(address.offers).map {
+            ReportPage.choice(
+                heading($0), "\(address.grouping(by: $0).path)#breakdown", isCurrent: $0 == address.by)
+        }
+        let cut: HTML? =
+            groups.count > Self.rowsMax
+            ? #"<p class="soft">\#(t("The \(Self.rowsMax) slowest of \(groups.count). The CSV file has all."))</p>"#
+            : nil
+        let note = t("Slowest first, by average resolution time. Choose a name to see only its cases.")
+        return """
+            <section id="breakdown"><header><h2>\(t("Breakdown"))</h2>\
+            <nav class="periods" aria-label="\(t("Breakdown"))" data-commands="\(t("Breakdown"))">\(tabs)</nav></header>\
+            <p class="soft">\(note)</p>\(table)\(cut)\
+            \(groups.isEmpty ? nil : Chart.download(t, address.csv("breakdown"), of: heading(address.by)))</section>
+            """
+    }
+
+    private func heading(_ dimension: StatisticsDimension) -> String {
+        switch dimension {
+        case .queue, .team: t("By queue")
+        case .agent: t("By agent")
+        case .channel: t("By channel")
+        case .tag: t("By tag")
+        }
+    }
+
+    private var table: Table {
+        let rows = Metric.resolutionAverage.ranking(groups).prefix(Self.rowsMax)
+        let columns = Self.metrics.map { cells($0, Array(rows)) }
+        return Table(
+            label: heading(address.by),
+            columns: [.init(title: t.word(for: address.by))]
+                + Self.metrics.map { .init(title: $0.title(t), isNumber: $0.unit != .seconds) },
+            rows: rows.enumerated().map { index, row in [link(to: row)] + columns.map { $0[index] } },
+            empty: t("No data for this period.")
+        )
+    }
+
+    private func link(to row: Statistics) -> HTML {
+        guard !name(of: row).isEmpty else { return "\(title(of: row))" }
+        return #"<a class="link" href="\#(address.narrowed(to: name(of: row)).path)">\#(title(of: row))</a>"#
+    }
+
+    /// A time has a bar, and the longest one a word too.
+    private func cells(_ metric: Metric, _ rows: [Statistics]) -> [HTML] {
+        guard metric.unit == .seconds else { return rows.map { "\(metric.text(in: $0, t))" } }
+        let (longest, slowest) = (rows.compactMap(metric.value).max() ?? 0, slowest(in: metric))
+        return rows.map { row in
+            guard let value = metric.value(in: row) else { return "\(MetricUnit.unmeasured)" }
+            let mark: HTML? = row == slowest ? #"<small class="late">\#(t("Slowest"))</small>"# : nil
+            return """
+                <span class="row"><progress class="\(mark == nil ? "" : "full")" max="\(max(1, Int(longest)))" \
+                value="\(Int(value))" aria-hidden="true"></progress>\(metric.text(in: row, t))\(mark)</span>
+                """
+        }
+    }
+}
