@@ -243,7 +243,7 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Clients/CaseDeskTests",
-        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "Translations", "WebPages", "NIOCore"]
+        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "CaseLabels", "Translations", "WebPages", "NIOCore"]
     ),
     suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(

@@ -43,7 +43,7 @@ KEYS = {
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",
     "Receipt": "id=case_id version status owner? at key=idempotency_key?",
     "WatchEvent": "token=resume_token id=case_id version at action? status? owner? actor? gone",
-    "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings promised in_time waiting open pending
+    "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings satisfied promised in_time waiting open pending
         first_answers=first_answer.count first_answer_average_ms=first_answer.average_ms first_answer_median_ms=first_answer.median_ms
         first_answer_p90_ms=first_answer.p90_ms solution_average_ms=solution.average_ms solution_median_ms=solution.median_ms
         solution_p90_ms=solution.p90_ms resolved_by_ai""",

@@ -35,7 +35,7 @@ TEXTS = """() => {
   return texts;
 }"""
 # Addresses that are no pages, or that leave the site.
-NO_PAGE = re.compile(r"/entries/|/events|/files")
+NO_PAGE = re.compile(r"/entries/|/events|/files|\.csv$")
 PAGES_MAX = 160
 
 
@@ -106,8 +106,8 @@ def pages(page, node, *starts):
     while waiting:
         address = urllib.parse.urlsplit(waiting.popleft())
         kind = re.sub(r"/desk/[^/]+/|;.*|(?<=/merge)/\w+", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
-        # The search's menus combine freely, and all lead to the same page.
-        kind = kind[:1] if address.path == "/find" else kind
+        # The choices of the search and of the reports combine freely, and all lead to the same page.
+        kind = kind[:1] if address.path in ("/find", "/reports") else kind
         if kind in seen or NO_PAGE.search(address.path):
             continue
         seen.add(kind)

@@ -53,13 +53,3 @@ extension Language {
         }
     }
 }
-
-extension CaseReport {
-    /// The period. Nil only if the cluster's response is malformed.
-    package var days: ClosedRange<ReportDay>? {
-        guard let first = ReportDay(firstDay), let last = ReportDay(lastDay), first <= last else {
-            return nil
-        }
-        return first...last
-    }
-}

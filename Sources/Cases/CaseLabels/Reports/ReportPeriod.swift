@@ -1,3 +1,4 @@
+import CaseAPI
 import FoundationEssentials
 import Translations
 
@@ -136,4 +137,19 @@ extension ClosedRange<ReportDay> {
             throw .init(field: "from", message: t("A report covers at most \(Self.lengthMax) days."))
         }
     }
+}
+
+extension CaseReport {
+    /// The period. Nil only if the cluster's response is malformed.
+    package var days: ClosedRange<ReportDay>? {
+        guard let first = ReportDay(firstDay), let last = ReportDay(lastDay), first <= last else {
+            return nil
+        }
+        return first...last
+    }
+}
+
+extension ReportRequest {
+    /// The cheapest report. It tells the date in the cluster's time zone, which named periods need.
+    package static var ofToday: ReportRequest { .with { ($0.days, $0.interval) = (1, .day) } }
 }

@@ -99,7 +99,7 @@ extension DeskRoutes {
 extension CaseClient.Cases {
     /// Asks for the date in the cluster's time zone, on which the named periods depend.
     fileprivate func today(options: CaseCallOptions) async throws -> ReportDay {
-        let report = try await report(.with { ($0.days, $0.interval) = (1, .day) }, options: options)
+        let report = try await report(.ofToday, options: options)
         guard let today = report.days?.upperBound else { throw HTTPError(.badGateway) }
         return today
     }

@@ -347,6 +347,7 @@ extension Statistics: JSONConvertible {
             "solved_at_once": solvedAtOnce,
             "surveys": surveys,
             "ratings": ratings,
+            "satisfied": satisfied,
             "promised": promised,
             "in_time": inTime,
             "waiting": waiting,

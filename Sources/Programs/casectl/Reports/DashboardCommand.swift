@@ -8,7 +8,9 @@ struct DashboardCommand: SessionCommand {
         abstract: "Show each agent's load and the unassigned cases.",
         discussion: """
             Cases are assigned automatically to agents who are present and available: see casectl \
-            agent presence --help. If a case can't be assigned, the dashboard shows why.
+            agent presence --help. If a case can't be assigned, the dashboard shows why. For \
+            overdue cases, see casectl case list --order due; for today's numbers, casectl stats \
+            --period today.
 
             EXAMPLES
               casectl dashboard

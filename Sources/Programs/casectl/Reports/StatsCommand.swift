@@ -1,115 +1,159 @@
 import ArgumentParser
 import CaseClient
+import CaseLabels
+import Translations
 
 struct StatsCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "stats",
-        abstract: "Show daily statistics: cases, response times and ratings.",
+        abstract: "Show a period's metrics: cases, response times, SLAs and CSAT.",
         discussion: """
-            Days follow the cluster's time zone. Times are measured from a case's creation and \
-            reported on the day of the response or resolution. The backlog is the number of unresolved \
-            cases at the end of the day (for today: now). Needs a supervisor's, a reviewer's or an \
-            admin's token.
+            The numbers are those of the desk's Reports. Days follow the cluster's time zone, and \
+            weeks begin on Monday. Without a period, shows the last 7 days. Needs a supervisor's, \
+            a reviewer's or an admin's token.
 
             EXAMPLES
               casectl stats
-              casectl stats --days 30 --by queue --by agent
+              casectl stats --period last-week --by queue
+              casectl stats --period last-30-days --busiest-hours
+              casectl stats --from 2026-03-01 --to 2026-03-31 --queue billing --total -o json
+              casectl stats --days 30 --by day --by agent
               casectl stats --days 365 --csv > year.csv
             """
     )
 
-    @Option(help: "The number of days to show, including today.")
-    var days: UInt32 = 7
+    /// A value of `--by`.
+    enum Grouping: Equatable {
+        case interval(ReportInterval)
+        case dimension(StatisticsDimension)
+
+        @Sendable static func parse(_ text: String) throws -> Grouping {
+            if let interval = ReportInterval(label: text) { return .interval(interval) }
+            if let dimension = StatisticsDimension(label: text) { return .dimension(dimension) }
+            throw ValidationError(
+                "'\(text)' is none of \(StatisticsDimension.choices), \(ReportInterval.choices)")
+        }
+    }
+
+    @Option(help: "A period by its name.")
+    var period: ReportPeriod?
+
+    @Option(help: "The period as a number of days, including today.")
+    var days: UInt32?
+
+    @Option(help: "The period's first day, such as 2026-03-01.")
+    var from: String?
+
+    @Option(help: "The period's last day. Default: today.")
+    var to: String?
 
     @Option(
-        help: "Break each day down by queue, team, agent or channel. Repeatable.",
-        transform: StatisticsDimension.parse
+        help: """
+            A row for each queue, team, agent, channel or tag, slowest first, or for each hour, \
+            day, week or month. If repeated: a row for each day and combination, which takes only --days.
+            """,
+        transform: Grouping.parse
     )
-    var by: [StatisticsDimension] = []
+    var by: [Grouping] = []
+
+    @Option(help: "Only this queue.")
+    var queue = ""
+
+    @Option(help: "Only this team.")
+    var team = ""
+
+    @Option(help: "Only this agent.")
+    var agent = ""
+
+    @Option(help: "Only this channel: \(CaseChannel.choices).", transform: CaseChannel.parse)
+    var channel: CaseChannel?
+
+    @Option(help: "Only cases with this tag.")
+    var tag = ""
+
+    @Flag(help: "Show only the whole period's numbers.")
+    var total = false
+
+    @Flag(help: "Show the new cases in each hour of the week, on average.")
+    var busiestHours = false
 
     @Flag(help: "Print comma-separated values, for a spreadsheet.")
     var csv = false
 
     @OptionGroup var global: GlobalOptions
 
+    private var dimensions: [StatisticsDimension] {
+        by.compactMap { if case .dimension(let dimension) = $0 { dimension } else { nil } }
+    }
+
+    private var intervals: [ReportInterval] {
+        by.compactMap { if case .interval(let interval) = $0 { interval } else { nil } }
+    }
+
+    private var filters: ReportRequest {
+        .with { ($0.queue, $0.team, $0.agent, $0.channel, $0.tag) = (queue, team, agent, channel, tag) }
+    }
+
+    func validate() throws {
+        guard [period != nil, days != nil, from != nil].count(where: \.self) <= 1 else {
+            throw ValidationError("--period, --days and --from exclude each other")
+        }
+        if to != nil, from == nil { throw ValidationError("--to needs --from") }
+        if let days, !(1...ClosedRange<ReportDay>.lengthMax).contains(Int(days)) {
+            throw ValidationError("--days: from 1 to \(ClosedRange<ReportDay>.lengthMax)")
+        }
+        guard [!by.isEmpty, total, busiestHours].count(where: \.self) <= 1 else {
+            throw ValidationError("--by, --total and --busiest-hours exclude each other")
+        }
+        guard by.count > 1 else { return }
+        guard intervals.allSatisfy({ $0 == .day }), period == nil, from == nil, filters == ReportRequest()
+        else {
+            throw ValidationError("a repeated --by gives a row for each day: it takes --days, and no filters")
+        }
+    }
+
     func run(_ session: Session) async throws {
-        let rows = try await session.client.cases.statistics(days: days, by: by)
-        guard !csv else { return try Terminal.write(Statistics.csv(rows, by)) }
-        var table = Table(
-            ["DAY"] + by.map { $0.label.uppercased() } + [
-                "CREATED", "RESOLVED", "CLOSED", "REOPENED", "BACKLOG", "FIRST CONTACT",
-                "FIRST RESPONSE", "RESOLUTION", "CSAT", "SLA MET", "BY AI AGENT",
-            ]
-        )
-        for row in rows { table.add([row.day] + by.map(row.part) + row.cells) }
-        var lines = ""
-        if by.isEmpty, let now = rows.last {
-            lines = "now: \(now.waiting) unassigned, \(now.open) open, \(now.pending) pending\n\n"
-            if rows.count > 1 {
-                lines = """
-                    created \(Self.sparkline(rows.map(\.created)))
-                    backlog \(Self.sparkline(rows.map(\.backlog)))
-                    \(lines)
-                    """
-            }
+        let output = StatsOutput(session: session, isCSV: csv)
+        guard by.count <= 1 else {
+            let rows = try await session.client.cases.statistics(days: days ?? 7, by: dimensions)
+            return try output.write(rows, keys: [.day] + dimensions.map { .group($0) })
         }
-        switch session.format {
-        case .table: try Terminal.write(lines + table.text)
-        case .json: for row in rows { try Terminal.write(row.json(by: by).text + "\n") }
+        let report = try await session.client.cases.report(request(session))
+        if busiestHours {
+            try output.write(BusiestHours(report), of: report)
+        } else if total {
+            try output.writeTotal(of: report)
+        } else if let dimension = dimensions.first {
+            let rows = Metric.resolutionAverage.ranking(report.groups)
+            try output.write(rows, keys: [.group(dimension)], below: report.heading)
+        } else {
+            let keys = ReportCSV.Key.series(report.interval)
+            try output.write(report.series, keys: keys, below: report.overview)
         }
     }
 
-    /// Draws one bar per day, scaled to the highest value.
-    private static func sparkline(_ values: [UInt64]) -> String {
-        let bars = Array("▁▂▃▄▅▆▇█")
-        let highest = max(1, values.max() ?? 1)
-        return String(values.map { bars[Int($0 * UInt64(bars.count - 1) / highest)] })
+    private func request(_ session: Session) async throws -> ReportRequest {
+        var request = filters
+        (request.by, request.interval) = (dimensions.first, intervals.first)
+        guard period != nil || from != nil else {
+            (request.days, request.interval) = (days ?? 7, request.interval ?? .day)
+            return request
+        }
+        let present = try await session.client.cases.report(.ofToday)
+        guard let today = present.days?.upperBound else {
+            throw Failure(.internalError, "the cluster's report has no dates")
+        }
+        do throws(PeriodError) {
+            let days =
+                if let period { period.days(today: today) } else {
+                    try ClosedRange(from: from ?? "", to: to ?? "", today: today, .english)
+                }
+            (request.firstDay, request.lastDay) = ("\(days.lowerBound)", "\(days.upperBound)")
+        } catch {
+            throw Failure(.badInput, "--\(error.field): \(error.message)")
+        }
+        return request
     }
 }
 
-extension Statistics {
-    fileprivate var backlog: UInt64 { waiting + open + pending }
-
-    fileprivate func part(_ part: StatisticsDimension) -> String {
-        switch part {
-        case .queue: queue
-        case .team: team
-        case .agent: agent
-        case .channel: channel.label
-        case .tag: tag
-        }
-    }
-
-    fileprivate var cells: [String] {
-        [
-            "\(created)", "\(resolved)", "\(closed)", "\(reopened)", "\(backlog)",
-            closed <= resolvedByAI ? "" : "\(solvedAtOnce * 100 / (closed - resolvedByAI)) %",
-            firstAnswer.words, solution.words,
-            surveys == 0
-                ? "" : "\(ratings * 10 / surveys / 10).\(ratings * 10 / surveys % 10) (\(surveys))",
-            promised == 0 ? "" : "\(inTime * 100 / promised) %", "\(resolvedByAI)",
-        ]
-    }
-
-    fileprivate func json(by parts: [StatisticsDimension]) -> JSONValue {
-        ["day": day] + .object(parts.map { .init($0.label, .string(part($0))) }) + json
-    }
-
-    /// Formats the rows as CSV with a header line. Names are quoted because they may contain commas
-    /// (RFC 4180).
-    fileprivate static func csv(_ rows: [Statistics], _ parts: [StatisticsDimension]) -> String {
-        let header = ["day"] + parts.map(\.label) + Statistics().json.members.map(\.name)
-        let lines = rows.map { row in
-            let names = parts.map { "\"\(row.part($0).replacing("\"", with: "\"\""))\"" }
-            return ([row.day] + names + row.json.members.map(\.value.text)).joined(separator: ",")
-        }
-        return ([header.joined(separator: ",")] + lines).joined(separator: "\n") + "\n"
-    }
-}
-
-extension Durations {
-    /// The median and the 90th percentile as text, such as `12 min, 90 % 3 h`.
-    fileprivate var words: String {
-        count == 0 ? "" : "\(Times.length(medianMs)), 90 % \(Times.length(p90Ms))"
-    }
-}
+extension ReportPeriod: ExpressibleByArgument {}

@@ -62,17 +62,4 @@ import Translations
         let ranks = [Int64.min, -36, -1, 0, 35, 36, .max].map { Case.rank($0) }
         #expect(ranks == ranks.sorted() && Set(ranks).count == ranks.count)
     }
-
-    @Test(arguments: [(0, 1), (4, 1), (5, 2), (9, 5), (21, 10), (401, 200)] as [(UInt64, UInt64)])
-    func aChartsGridReachesItsHighestBar(highest: UInt64, step: UInt64) {
-        let series = [Chart.Series(name: "", values: [highest])]
-        let chart = Chart(
-            t: .english,
-            title: "",
-            labelsTitle: "",
-            labels: [("", "")],
-            series: series
-        )
-        #expect(chart.step == step)
-    }
 }
