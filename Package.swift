@@ -243,7 +243,10 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Clients/CaseDeskTests",
-        uses: ["CaseClient", "CaseDesk", "CaseDirectory", "CaseLabels", "Translations", "WebPages", "NIOCore"]
+        uses: [
+            "CaseClient", "CaseDesk", "CaseDirectory", "CaseLabels", "Translations", "WebPages",
+            "NIOCore",
+        ]
     ),
     suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
     suite(

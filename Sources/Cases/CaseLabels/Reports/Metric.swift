@@ -102,7 +102,9 @@ package enum Metric: String, CaseIterable, Sendable {
         case .resolvedByAI:
             t("Cases that ended with the AI agent's answer. They don't count as resolved.")
         case .firstContact:
-            t("The share of resolved cases without a transfer, a second question or a second reply.")
+            t(
+                "The share of resolved cases without a transfer, a second question or a second reply."
+            )
         case .responseAverage:
             t("The time from a case's creation to the first reply by a person, around the clock.")
         case .responseMedian: t("Half of the first responses were at least this fast.")

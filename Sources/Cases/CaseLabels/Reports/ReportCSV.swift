@@ -46,7 +46,9 @@ package enum ReportCSV {
     static func cell(_ text: String) -> String {
         let first = text.unicodeScalars.first { !$0.properties.isWhitespace }
         let isFormula = first.map { "=+-@＝＋－＠".unicodeScalars.contains($0) } ?? false
-        guard isFormula || text.utf8.contains(where: ",;\"\t\r\n".utf8.contains) else { return text }
+        guard isFormula || text.utf8.contains(where: ",;\"\t\r\n".utf8.contains) else {
+            return text
+        }
         var quoted = String.UnicodeScalarView()
         for scalar in text.unicodeScalars {
             if scalar == "\"" { quoted.append(scalar) }

@@ -26,7 +26,9 @@ package struct ReportDay: Hashable, Comparable, Sendable, CustomStringConvertibl
         guard text.utf8.count == 10 else { return nil }
         let parts = text.split(separator: "-").compactMap { Int($0) }
         guard parts.count == 3, parts[0] >= 1_970,
-            let date = Self.calendar.date(from: .init(year: parts[0], month: parts[1], day: parts[2]))
+            let date = Self.calendar.date(
+                from: .init(year: parts[0], month: parts[1], day: parts[2])
+            )
         else { return nil }
         self.init(date)
         guard description == text else { return nil }
@@ -134,7 +136,10 @@ extension ClosedRange<ReportDay> {
         }
         self = first...Swift.min(last, today)
         guard length <= Self.lengthMax else {
-            throw .init(field: "from", message: t("A report covers at most \(Self.lengthMax) days."))
+            throw .init(
+                field: "from",
+                message: t("A report covers at most \(Self.lengthMax) days.")
+            )
         }
     }
 }

@@ -141,7 +141,8 @@ struct Chart: Component {
             for (index, value) in one.values.enumerated() {
                 guard let value else { continue }
                 let continues = index > 0 && one.values[index - 1] != nil
-                let isAlone = !continues && one.values.dropFirst(index + 1).first.flatMap { $0 } == nil
+                let isAlone =
+                    !continues && one.values.dropFirst(index + 1).first.flatMap { $0 } == nil
                 let y = y(value, axis)
                 path += "\(continues ? "L" : "M")\(2 * index + 1) \(y)"
                 let look: HTML? = isAlone || labels.count <= Self.dotsMax ? nil : #" class="faint""#

@@ -11,7 +11,8 @@ struct Figure: Component {
 
     var html: HTML {
         let number: HTML =
-            link.map { #"<a href="\#($0)" aria-label="\#(title): \#(value)">\#(value)</a>"# } ?? "\(value)"
+            link.map { #"<a href="\#($0)" aria-label="\#(title): \#(value)">\#(value)</a>"# }
+            ?? "\(value)"
         return """
             <div><dt>\(title)</dt><dd\(isBad ? #" class="late""# : HTML.nothing)>\(number)</dd><dd class="soft">\(note)</dd></div>
             """

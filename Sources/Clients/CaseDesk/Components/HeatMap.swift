@@ -46,7 +46,8 @@ struct HeatMap: Component {
                 height="\(Self.rowHeight - 2)" rx="2"><title>\(name) \(BusiestHours.span(ofHour: hour)): \(text(average))</title></rect>
                 """
         }
-        return #"<text x="-8" y="\#(y + 15)" text-anchor="end">\#(String(name.prefix(3)))</text>\#(cells)"#
+        return
+            #"<text x="-8" y="\#(y + 15)" text-anchor="end">\#(String(name.prefix(3)))</text>\#(cells)"#
     }
 
     private var ticks: [HTML] {

@@ -44,7 +44,8 @@ struct DashboardPage {
 
     private var reports: HTML? {
         guard session.seesReports else { return nil }
-        return #"<a class="button" href="\#(ReportAddress.path)">\#(t("Earlier days and weeks"))</a>"#
+        return
+            #"<a class="button" href="\#(ReportAddress.path)">\#(t("Earlier days and weeks"))</a>"#
     }
 
     private func path(to view: DeskView) -> String? { session.seesCases ? view.path : nil }
@@ -61,18 +62,24 @@ struct DashboardPage {
         let inProgress = Figure(
             title: t("In progress"),
             value: "\(board.agents.reduce(0) { $0 + $1.inHand })",
-            note: "\(t("\(available) agent available", "\(available) agents available", count: available))",
+            note:
+                "\(t("\(available) agent available", "\(available) agents available", count: available))",
             link: "#agents"
         )
-        let all = [unassigned, overdueFigure, inProgress].compactMap { $0 } + (today.map(figures) ?? [])
+        let all =
+            [unassigned, overdueFigure, inProgress].compactMap { $0 } + (today.map(figures) ?? [])
         return #"<dl class="figures">\#(all.map(\.html))</dl>"#
     }
 
     private var overdueFigure: Figure? {
         guard session.seesCases else { return nil }
         // The list is cut, so a count that reaches its end is only a lower bound.
-        func text(_ count: Int, upTo end: Int) -> String { end < Self.overdueMax ? "\(count)" : "\(count)+" }
-        let (count, withSoon) = (overdue.count, due.count { $0.slaTargetMs ?? .max < nowMs + 3_600_000 })
+        func text(_ count: Int, upTo end: Int) -> String {
+            end < Self.overdueMax ? "\(count)" : "\(count)+"
+        }
+        let (count, withSoon) = (
+            overdue.count, due.count { $0.slaTargetMs ?? .max < nowMs + 3_600_000 }
+        )
         let soon = t("\(text(withSoon - count, upTo: withSoon)) due within an hour")
         return Figure(
             title: t("Overdue"),
@@ -85,7 +92,12 @@ struct DashboardPage {
 
     private func figures(_ today: CaseReport) -> [Figure] {
         func figure(_ metric: Metric, _ title: String, _ note: String) -> Figure {
-            Figure(title: title, value: metric.text(in: today.total, t), note: "\(note)", link: Self.todayPath)
+            Figure(
+                title: title,
+                value: metric.text(in: today.total, t),
+                note: "\(note)",
+                link: Self.todayPath
+            )
         }
         let lists = [CaseStatus.pending, .parked].compactMap { status in
             path(to: DeskView(.all).choosing(.status, status.label)).map {
@@ -95,7 +107,11 @@ struct DashboardPage {
         let byAI = today.total.resolvedByAI
         return [
             Figure(title: t("Pending or parked"), value: "\(today.now.pending)", note: "\(lists)"),
-            figure(.resolved, t("Resolved today"), byAI > 0 ? t("and \(byAI) by the AI agent") : ""),
+            figure(
+                .resolved,
+                t("Resolved today"),
+                byAI > 0 ? t("and \(byAI) by the AI agent") : ""
+            ),
             figure(.responseMedian, t("First response"), t("Median today")),
             figure(.slaMet, t("SLA met"), t("Today")),
         ]
@@ -103,8 +119,15 @@ struct DashboardPage {
 
     private var chart: HTML? {
         today.map {
-            let csv = "\(ReportAddress.path)/\(ReportChart.volume.rawValue).csv?from=\($0.firstDay)&to=\($0.lastDay)"
-            return ReportChart.volume.chart(of: $0, now: session.now, t, title: t("Today by the hour"), csv: csv).html
+            let csv =
+                "\(ReportAddress.path)/\(ReportChart.volume.rawValue).csv?from=\($0.firstDay)&to=\($0.lastDay)"
+            return ReportChart.volume.chart(
+                of: $0,
+                now: session.now,
+                t,
+                title: t("Today by the hour"),
+                csv: csv
+            ).html
         }
     }
 
@@ -125,7 +148,8 @@ struct DashboardPage {
             : #"<ul class="overdue">\#(rows)</ul>"#
         let more: HTML? =
             overdue.count > rows.count
-            ? #"<a class="csv" href="\#(DeskView(.due).path)">\#(t("Show all overdue cases"))</a>"# : nil
+            ? #"<a class="csv" href="\#(DeskView(.due).path)">\#(t("Show all overdue cases"))</a>"#
+            : nil
         return "<section><h2>\(t("Overdue"))</h2>\(list)\(more)</section>"
     }
 
@@ -142,12 +166,20 @@ struct DashboardPage {
             return t("Unassigned", context: "case") + (reason.isEmpty ? "" : ": \(reason)")
         }
         let name = t.staffName(record.ownerName)
-        guard let agent = board.agents.first(where: { $0.name == record.owner }) else { return name }
+        guard let agent = board.agents.first(where: { $0.name == record.owner }) else {
+            return name
+        }
         if record.stage == .offered { return t("\(name) has not accepted it") }
-        if [.parked, .pending].contains(record.status) { return "\(name): \(t.word(for: record.status))" }
+        if [.parked, .pending].contains(record.status) {
+            return "\(name): \(t.word(for: record.status))"
+        }
         guard agent.presence == .available else { return "\(name): \(t.word(for: agent.presence))" }
         let load = agent.inHand
-        return t("\(name) has \(load) case in progress", "\(name) has \(load) cases in progress", count: load)
+        return t(
+            "\(name) has \(load) case in progress",
+            "\(name) has \(load) cases in progress",
+            count: load
+        )
     }
 
     // MARK: Tables
@@ -181,7 +213,9 @@ struct DashboardPage {
         return Table(
             label: t("Agents"),
             columns: [t("Name"), t("Availability"), t("In progress")].map { .init(title: $0) }
- + [t("Pending or parked"), t("Resolved today")].prefix(metrics.count).map { .init(title: $0, isNumber: true) },
+                + [t("Pending or parked"), t("Resolved today")].prefix(metrics.count).map {
+                    .init(title: $0, isNumber: true)
+                },
             rows: rows,
             empty: t("No agents yet.")
         )

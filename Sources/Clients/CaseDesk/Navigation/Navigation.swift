@@ -75,7 +75,13 @@ struct Navigation {
     }
 
     private var pages: HTML {
-        let reports = link(ReportAddress.path, t("Reports"), .trend, key: "G R", isCurrent: destination == .reports)
+        let reports = link(
+            ReportAddress.path,
+            t("Reports"),
+            .trend,
+            key: "G R",
+            isCurrent: destination == .reports
+        )
         let aiAgent = link("/ai-agent", t("AI agent"), .program, isCurrent: destination == .aiAgent)
         let settings = link("/settings", t("Settings"), .gear, isCurrent: destination == .settings)
         return """

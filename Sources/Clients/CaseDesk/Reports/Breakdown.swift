@@ -31,13 +31,18 @@ struct Breakdown: Component {
     var html: HTML {
         let tabs = ReportAddress.dimensions.filter(address.offers).map {
             ReportPage.choice(
-                heading($0), "\(address.grouping(by: $0).path)#breakdown", isCurrent: $0 == address.by)
+                heading($0),
+                "\(address.grouping(by: $0).path)#breakdown",
+                isCurrent: $0 == address.by
+            )
         }
         let cut: HTML? =
             groups.count > Self.rowsMax
             ? #"<p class="soft">\#(t("The \(Self.rowsMax) slowest of \(groups.count). The CSV file has all."))</p>"#
             : nil
-        let note = t("Slowest first, by average resolution time. Choose a name to see only its cases.")
+        let note = t(
+            "Slowest first, by average resolution time. Choose a name to see only its cases."
+        )
         return """
             <section id="breakdown"><header><h2>\(t("Breakdown"))</h2>\
             <nav class="periods" aria-label="\(t("Breakdown"))" data-commands="\(t("Breakdown"))">\(tabs)</nav></header>\
@@ -62,14 +67,16 @@ struct Breakdown: Component {
             label: heading(address.by),
             columns: [.init(title: t.word(for: address.by))]
                 + Self.metrics.map { .init(title: $0.title(t), isNumber: $0.unit != .seconds) },
-            rows: rows.enumerated().map { index, row in [link(to: row)] + columns.map { $0[index] } },
+            rows: rows.enumerated().map { index, row in [link(to: row)] + columns.map { $0[index] }
+            },
             empty: t("No data for this period.")
         )
     }
 
     private func link(to row: Statistics) -> HTML {
         guard !name(of: row).isEmpty else { return "\(title(of: row))" }
-        return #"<a class="link" href="\#(address.narrowed(to: name(of: row)).path)">\#(title(of: row))</a>"#
+        return
+            #"<a class="link" href="\#(address.narrowed(to: name(of: row)).path)">\#(title(of: row))</a>"#
     }
 
     /// A time has a bar, and the longest one a word too.
@@ -78,7 +85,8 @@ struct Breakdown: Component {
         let (longest, slowest) = (rows.compactMap(metric.value).max() ?? 0, slowest(in: metric))
         return rows.map { row in
             guard let value = metric.value(in: row) else { return "\(MetricUnit.unmeasured)" }
-            let mark: HTML? = row == slowest ? #"<small class="late">\#(t("Slowest"))</small>"# : nil
+            let mark: HTML? =
+                row == slowest ? #"<small class="late">\#(t("Slowest"))</small>"# : nil
             return """
                 <span class="row"><progress class="\(mark == nil ? "" : "full")" max="\(max(1, Int(longest)))" \
                 value="\(Int(value))" aria-hidden="true"></progress>\(metric.text(in: row, t))\(mark)</span>

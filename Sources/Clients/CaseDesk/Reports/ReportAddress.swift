@@ -21,7 +21,9 @@ struct ReportAddress {
         let t = form.t
         self.today = today
         period = form["period"].isEmpty ? .standard : ReportPeriod(rawValue: form["period"])
-        if period == nil { form.reject("", t("There is no such period. Choose one from the list.")) }
+        if period == nil {
+            form.reject("", t("There is no such period. Choose one from the list."))
+        }
         days = (period ?? .standard).days(today: today)
         if !form["from"].isEmpty || !form["to"].isEmpty {
             do throws(PeriodError) {
@@ -43,7 +45,9 @@ struct ReportAddress {
     }
 
     /// The cluster can't break one tag down by the others.
-    func offers(_ dimension: StatisticsDimension) -> Bool { dimension != .tag || filters[.tag] == nil }
+    func offers(_ dimension: StatisticsDimension) -> Bool {
+        dimension != .tag || filters[.tag] == nil
+    }
 
     func showing(_ period: ReportPeriod) -> ReportAddress {
         var address = self
@@ -97,9 +101,12 @@ struct ReportAddress {
     }
 
     private var query: String {
-        let when = period.map { "period=\($0.rawValue)" } ?? "from=\(days.lowerBound)&to=\(days.upperBound)"
+        let when =
+            period.map { "period=\($0.rawValue)" }
+            ?? "from=\(days.lowerBound)&to=\(days.upperBound)"
         return Self.dimensions.reduce("\(when)&by=\(by.label)") { query, dimension in
-            filters[dimension].map { "\(query)&\(dimension.label)=\(DeskView.encoded($0))" } ?? query
+            filters[dimension].map { "\(query)&\(dimension.label)=\(DeskView.encoded($0))" }
+                ?? query
         }
     }
 }

@@ -48,7 +48,13 @@ enum ReportChart: String, CaseIterable {
     }
 
     /// Draws the report's series. Hours after `now` stay empty.
-    func chart(of report: CaseReport, now: Date, _ t: Language, title: String? = nil, csv: String?) -> Chart {
+    func chart(
+        of report: CaseReport,
+        now: Date,
+        _ t: Language,
+        title: String? = nil,
+        csv: String?
+    ) -> Chart {
         let unit = metrics[0].unit
         let names =
             unit == .seconds
@@ -64,7 +70,9 @@ enum ReportChart: String, CaseIterable {
             series: zip(names, metrics).map { name, metric in
                 .init(
                     name: name,
-                    values: report.series.enumerated().map { $0 < past ? metric.value(in: $1) : nil }
+                    values: report.series.enumerated().map {
+                        $0 < past ? metric.value(in: $1) : nil
+                    }
                 )
             },
             unit: unit,

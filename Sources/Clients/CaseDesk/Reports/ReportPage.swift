@@ -50,10 +50,15 @@ struct ReportPage {
     }
 
     private func scope(_ results: Results) -> HTML {
-        let zone: HTML = #"<span translate="no">\#(results.report.zone.isEmpty ? "UTC" : results.report.zone)</span>"#
-        let compared = results.previous?.days.map { " · " + t("Previous period: \(t.text(of: $0))") }
+        let zone: HTML =
+            #"<span translate="no">\#(results.report.zone.isEmpty ? "UTC" : results.report.zone)</span>"#
+        let compared = results.previous?.days.map {
+            " · " + t("Previous period: \(t.text(of: $0))")
+        }
         let chosen = ReportAddress.dimensions.compactMap { dimension in
-            address.filters[dimension].map { " · \(t.word(for: dimension)): \(names.title(of: $0, in: dimension))" }
+            address.filters[dimension].map {
+                " · \(t.word(for: dimension)): \(names.title(of: $0, in: dimension))"
+            }
         }
         return """
             <p><b>\(t.text(of: address.days))\(chosen.joined())</b> <span class="soft">\(t.markup("Time zone: \(zone)"))\(compared ?? "")</span></p>
@@ -67,7 +72,8 @@ struct ReportPage {
             form.values["to"] = "\(address.days.upperBound)"
         }
         let dates = [("from", t("First day")), ("to", t("Last day"))].map {
-            form.field($0, $1, .line("date"), attributes: #"max="\#(address.today.description)""#).html
+            form.field($0, $1, .line("date"), attributes: #"max="\#(address.today.description)""#)
+                .html
         }
         let choices = ReportAddress.dimensions.map { dimension in
             let options = names.options(dimension, chosen: form[dimension.label])
@@ -76,7 +82,8 @@ struct ReportPage {
         }
         let clear: HTML? =
             address.filters.isEmpty
-            ? nil : #"<a class="button bare" href="\#(address.unfiltered.path)">\#(t("Clear filters"))</a>"#
+            ? nil
+            : #"<a class="button bare" href="\#(address.unfiltered.path)">\#(t("Clear filters"))</a>"#
         let isOpen = !form.isValid || address.period == nil || !address.filters.isEmpty
         return """
             <details id="report-filters"\(isOpen ? " open" : "")><summary class="button" data-key="F">\
@@ -91,9 +98,10 @@ struct ReportPage {
         let report = results.report
         let breakdown = Breakdown(address: address, names: names, groups: report.groups)
         let hours = BusiestHours(report)
-        let charts = ReportChart.allCases.filter { $0 != .aiAgent || report.total.resolvedByAI > 0 }.map {
-            $0.chart(of: report, now: session.now, t, csv: address.csv($0.rawValue)).html
-        }
+        let charts = ReportChart.allCases.filter { $0 != .aiAgent || report.total.resolvedByAI > 0 }
+            .map {
+                $0.chart(of: report, now: session.now, t, csv: address.csv($0.rawValue)).html
+            }
         return """
             \(findings(breakdown, hours))<section><h2 class="unseen">\(t("Summary"))</h2>\
             <dl class="figures">\(Self.figures.map { figure($0, results).html })</dl><p class="row">\
@@ -118,7 +126,9 @@ struct ReportPage {
         }
         if let peak = hours.peak, let sentence = hours.sentence(t) {
             let average = MetricUnit.average.text(peak.average, t)
-            all.append(finding("hours", sentence, t("New cases in that hour, on average: \(average)")))
+            all.append(
+                finding("hours", sentence, t("New cases in that hour, on average: \(average)"))
+            )
         }
         return all.isEmpty ? nil : #"<ul class="findings">\#(all)</ul>"#
     }
@@ -127,10 +137,14 @@ struct ReportPage {
         let total = results.report.total
         var notes: [String] = []
         if metric == .backlog {
-            notes.append(t("\(total.waiting) unassigned, \(total.open) open, \(total.pending) pending"))
+            notes.append(
+                t("\(total.waiting) unassigned, \(total.open) open, \(total.pending) pending")
+            )
         } else if metric == .csat, total.surveys > 0 {
             let (count, rating) = (total.surveys, Metric.rating.text(in: total, t))
-            notes.append(t("\(count) rating, \(rating)", "\(count) ratings, \(rating)", count: count))
+            notes.append(
+                t("\(count) rating, \(rating)", "\(count) ratings, \(rating)", count: count)
+            )
         }
         if let previous = results.previous {
             notes.append(t("Previous: \(metric.text(in: previous.total, t))"))
@@ -144,7 +158,9 @@ struct ReportPage {
 
     private var definitions: HTML {
         let lines = Metric.allCases.compactMap { metric in
-            metric.definition(t).map { "<div><dt>\(metric.title(t))</dt><dd>\($0)</dd></div>" as HTML }
+            metric.definition(t).map {
+                "<div><dt>\(metric.title(t))</dt><dd>\($0)</dd></div>" as HTML
+            }
         }
         return """
             <section id="definitions"><h2>\(t("How the metrics are defined"))</h2><dl>\(lines)</dl>\

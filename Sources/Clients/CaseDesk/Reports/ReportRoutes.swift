@@ -24,7 +24,10 @@ extension DeskRoutes {
             var form = Form(session.t, try FormValues(query: request))
             async let queues = client.directory.queues(options: options)
             async let people = client.directory.principals(options: options)
-            let address = ReportAddress(&form, today: try await client.cases.today(options: options))
+            let address = ReportAddress(
+                &form,
+                today: try await client.cases.today(options: options)
+            )
             var results: ReportPage.Results?
             do {
                 if form.isValid { results = try await self.results(address, options) }
@@ -34,7 +37,12 @@ extension DeskRoutes {
             }
             let names = try await ReportNames(t: session.t, queues: queues, people: people)
             let page = ReportPage(
-                session: session, address: address, form: form, names: names, results: results)
+                session: session,
+                address: address,
+                form: form,
+                names: names,
+                results: results
+            )
             return html(page.html, status: form.isValid ? .ok : .badRequest)
         }
         page(router, "reports/:file") { session, request, context in
@@ -60,7 +68,11 @@ extension DeskRoutes {
         return (try await report, previous)
     }
 
-    private func csv(_ file: String, _ session: Session, _ query: FormValues) async throws -> Response {
+    private func csv(
+        _ file: String,
+        _ session: Session,
+        _ query: FormValues
+    ) async throws -> Response {
         let chart = ReportChart.allCases.first { "\($0.rawValue).csv" == file }
         guard chart != nil || ["summary.csv", "breakdown.csv", "hours.csv"].contains(file) else {
             return html(ErrorPage.noSuchPage(session.t), status: .notFound)
@@ -75,7 +87,10 @@ extension DeskRoutes {
         let text =
             if let chart {
                 ReportCSV.table(
-                    report.series, keys: ReportCSV.Key.series(report.interval), metrics: chart.metrics)
+                    report.series,
+                    keys: ReportCSV.Key.series(report.interval),
+                    metrics: chart.metrics
+                )
             } else if let by = request.by {
                 ReportCSV.table(Metric.resolutionAverage.ranking(report.groups), keys: [.group(by)])
             } else if file == "hours.csv" {
@@ -83,7 +98,8 @@ extension DeskRoutes {
             } else {
                 ReportCSV.table([report.total], keys: [])
             }
-        let name = "\(report.firstDay)-to-\(report.lastDay)-\(request.by.map { "by-\($0.label).csv" } ?? file)"
+        let name =
+            "\(report.firstDay)-to-\(report.lastDay)-\(request.by.map { "by-\($0.label).csv" } ?? file)"
         return Response(
             status: .ok,
             headers: [

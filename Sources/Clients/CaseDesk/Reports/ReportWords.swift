@@ -55,7 +55,8 @@ extension Language {
     func text(of days: ClosedRange<ReportDay>) -> String {
         let (first, last) = (days.lowerBound, days.upperBound)
         if first == last { return "\(weekday(last.weekday)) \(date(last)) \(last.year)" }
-        return "\(date(first))\(first.year == last.year ? "" : " \(first.year)") – \(date(last)) \(last.year)"
+        return
+            "\(date(first))\(first.year == last.year ? "" : " \(first.year)") – \(date(last)) \(last.year)"
     }
 
     /// Names a point of a series, for a chart's axis and for its table.
@@ -68,7 +69,9 @@ extension Language {
             return (point.hour == 0 ? date(day) : clock, "\(date(day)) \(clock)")
         case .day, nil:
             let name = String(weekday(day.weekday).prefix(3))
-            return (report.series.count <= 7 ? "\(name) \(day.day)" : date(day), "\(name) \(date(day))")
+            return (
+                report.series.count <= 7 ? "\(name) \(day.day)" : date(day), "\(name) \(date(day))"
+            )
         case .week: return (date(day), "\(date(day)) \(day.year)")
         case .month: return (month(day), "\(month(day)) \(day.year)")
         }
@@ -80,8 +83,10 @@ extension Language {
 
     private func month(_ day: ReportDay) -> String {
         let names = [
-            Phrase("Jan"), Phrase("Feb"), Phrase("Mar"), Phrase("Apr"), Phrase("May"), Phrase("Jun"),
-            Phrase("Jul"), Phrase("Aug"), Phrase("Sep"), Phrase("Oct"), Phrase("Nov"), Phrase("Dec"),
+            Phrase("Jan"), Phrase("Feb"), Phrase("Mar"), Phrase("Apr"), Phrase("May"),
+            Phrase("Jun"),
+            Phrase("Jul"), Phrase("Aug"), Phrase("Sep"), Phrase("Oct"), Phrase("Nov"),
+            Phrase("Dec"),
         ]
         return self(names[day.month - 1])
     }

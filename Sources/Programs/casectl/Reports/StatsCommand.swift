@@ -31,7 +31,8 @@ struct StatsCommand: SessionCommand {
             if let interval = ReportInterval(label: text) { return .interval(interval) }
             if let dimension = StatisticsDimension(label: text) { return .dimension(dimension) }
             throw ValidationError(
-                "'\(text)' is none of \(StatisticsDimension.choices), \(ReportInterval.choices)")
+                "'\(text)' is none of \(StatisticsDimension.choices), \(ReportInterval.choices)"
+            )
         }
     }
 
@@ -91,7 +92,9 @@ struct StatsCommand: SessionCommand {
     }
 
     private var filters: ReportRequest {
-        .with { ($0.queue, $0.team, $0.agent, $0.channel, $0.tag) = (queue, team, agent, channel, tag) }
+        .with {
+            ($0.queue, $0.team, $0.agent, $0.channel, $0.tag) = (queue, team, agent, channel, tag)
+        }
     }
 
     func validate() throws {
@@ -106,9 +109,12 @@ struct StatsCommand: SessionCommand {
             throw ValidationError("--by, --total and --busiest-hours exclude each other")
         }
         guard by.count > 1 else { return }
-        guard intervals.allSatisfy({ $0 == .day }), period == nil, from == nil, filters == ReportRequest()
+        guard intervals.allSatisfy({ $0 == .day }), period == nil, from == nil,
+            filters == ReportRequest()
         else {
-            throw ValidationError("a repeated --by gives a row for each day: it takes --days, and no filters")
+            throw ValidationError(
+                "a repeated --by gives a row for each day: it takes --days, and no filters"
+            )
         }
     }
 

@@ -28,7 +28,9 @@ struct StatsOutput {
         }
         var table = Table(keys.map { $0.name.uppercased() } + Self.columns.map(\.title))
         for row in rows {
-            table.add(keys.map { $0.text(row) } + Self.columns.map { $0.metric.text(in: row, .english) })
+            table.add(
+                keys.map { $0.text(row) } + Self.columns.map { $0.metric.text(in: row, .english) }
+            )
         }
         try Terminal.write(heading + table.text)
     }
@@ -50,7 +52,8 @@ struct StatsOutput {
             for (name, averages) in zip(names, hours.averages) {
                 for (hour, average) in averages.enumerated() {
                     let line: JSONValue = [
-                        "weekday": name, "hour": hour, "created_average": MetricUnit.average.json(average),
+                        "weekday": name, "hour": hour,
+                        "created_average": MetricUnit.average.json(average),
                     ]
                     try Terminal.write(line.text + "\n")
                 }

@@ -24,7 +24,10 @@ struct ReportTests {
         (.last12Months, "2026-03-31", "2025-04-01...2026-03-31", "2024-04-01...2025-03-31"),
     ])
     func namedPeriodsFollowTheCalendar(
-        period: ReportPeriod, today: String, days: String, previous: String
+        period: ReportPeriod,
+        today: String,
+        days: String,
+        previous: String
     ) throws {
         let found = period.days(today: try #require(ReportDay(today)))
         #expect("\(found)" == days)
@@ -34,17 +37,23 @@ struct ReportTests {
     @Test(arguments: [
         ("2027-02-29", "", "from"), ("1 March", "", "from"), ("", "2028-01-01", "from"),
         ("2028-01-01", "2028-13-01", "to"), ("2028-02-02", "2028-02-01", "to"),
-        ("2028-03-02", "2028-03-09", "from"), ("2027-01-26", "", "from"), ("0001-01-01", "", "from"),
+        ("2028-03-02", "2028-03-09", "from"), ("2027-01-26", "", "from"),
+        ("0001-01-01", "", "from"),
     ])
     func badDatesAreRefusedAtTheirField(from: String, to: String, field: String) throws {
         #expect(Array(try address(["from": from, "to": to]).1.errors.keys) == [field])
     }
 
     @Test func aFilteredPeriodKeepsItsNameUnlessItsDatesChange() throws {
-        var query = ["period": "yesterday", "from": "2028-02-29", "to": "2028-02-29", "tag": "a&b", "by": "tag"]
+        var query = [
+            "period": "yesterday", "from": "2028-02-29", "to": "2028-02-29", "tag": "a&b",
+            "by": "tag",
+        ]
         #expect(try address(query).0.path == "/reports?period=yesterday&by=queue&tag=a%26b")
         query["to"] = "2030-01-01"
-        #expect(try address(query).0.path == "/reports?from=2028-02-29&to=2028-03-01&by=queue&tag=a%26b")
+        #expect(
+            try address(query).0.path == "/reports?from=2028-02-29&to=2028-03-01&by=queue&tag=a%26b"
+        )
     }
 
     @Test func timesAndSharesOfNoCasesAreNotZero() {
@@ -54,7 +63,8 @@ struct ReportTests {
     }
 
     @Test(arguments: [
-        (MetricUnit.seconds, 59.4, "59 s"), (.seconds, 3_590, "1 h"), (.seconds, 7_140, "1 h 59 min"),
+        (MetricUnit.seconds, 59.4, "59 s"), (.seconds, 3_590, "1 h"),
+        (.seconds, 7_140, "1 h 59 min"),
         (.seconds, 86_399, "1 d"), (.seconds, 100_000, "1 d 4 h"), (.percent, 99.9, "99%"),
         (.percent, 100, "100%"), (.percent, 0.1, "1%"), (.rating, 4.25, "4.3 of 5"),
     ])
@@ -66,7 +76,11 @@ struct ReportTests {
         let rows = ["=1+1", " @x", "a,\"b\"", "vip"].map { tag in
             Statistics.with { ($0.tag, $0.resolved, $0.solvedAtOnce) = (tag, 3, 1) }
         }
-        let text = ReportCSV.table(rows, keys: [.group(.tag)], metrics: [.resolved, .firstContact, .csat])
+        let text = ReportCSV.table(
+            rows,
+            keys: [.group(.tag)],
+            metrics: [.resolved, .firstContact, .csat]
+        )
         #expect(
             text == #"""
                 tag,resolved,first_contact_resolution_percent,csat_percent
@@ -75,7 +89,8 @@ struct ReportTests {
                 "a,""b""",3,33.33,
                 vip,3,33.33,
 
-                """#)
+                """#
+        )
     }
 
     @Test func aWeekdayIsNotBusiestBecauseThePeriodHasItTwice() {
@@ -84,11 +99,15 @@ struct ReportTests {
         report.busiestHours = Array(repeating: 0, count: 168)
         #expect(BusiestHours(report).sentence(.english) == nil)
         (report.busiestHours[9], report.busiestHours[24 + 14]) = (10, 6)
-        #expect(BusiestHours(report).sentence(.english) == "The team is busiest on Tuesday, 14:00–15:00.")
+        #expect(
+            BusiestHours(report).sentence(.english)
+                == "The team is busiest on Tuesday, 14:00–15:00."
+        )
     }
 
     @Test(arguments: [
-        (MetricUnit.count, 0.0, "0 1"), (.count, 9, "0 2 4 6 8 10"), (.count, 401, "0 100 200 300 400 500"),
+        (MetricUnit.count, 0.0, "0 1"), (.count, 9, "0 2 4 6 8 10"),
+        (.count, 401, "0 100 200 300 400 500"),
         (.seconds, 10_000, "0 h 1 h 2 h 3 h"), (.percent, 3, "0% 25% 50% 75% 100%"),
     ])
     func aChartsAxisReachesItsHighestValue(unit: MetricUnit, highest: Double, labels: String) {
@@ -98,8 +117,15 @@ struct ReportTests {
 
     @Test func aLineBreaksWhereNothingWasMeasured() {
         let chart = Chart(
-            t: .english, id: "", title: "", labelsTitle: "", labels: Array(repeating: ("", ""), count: 4),
-            series: [.init(name: "", values: [0, 100, nil, 100])], unit: .percent, hasLines: true)
+            t: .english,
+            id: "",
+            title: "",
+            labelsTitle: "",
+            labels: Array(repeating: ("", ""), count: 4),
+            series: [.init(name: "", values: [0, 100, nil, 100])],
+            unit: .percent,
+            hasLines: true
+        )
         #expect(chart.html.text.contains(#"d="M1 160L3 8M7 8""#))
     }
 }
