@@ -85,6 +85,10 @@ KEYS = {
     "Article": "name title language? public=is_public automatic=is_automatic version changed_by? changed_at question_count text_bytes",
     "Widget": "name queue sites colour greeting? privacy_link? key_made_at",
     "CustomField": "name display_name? kind choices position",
+    "Trigger": """position name disabled from to channels words header? header_value? companies outside_hours queue? priority? tags
+        fields acknowledgement? no_acknowledgement no_ai_agent trash""",
+    "TriggerMatch": "id=case_id created_at from title",
+    "TestTriggerResponse": "tested matches",
     "Setting": "name value default=default_value description",
     "DirectoryChange": "number at by role origin? subject name? removed fields",
     "FieldChange": "name before? after?",

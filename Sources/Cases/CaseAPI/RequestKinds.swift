@@ -45,6 +45,7 @@ extension PutPrincipalRequest: PutRequest {}
 extension PutTeamRequest: PutRequest {}
 extension PutQueueRequest: PutRequest {}
 extension PutReplyRequest: PutRequest {}
+extension PutTriggerRequest: PutRequest {}
 extension PutWidgetRequest: PutRequest {}
 extension PutFieldRequest: PutRequest {}
 

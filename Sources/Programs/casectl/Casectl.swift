@@ -54,7 +54,7 @@ struct Casectl: AsyncParsableCommand {
                 subcommands: [
                     AgentCommand.self, RequesterCommand.self, TeamCommand.self, QueueCommand.self,
                     FieldCommand.self, WidgetCommand.self, SavedReplyCommand.self,
-                    ArticleCommand.self, AssistantCommand.self,
+                    TriggerCommand.self, ArticleCommand.self, AssistantCommand.self,
                     TokenCommand.self,
                     SettingsCommand.self,
                     AuditCommand.self,

@@ -17,7 +17,8 @@ package final class Features: Sendable {
     /// The services for clients.
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
-        MailboxService.name, BackupService.name, AccessService.name, VisitorService.name,
+        MailboxService.name, TriggerService.name, BackupService.name, AccessService.name,
+        VisitorService.name,
         CustomerService.name, HelpService.name, ArticleService.name, SuggestionService.name,
         AssistantReportService.name,
     ]
@@ -105,6 +106,7 @@ package final class Features: Sendable {
         jobs.append { await rules.run() }
 
         let intake = IntakeService(context: context)
+        TriggerService(directory: directory, intake: intake).register(in: &router)
         let samples = SampleCustomers(intake: intake, log: log)
         let sampleChat = SampleChat(context: context, hints: chats, log: log)
         SampleService(intake: intake, chat: sampleChat).register(in: &router)

@@ -687,7 +687,7 @@ public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
 public struct RestoreRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The kind of entry: "team", "queue", "reply", "widget", "field" or "principal". Required. A
+    /// The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "principal". Required. A
     /// widget comes back without its signing key.
     public var subject: String = ""
     /// The entry's name. Required.

@@ -392,7 +392,8 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     case status = 4
     /// The owner or the queue changed, or an offer was declined.
     case assignment = 5
-    /// A field, tag or link changed.
+    /// A field, tag or link changed. If `field` is `triggers`, the text instead names the triggers that
+    /// acted on the new case, one on each line, for staff only.
     case field = 6
     /// A mail, chat or call was attached to the case.
     case interaction = 7

@@ -181,6 +181,8 @@ extension SystemState {
         case .putArticle(let article): try put(article, by: actor)
         case .addQuestion(let question, let name): try add(question, toArticle: name, by: actor)
         case .removeArticle(let name): try removeArticle(named: name)
+        case .putTrigger(let trigger): try place(trigger)
+        case .removeTrigger(let name): try removeTrigger(named: name)
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()
         case .reportBackup(let problem): try report(problem)

@@ -217,6 +217,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Adds or replaces a widget. Without a signing key, it keeps the one that it has.
     case putWidget(WidgetRecord)
     case removeWidget(String)
+    /// Adds, replaces or moves a trigger. The positions of all stay consecutive.
+    case putTrigger(Trigger)
+    case removeTrigger(String)
     case putField(CustomFieldRecord)
     case removeField(String)
     /// Adds or replaces an article, and keeps the version that it replaces.
@@ -273,6 +276,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .renewSession: 51
         case .putWidget: 90
         case .removeWidget: 91
+        case .putTrigger: 110
+        case .removeTrigger: 111
         case .putField: 150
         case .removeField: 151
         case .putArticle: 160
@@ -432,6 +437,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(90, value90)
         case .removeWidget(let value91):
             writer.put(91, value91)
+        case .putTrigger(let value110):
+            writer.put(110, value110)
+        case .removeTrigger(let value111):
+            writer.put(111, value111)
         case .putField(let value150):
             writer.put(150, value150)
         case .removeField(let value151):
@@ -597,6 +606,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .putWidget(try reader.take())
         case 91:
             self = .removeWidget(try reader.take())
+        case 110:
+            self = .putTrigger(try reader.take())
+        case 111:
+            self = .removeTrigger(try reader.take())
         case 150:
             self = .putField(try reader.take())
         case 151:
@@ -660,6 +673,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.renewSession(let left51), .renewSession(let right51)): return left51.hasSameBytes(as: right51)
         case (.putWidget(let left90), .putWidget(let right90)): return left90 == right90
         case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
+        case (.putTrigger(let left110), .putTrigger(let right110)): return left110 == right110
+        case (.removeTrigger(let left111), .removeTrigger(let right111)): return left111.hasSameBytes(as: right111)
         case (.putField(let left150), .putField(let right150)): return left150 == right150
         case (.removeField(let left151), .removeField(let right151)): return left151.hasSameBytes(as: right151)
         case (.putArticle(let left160), .putArticle(let right160)): return left160 == right160
@@ -765,6 +780,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putWidget(_):
             needed = 5
         case .removeWidget(_):
+            needed = 5
+        case .putTrigger(_):
+            needed = 5
+        case .removeTrigger(_):
             needed = 5
         case .putField(_):
             needed = 5

@@ -30,6 +30,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case restoration(Restoration)
     case widget(WidgetRecord)
     case field(CustomFieldRecord)
+    case trigger(Trigger)
     case article(ArticleRecord)
     /// An earlier version of an article. It is kept only in the store, not in the in-memory state.
     case articleVersion(ArticleRecord)
@@ -59,6 +60,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .restoration: 20
         case .widget: 21
         case .field: 22
+        case .trigger: 110
         case .article: 160
         case .articleVersion: 161
         }
@@ -110,6 +112,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(21, value21)
         case .field(let value22):
             writer.put(22, value22)
+        case .trigger(let value110):
+            writer.put(110, value110)
         case .article(let value160):
             writer.put(160, value160)
         case .articleVersion(let value161):
@@ -163,6 +167,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .widget(try reader.take())
         case 22:
             self = .field(try reader.take())
+        case 110:
+            self = .trigger(try reader.take())
         case 160:
             self = .article(try reader.take())
         case 161:
@@ -218,6 +224,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .widget(_):
             needed = 5
         case .field(_):
+            needed = 5
+        case .trigger(_):
             needed = 5
         case .article(_):
             needed = 5
@@ -1352,6 +1360,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case restoration = 20
         case widget = 21
         case field = 22
+        case trigger = 110
         case article = 160
 
         package var label: String {
@@ -1369,6 +1378,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .restoration: "restoration"
             case .widget: "widget"
             case .field: "field"
+            case .trigger: "trigger"
             case .article: "article"
             }
         }
@@ -1381,6 +1391,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .restoration: 4
             case .widget: 5
             case .field: 5
+            case .trigger: 5
             case .article: 5
             default: .first
             }

@@ -38,6 +38,10 @@ extension CustomFieldRecord: DirectoryItem {
         }
     }
 
+    package func referrer(in state: SystemState) -> String? {
+        state.trigger { $0.fields.contains { $0.name.hasSameBytes(as: name) } }
+    }
+
     private func validateName() throws(SystemRefusal) {
         try Validation.size(name.utf8, max: SystemLimits.fieldNameBytesMax, field: "field.name")
         let lowered = name.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }

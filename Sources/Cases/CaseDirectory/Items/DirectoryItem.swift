@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
@@ -61,6 +62,8 @@ enum DirectoryEdit {
         case .putReply(let reply): self = .put(reply)
         case .putWidget(let widget): self = .put(widget)
         case .removeWidget(let name): self = .remove(WidgetRecord.self, name)
+        case .putTrigger(let trigger): self = .put(trigger)
+        case .removeTrigger(let name): self = .remove(Trigger.self, name)
         case .putField(let field): self = .put(field)
         case .removeField(let name): self = .remove(CustomFieldRecord.self, name)
         case .putArticle(let article): self = .put(article)
@@ -88,6 +91,7 @@ extension SystemRecord {
         case .provider(let provider): provider
         case .reply(let reply): reply
         case .widget(let widget): widget
+        case .trigger(let trigger): trigger
         case .field(let field): field
         case .article(let article): article
         default: nil

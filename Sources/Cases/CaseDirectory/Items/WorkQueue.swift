@@ -69,5 +69,6 @@ extension WorkQueue: DirectoryItem {
         if state.settings.defaultQueue == id { return "setting default-queue" }
         return state.principalTable.first { $0.queues.contains(id) }.map { "principal \($0.id)" }
             ?? state.widgetTable.first { $0.queue == id }.map { "widget \($0.name)" }
+            ?? state.trigger { $0.queue.hasSameBytes(as: name) }
     }
 }

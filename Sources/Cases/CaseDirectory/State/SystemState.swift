@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
@@ -33,6 +34,7 @@ package struct SystemState: Sendable, Equatable {
     var providerTable = Table<TextKey, MailProviderRecord>()
     var replyTable = Table<TextKey, CannedReply>()
     var widgetTable = Table<TextKey, WidgetRecord>()
+    var triggerTable = Table<TextKey, Trigger>()
     var fieldTable = Table<TextKey, CustomFieldRecord>()
     var articleTable = Table<TextKey, ArticleRecord>()
     var results = ResultMemory()

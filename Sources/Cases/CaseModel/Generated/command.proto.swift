@@ -1534,6 +1534,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var visitor: Visitor?
         internal var chatWidget: String
         internal var call: CallReport?
+        internal var triggerRun: TriggerRun?
         internal var assistantLimit: TimeSpan?
 
         internal init(
@@ -1556,6 +1557,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             visitor: Visitor? = nil,
             chatWidget: String = "",
             call: CallReport? = nil,
+            triggerRun: TriggerRun? = nil,
             assistantLimit: TimeSpan? = nil
         ) {
             self.title = title
@@ -1577,11 +1579,13 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.visitor = visitor
             self.chatWidget = chatWidget
             self.call = call
+            self.triggerRun = triggerRun
             self.assistantLimit = assistantLimit
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.optional(170, self.assistantLimit)
+            writer.optional(110, self.triggerRun)
             writer.optional(105, self.call)
             writer.plain(95, self.chatWidget)
             writer.optional(90, self.visitor)
@@ -1623,6 +1627,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.visitor = try reader.optional(90)
             self.chatWidget = try reader.plain(95)
             self.call = try reader.optional(105)
+            self.triggerRun = try reader.optional(110)
             self.assistantLimit = try reader.optional(170)
         }
 
@@ -1646,6 +1651,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.visitor == right.visitor else { return false }
             guard left.chatWidget.hasSameBytes(as: right.chatWidget) else { return false }
             guard left.call == right.call else { return false }
+            guard left.triggerRun == right.triggerRun else { return false }
             guard left.assistantLimit == right.assistantLimit else { return false }
             return true
         }
@@ -1661,6 +1667,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.chatWidget.isProtoDefault { needed = max(needed, 5) }
             if self.call != nil { needed = max(needed, 5) }
             if let item = self.call { needed = max(needed, item.versionNeeded) }
+            if self.triggerRun != nil { needed = max(needed, 5) }
             if self.assistantLimit != nil { needed = max(needed, 5) }
             return needed
         }
@@ -1761,6 +1768,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.call }
         _modify { Box.makeUnique(&box); yield &box.value.call }
     }
+    /// Set if triggers have acted on the values above. It becomes an entry of its own.
+    package var triggerRun: TriggerRun? {
+        get { box.value.triggerRun }
+        _modify { Box.makeUnique(&box); yield &box.value.triggerRun }
+    }
     /// If set, the built-in AI agent takes the case at once. See `AssistantTurn.limit`.
     package var assistantLimit: TimeSpan? {
         get { box.value.assistantLimit }
@@ -1787,9 +1799,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         visitor: Visitor? = nil,
         chatWidget: String = "",
         call: CallReport? = nil,
+        triggerRun: TriggerRun? = nil,
         assistantLimit: TimeSpan? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget, call: call, assistantLimit: assistantLimit))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1813,6 +1826,45 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             asOwner: asOwner,
             visitor: visitor
         )
+    }
+}
+
+/// The triggers that acted on a new case. The node runs them; a shard only records this.
+package struct TriggerRun: Hashable, Sendable, ProtoMessage {
+    /// In the order in which they ran.
+    package var names: [String]
+    /// The queue that the case had before. Its business hours were the triggers' condition.
+    package var addressedTo: QueueID
+    /// True if one of them keeps the case from the built-in AI agent.
+    package var noAssistant: Bool
+
+    package init(
+        names: [String] = [],
+        addressedTo: QueueID,
+        noAssistant: Bool = false
+    ) {
+        self.names = names
+        self.addressedTo = addressedTo
+        self.noAssistant = noAssistant
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.noAssistant)
+        writer.plain(2, self.addressedTo)
+        writer.repeated(1, self.names)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.names = try reader.repeated(1)
+        self.addressedTo = try reader.plain(2)
+        self.noAssistant = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.names.hasSameBytes(as: right.names) else { return false }
+        guard left.addressedTo == right.addressedTo else { return false }
+        guard left.noAssistant == right.noAssistant else { return false }
+        return true
     }
 }
 

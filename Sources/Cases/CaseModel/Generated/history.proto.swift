@@ -574,6 +574,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case repliesUnseen(after: UInt64, mail: Interaction?)
     /// A phone system or a timer reported an event of a phone call.
     indirect case callChanged(CallChange)
+    /// Triggers acted when the case was created.
+    indirect case triggered(TriggerRun)
     /// This case was merged into the named one.
     case mergedInto(CaseID)
     /// The merge of this case into the named one was undone.
@@ -616,6 +618,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .reviewed: 26
         case .repliesUnseen: 27
         case .callChanged: 105
+        case .triggered: 110
         case .mergedInto: 140
         case .mergeUndone: 141
         case .mergeReceived: 142
@@ -736,6 +739,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.nest(27, since: end)
         case .callChanged(let value105):
             writer.put(105, value105)
+        case .triggered(let value110):
+            writer.put(110, value110)
         case .mergedInto(let value140):
             writer.put(140, value140)
         case .mergeUndone(let value141):
@@ -864,6 +869,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 105:
             self = .callChanged(try reader.take())
+        case 110:
+            self = .triggered(try reader.take())
         case 140:
             self = .mergedInto(try reader.take())
         case 141:
@@ -907,6 +914,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.reviewed(let left26), .reviewed(let right26)): return left26 == right26
         case (.repliesUnseen(let left1, let left2), .repliesUnseen(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.callChanged(let left105), .callChanged(let right105)): return left105 == right105
+        case (.triggered(let left110), .triggered(let right110)): return left110 == right110
         case (.mergedInto(let left140), .mergedInto(let right140)): return left140 == right140
         case (.mergeUndone(let left141), .mergeUndone(let right141)): return left141 == right141
         case (.mergeReceived(let left142), .mergeReceived(let right142)): return left142 == right142
@@ -977,6 +985,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .callChanged(let value105):
             needed = 5
             needed = max(needed, value105.versionNeeded)
+        case .triggered(_):
+            needed = 5
         case .mergedInto(_):
             needed = 5
         case .mergeUndone(_):

@@ -114,6 +114,7 @@ package enum CaseMachine {
             let text = CaseMessage(text: new.acknowledgement, interaction: sent)
             events.append(.commentAdded(text, byThirdParty: false))
         }
+        if let run = new.triggerRun { events.append(.triggered(run)) }
         if let call = new.call {
             let record = CaseRecord.beginning(new, id: id, at: at)
                 .applying(events, by: actor, action: action, at: at)

@@ -136,7 +136,8 @@ enum ContentCheck {
         // history entry.
         checked.acknowledgement = ""
         checked.call = nil
-        if new.title.isBlank { checked.title = LastMessageRecord.firstLine(new.firstMessage.text) }
+        checked.triggerRun = nil
+        checked.title = new.shownTitle
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }
         checked.fields = new.fields.sorted { $0.name.precedesByBytes($1.name) }
         let repeated = zip(checked.fields, checked.fields.dropFirst())
@@ -247,5 +248,12 @@ enum ContentCheck {
 
     static func count(_ count: Int, _ field: String, _ limit: Int) throws(CaseRefusal) {
         guard count <= limit else { throw .tooLong(field: field, limit: UInt32(limit)) }
+    }
+}
+
+extension NewCase {
+    /// The title that the case gets: its own, or else the first line of its message.
+    package var shownTitle: String {
+        title.isBlank ? LastMessageRecord.firstLine(firstMessage.text) : title
     }
 }

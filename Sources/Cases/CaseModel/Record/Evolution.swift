@@ -194,7 +194,7 @@ extension CaseRecord {
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
         case .callChanged(let change): apply(change, at: at)
         case .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked: applyMerge(event, at: at)
-        case .noteAdded, .repliesUnseen:
+        case .triggered, .noteAdded, .repliesUnseen:
             break
         }
     }

@@ -11,7 +11,8 @@ extension CaseEvent {
     /// Returns the part of the event that the requester may read, or nil if it is hidden entirely.
     package func redactedForRequester() -> CaseEvent? {
         switch self {
-        case .noteAdded, .drafted, .escalated, .parked, .declined, .assignedFrom, .tagChanged,
+        case .triggered, .noteAdded, .drafted, .escalated, .parked, .declined, .assignedFrom,
+            .tagChanged,
             .deliveryEnded, .serviceLevel, .calledForHelp, .helped, .senderMarked, .reviewed,
             .repliesUnseen, .callChanged, .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked,
             .redacted:

@@ -11,7 +11,7 @@ public enum DirectoryCondition: Sendable, Hashable {
     /// `directoryChanged`.
     case directoryVersion(UInt64)
 
-    fileprivate var fields: (onlyNew: Bool, version: UInt64) {
+    var fields: (onlyNew: Bool, version: UInt64) {
         switch self {
         case .always: (false, 0)
         case .isNew: (true, 0)

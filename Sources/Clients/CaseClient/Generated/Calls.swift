@@ -286,7 +286,7 @@ extension CaseClient {
         /// Restores a removed queue, team, saved reply or staff member with all of its data except tokens.
         /// Supervisors may restore saved replies.
         /// - Parameters:
-        ///   - subject: The kind of entry: "team", "queue", "reply", "widget", "field" or "principal". Required. A
+        ///   - subject: The kind of entry: "team", "queue", "reply", "widget", "field", "trigger" or "principal". Required. A
         ///     widget comes back without its signing key.
         ///   - name: The entry's name. Required.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -753,6 +753,51 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> TestMailboxResponse {
             try await client.read(MailboxesMethods.test, .with { $0.address = address; $0.replyTo = replyTo; $0.key = key }, options)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Triggers`.
+    public var triggers: Triggers { Triggers(client: self) }
+
+    /// Manages the one ordered list of triggers. Requires a supervisor or an admin; changes also need
+    /// cluster version 5.
+    public struct Triggers: Sendable {
+        let client: CaseClient
+
+        /// Lists all triggers in their order.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func list(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ListTriggersResponse {
+            try await client.read(TriggersMethods.list, .init(), options)
+        }
+
+        /// Removes a trigger. `Directory.Restore` brings it back.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func remove(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(TriggersMethods.remove, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Returns those of the caller's last 1,000 cases that meet a trigger's conditions, as they were
+        /// when they were created. Changes nothing. Requires a supervisor, because admins see no cases.
+        /// - Parameters:
+        ///   - trigger: The trigger. Only its conditions count, and it need not be saved. Required.
+        ///   - options: The deadline and token of this call.
+        public func test(
+            _ trigger: Trigger,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> TestTriggerResponse {
+            try await client.read(TriggersMethods.test, .with { $0.trigger = trigger }, options.slow)
         }
     }
 }

@@ -364,6 +364,14 @@ extension Mailbox {
     }
 }
 
+extension TriggerMatch {
+    /// The time at which the case was created.
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
+    }
+}
+
 extension OpenQuestion {
     /// The time at which the case was created.
     public var at: Date {

@@ -18,6 +18,11 @@ struct EventLine {
 
     /// Nil for messages, and for events that another line covers.
     var html: HTML? {
+        if let names = entry.triggerNames {
+            let list = names.map { "“\($0)”" }.joined(separator: ", ")
+            return names.count == 1
+                ? t.markup("Trigger \(list) applied") : t.markup("Triggers \(list) applied")
+        }
         guard let sentence else { return nil }
         let reason = entry.kind == .assignment ? transition?.text ?? "" : entry.text
         // The cluster stores its own reasons in English. The sentence says the same.

@@ -13,6 +13,10 @@ extension CaseEntry {
     /// The entry's message, formatted with its time and sender. Empty if the entry is neither a
     /// message nor an AI agent's hand-over.
     var conversation: String {
+        if let names = triggerNames {
+            let line = "\n\(Times.text(atMs))  triggers: \(names.joined(separator: ", "))\n"
+            return printable(line, keepLines: true)
+        }
         guard [.created, .comment, .note, .draft, .interaction].contains(kind) || handOver != nil
         else { return "" }
         if let call {
@@ -63,6 +67,7 @@ extension CaseEntry {
 
     /// A one-line summary of the entry.
     var summary: String {
+        if let names = triggerNames { return "triggers  \(names.joined(separator: ", "))" }
         var parts: [String] = []
         if !field.isEmpty { parts.append(field) }
         if !from.isEmpty || !to.isEmpty {

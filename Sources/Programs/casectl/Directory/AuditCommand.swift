@@ -105,6 +105,7 @@ protocol RestorableEntry {
 extension TeamCommand: RestorableEntry { static let subject = "team" }
 extension QueueCommand: RestorableEntry { static let subject = "queue" }
 extension SavedReplyCommand: RestorableEntry { static let subject = "reply" }
+extension TriggerCommand: RestorableEntry { static let subject = "trigger" }
 extension FieldCommand: RestorableEntry { static let subject = "field" }
 extension AgentCommand: RestorableEntry { static let subject = "principal" }
 

@@ -783,6 +783,52 @@ extension CustomField: JSONConvertible {
     }
 }
 
+extension Trigger: JSONConvertible {
+    var json: JSONValue {
+        [
+            "position": position,
+            "name": name,
+            "disabled": disabled,
+            "from": from,
+            "to": to,
+            "channels": channels.label,
+            "words": words,
+            "header": JSONValue.optional(header),
+            "header_value": JSONValue.optional(headerValue),
+            "companies": companies,
+            "outside_hours": outsideHours,
+            "queue": JSONValue.optional(queue),
+            "priority": JSONValue.optional(priority.label),
+            "tags": tags,
+            "fields": fields,
+            "acknowledgement": JSONValue.optional(acknowledgement),
+            "no_acknowledgement": noAcknowledgement,
+            "no_ai_agent": noAIAgent,
+            "trash": trash
+        ]
+    }
+}
+
+extension TriggerMatch: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": caseIDText,
+            "created_at": Times.json(createdAtMs),
+            "from": from,
+            "title": title
+        ]
+    }
+}
+
+extension TestTriggerResponse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "tested": tested,
+            "matches": matches
+        ]
+    }
+}
+
 extension Setting: JSONConvertible {
     var json: JSONValue {
         [

@@ -33,6 +33,7 @@ enum ShardQuestion {
         21: ReadSecretKeys.self,
         22: CountHeld.self,
         95: PassHint.self,
+        110: ReadCreation.self,
         140: ReadChunk.self,
         130: ReadCustomer.self,
         131: ReadProfile.self,
@@ -69,6 +70,7 @@ extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
 extension PassHint { static let fieldNumber: UInt64 = 95 }
+extension ReadCreation { static let fieldNumber: UInt64 = 110 }
 extension ReadChunk { static let fieldNumber: UInt64 = 140 }
 extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
 extension ReadProfile { static let fieldNumber: UInt64 = 131 }
@@ -336,6 +338,64 @@ package struct ReadCustomer: Hashable, Sendable, ProtoMessage {
         var needed = ClusterVersion.first
         if !self.identities.isEmpty { needed = max(needed, 5) }
         if let item = self.cases { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+}
+
+/// Reads a case as it was created, to test a trigger. There is no answer for an erased case, or for
+/// one that triggers do not run on.
+package struct ReadCreation: Hashable, Sendable, ProtoMessage {
+    package struct Creation: Hashable, Sendable, ProtoMessage {
+        /// The case, in the queue that it had before any trigger acted.
+        package var new: NewCase
+
+        package init(
+            new: NewCase
+        ) {
+            self.new = new
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(1, self.new)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.new = try reader.plain(1)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.new.versionNeeded)
+            return needed
+        }
+    }
+
+    /// Always set.
+    package var id: CaseID?
+    /// True to include the raw email.
+    package var withRaw: Bool
+
+    package init(
+        id: CaseID? = nil,
+        withRaw: Bool = false
+    ) {
+        self.id = id
+        self.withRaw = withRaw
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.withRaw)
+        writer.optional(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.optional(1)
+        self.withRaw = try reader.plain(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if self.id != nil { needed = max(needed, 5) }
         return needed
     }
 }

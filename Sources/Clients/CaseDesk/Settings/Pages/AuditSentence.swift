@@ -37,6 +37,12 @@ struct AuditSentence {
                 removed: t.markup("\(who) deleted the article \(what)."),
                 changed: t.markup("\(who) changed the article \(what).")
             )
+        case "trigger":
+            choose(
+                added: t.markup("\(who) added the trigger \(what)."),
+                removed: t.markup("\(who) removed the trigger \(what)."),
+                changed: t.markup("\(who) changed the trigger \(what).")
+            )
         case "field":
             choose(
                 added: t.markup("\(who) added the custom field \(what)."),

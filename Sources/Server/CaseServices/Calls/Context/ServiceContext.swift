@@ -32,6 +32,7 @@ package final class ServiceContext: Sendable {
     /// The memory for customers' requests while they arrive: a quarter of that for all connections.
     let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
     let hints = HintBoard()
+    let compiledTriggers = CompiledTriggers()
     let articleIndex = ArticleIndex()
     let articleVectors = ArticleVectors()
     let nodeProblems = NodeProblems()

@@ -128,6 +128,8 @@ extension CaseEntry {
             set(.field, field: "sender", from: sender.address, to: "\(sender.kind)")
         case .reviewed(let review):
             set(.review, text: review.remarks, field: "mark", to: "\(review.mark)")
+        case .triggered(let run):
+            set(.field, text: run.names.joined(separator: "\n"), field: "triggers")
         case .helped: set(.status, field: "helped")
         case .repliesUnseen(_, let mail):
             set(.delivery, field: mail == nil ? "no-address" : "emailed", to: mail?.sentTo ?? "")

@@ -38,32 +38,46 @@ struct CasesService: Sendable {
                 new = try request.newCase(by: actor, directory: context.directory)
             } catch { throw WireError(error) }
             let scope = try context.scope(actor, CasesMethods.create.path, request)
-            var command = context.command(actor, target: nil, action: .create(new))
             guard request.send || request.copyTo.isEmpty else {
                 throw WireError.invalid("copy_to", "needs a message that is sent")
             }
             if request.send { try requireOutside([new.requester.address], "requester.address") }
-            command.copies = try copies(to: request.copyTo, bcc: request.bcc)
+            let copies = try copies(to: request.copyTo, bcc: request.bcc)
             let shard = context.shard(of: scope)
             try context.follow(shard, reply.context)
-            command.files = try context.files(request.files, of: actor, in: shard)
-            let customers = CustomerService(context: context)
-            guard customers.writesProfile(new.requester, by: actor) else {
-                return finish(command, scope, shard, reply)
+            let files = try context.files(request.files, of: actor, in: shard)
+            context.runTriggers(on: new, keeping: request.chosenValues(by: actor)) { new, _ in
+                var command = context.command(actor, target: nil, action: .create(new))
+                (command.copies, command.files) = (copies, files)
+                create(command, for: new.requester, scope, shard, reply)
             }
-            assignments.propose(command, scope: scope, to: shard) { result in
-                Task {
-                    var result = result
-                    do {
-                        if case .success = result {
-                            try await customers.writeProfile(of: new.requester, scope, by: actor)
-                        }
-                    } catch {
-                        // The case exists. The client's retry gets its receipt, and ends the work.
-                        result = .failure(WireError(ReplicaFailure.outcomeUnknown))
+        }
+    }
+
+    /// Proposes a creation, and then writes the customer's profile if the caller may.
+    private func create(
+        _ command: CaseCommand,
+        for requester: Requester,
+        _ scope: IdempotencyScope,
+        _ shard: GroupRoute<ShardMachine>,
+        _ reply: MessageReply<Receipt>
+    ) {
+        let customers = CustomerService(context: context)
+        guard customers.writesProfile(requester, by: command.actor) else {
+            return finish(command, scope, shard, reply)
+        }
+        assignments.propose(command, scope: scope, to: shard) { result in
+            Task {
+                var result = result
+                do {
+                    if case .success = result {
+                        try await customers.writeProfile(of: requester, scope, by: command.actor)
                     }
-                    reply.answer(result) { Receipt($0, key: scope.key) }
+                } catch {
+                    // The case exists. The client's retry gets its receipt, and ends the work.
+                    result = .failure(WireError(ReplicaFailure.outcomeUnknown))
                 }
+                reply.answer(result) { Receipt($0, key: scope.key) }
             }
         }
     }

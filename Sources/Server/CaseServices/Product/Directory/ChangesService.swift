@@ -65,13 +65,13 @@ struct ChangesService: Sendable {
     @Sendable
     private func restore(_ request: RestoreRequest, _ reply: MessageReply<DirectoryReceipt>) {
         context.answering(reply) { actor throws(WireError) in
-            if actor.role != .supervisor || request.subject != "reply" {
+            if actor.role != .supervisor || !["reply", "trigger"].contains(request.subject) {
                 try context.requireAdmin(actor)
             }
             guard let subject = DirectoryChangeRecord.Subject(restorable: request.subject) else {
                 throw WireError.invalid(
                     "subject",
-                    "must be team, queue, reply, widget, field or principal"
+                    "must be team, queue, reply, widget, field, trigger or principal"
                 )
             }
             let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
@@ -111,6 +111,7 @@ struct ChangesService: Sendable {
             case .team(let team): return .putTeam(team)
             case .queue(let queue): return .putQueue(queue)
             case .reply(let reply): return .putReply(reply)
+            case .trigger(let trigger): return .putTrigger(trigger)
             case .field(let field): return .putField(field)
             case .widget(var widget):
                 // The audit log has no secrets, so the widget comes back without its signing key.
@@ -134,7 +135,7 @@ struct ChangesService: Sendable {
 
 extension DirectoryChangeRecord.Subject {
     fileprivate init?(restorable label: String) {
-        let restorable = [Self.team, .queue, .reply, .widget, .field, .principal]
+        let restorable = [Self.team, .queue, .reply, .widget, .field, .trigger, .principal]
         guard let found = restorable.first(where: { $0.label == label }) else { return nil }
         self = found
     }
@@ -213,6 +214,9 @@ extension ProtoMessage {
         let texts = Mirror(reflecting: self).children.map { child in
             switch child.value {
             case let list as [String]: list.joined(separator: ", ")
+            case let list as [CaseChannel]: list.map(\.label).joined(separator: ", ")
+            case let list as [NamedValue]:
+                list.map { "\($0.name)=\($0.value)" }.joined(separator: ", ")
             case let flag as Bool: flag ? "true" : ""
             case let number as any BinaryInteger: "\(number)" == "0" ? "" : "\(number)"
             case let text as String: text

@@ -202,7 +202,10 @@ struct CallJob: Sendable {
             firstMessage: CaseMessage(text: "", interaction: beginning),
             queue: caller.queue
         )
+        await context.runTriggers(on: &new, keeping: job.isRoutedByAddress ? [] : .queue)
         new.call = report
+        // The event would otherwise take the case back to the dialled number's queue.
+        new.call?.caller?.queue = new.queue
         var command = context.command(job.intakeActor, target: nil, action: .create(new))
         command.claim = ContactClaim(key: ShardCommand.digest(ofName: job.key), contentHash: .zero)
         switch try await job.propose(command, as: { .claimAndCreate($0, scope) }, to: job.home) {

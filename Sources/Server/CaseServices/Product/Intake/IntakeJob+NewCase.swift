@@ -30,7 +30,7 @@ extension IntakeJob {
         // Drop the Cc recipients if the customer wrote from a secondary address. Only their main
         // address may add any.
         if customer != nil { interaction.info.removeAll { $0.name == Interaction.copy } }
-        let new = NewCase(
+        var new = NewCase(
             title: title == contact.sender.displayName ? name : title,
             requester: customer
                 ?? Requester(
@@ -50,10 +50,18 @@ extension IntakeJob {
             tags: contact.automatic == .none ? [] : ["automatic"],
             links: old.map { [$0] } ?? [],
             alsoFor: alsoFor,
-            acknowledgement: customer == nil ? await acknowledgement() : "",
             senders: isFollowUp ? ended?.senders ?? [] : [],
             isSample: contact.isSample
         )
+        let outcome = await context.runTriggers(
+            on: &new,
+            saying: contact.text,
+            // A second queue's copy of an email exists to reach that queue.
+            keeping: isRoutedByAddress && sibling == nil ? [] : .queue
+        )
+        if customer == nil, outcome.trashedBy == nil {
+            new.acknowledgement = await acknowledgement(of: new, outcome.acknowledgement)
+        }
         return context.command(intakeActor, target: nil, action: .create(new))
     }
 
@@ -79,16 +87,16 @@ extension IntakeJob {
         return [NamedValue(CaseRecord.answersTo, address)]
     }
 
-    /// The address to send an acknowledgement to, as a URI. Nil if the mail is not acknowledged.
+    /// The address to send an acknowledgement to, as a URI. Nil if the mail may not get one.
     ///
     /// A sender can claim any address. Therefore no acknowledgement is sent to an address that the
     /// mail server reports as forged, or that appears only in Reply-To.
-    var acknowledgedAddress: String? {
+    private var acknowledgedAddress: String? {
         let state = context.system.machine.state
         let address = contact.sender.address.value
         guard contact.channel == .email, contact.automatic == .none, contact.allowsAutomaticAnswer,
             !contact.isForged, answersTo.isEmpty, state.mailFacts != nil,
-            state.queue(queue.id)?.acknowledges == true, !state.isOwn(address: address),
+            !state.isOwn(address: address),
             // Mail from a web form can name any address as the customer. If trusted mail servers
             // are configured, require proof that the mail came from the help desk's own form.
             contact.isOwnWord || state.settings.trustedMailServers.isEmpty
@@ -99,13 +107,39 @@ extension IntakeJob {
 
     /// Returns the acknowledgement's text, or an empty string if none should be sent. Counts the
     /// acknowledgement against the per-address and the global hourly limit.
-    private func acknowledgement() async -> String {
-        let settings = context.system.machine.state.settings
+    private func acknowledgement(
+        of new: NewCase,
+        _ choice: TriggerOutcome.Acknowledgement?
+    ) async -> String {
+        let state = context.system.machine.state
+        let text: String
+        switch choice {
+        case .withheld: return ""
+        case .savedReply(let template):
+            // Anybody can write a stranger's address beside a name that is an advertisement.
+            let isNamed = new.requester.name != new.requester.address
+            let isProved = contact.origin?.proof == .proved && contact.isOwnWord
+            text = SavedReply.with { $0.text = template }.text(
+                customer: isNamed && isProved ? new.requester.name : "",
+                agent: state.companyName
+            )
+        case nil:
+            guard state.queue(new.queue.id)?.acknowledges == true else { return "" }
+            text = AutomaticText.acknowledgement.text(state.language(preferring: contact.language))
+        }
         // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
         guard let uri = acknowledgedAddress,
             (try? await context.allows(.acknowledgement, to: uri)) == true
         else { return "" }
-        return AutomaticText.acknowledgement.text(settings.language(preferring: contact.language))
+        return text
+    }
+
+    /// False if neither the queue nor any trigger would acknowledge the mail.
+    var mayBeAcknowledged: Bool {
+        let state = context.system.machine.state
+        return acknowledgedAddress != nil
+            && (state.queue(queue.id)?.acknowledges == true
+                || context.compiledTriggers.current(in: state).mayAcknowledge)
     }
 
     /// Adds a link from the ended case to the new case. No link is added if the ended case has been

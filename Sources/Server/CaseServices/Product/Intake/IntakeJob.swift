@@ -129,7 +129,7 @@ struct IntakeJob: Sendable {
         else { return nil }
         // Check for a duplicate first. A duplicate must not count against the acknowledgement limit
         // or store its files again.
-        if acknowledgedAddress != nil || !contact.files.isEmpty,
+        if mayBeAcknowledged || !contact.files.isEmpty,
             try await context.query(ReadClaim(key: key, channel: channel), of: home) != nil
         {
             return nil

@@ -126,7 +126,7 @@ struct IntakeService: Sendable {
         queue: String,
         from actor: Actor
     ) async throws -> SubmitResponse {
-        let job = IntakeJob(
+        var job = IntakeJob(
             context: context,
             contact: call.contact,
             raw: raw,
@@ -134,8 +134,9 @@ struct IntakeService: Sendable {
             alsoFor: [],
             origin: "call via \(actor.id) \(actor.origin)"
         )
+        job.isRoutedByAddress = queue.isEmpty
         let event = CallJob(call: call, job: job)
-        return try await callEvents.run(event.scope.key) { [gate] in
+        return try await callEvents.run(event.scope.key) { [gate, job] in
             await gate.enter(job.key)
             defer { gate.leave(job.key) }
             return try await event.run()

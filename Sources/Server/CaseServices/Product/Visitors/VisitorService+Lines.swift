@@ -120,9 +120,10 @@ extension VisitorService {
                 state
             )
             new.links = [CaseLinkRecord(kind: .followUpOf, other: closed)]
+            await context.runTriggers(on: &new)
             // A new question after "That helped" is for the AI agent again.
             if old.owner == .assistant, state.assistantServes(new.queue.id),
-                ChatTitle.of(message.text) != nil
+                ChatTitle.of(message.text) != nil, new.triggerRun?.noAssistant != true
             {
                 new.assistantLimit = state.settings.aiChatWait
             }

@@ -89,7 +89,8 @@ struct VisitorService: Sendable {
         case .remembered, .unknown:
             let uploader = Actor(id: first.visitor, role: .requester)
             let files = try context.files(request.files, of: uploader, in: shard)
-            let new = try await admit(first, from: network)
+            var new = try await admit(first, from: network)
+            await context.runTriggers(on: &new)
             var command = context.command(
                 Self.intake(isForm: request.form, from: network),
                 target: nil,

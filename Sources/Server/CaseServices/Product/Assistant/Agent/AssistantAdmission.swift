@@ -14,7 +14,8 @@ extension SystemState {
     func assistantLimit(for new: NewCase, by actor: Actor) -> TimeSpan? {
         // A follow-up goes on with a conversation, and another team may want a shared email.
         guard assistantServes(new.queue.id), !actor.role.isStaff, !new.isSample, new.call == nil,
-            new.links.isEmpty, new.alsoFor.isEmpty, new.priority != .urgent
+            new.links.isEmpty, new.alsoFor.isEmpty, new.priority != .urgent,
+            new.triggerRun?.noAssistant != true
         else { return nil }
         guard new.chatWidget.isEmpty else { return settings.aiChatWait }
         return hasSafeAddress(new, by: actor) ? CaseLimits.assistantTimeMax : nil

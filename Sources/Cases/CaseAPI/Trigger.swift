@@ -1,0 +1,26 @@
+import Primitives
+
+extension Trigger: CallMessage {
+    /// Creates a trigger with no field set.
+    public init() { self.init(name: "") }
+
+    /// True if the trigger has at least one condition.
+    public var hasCondition: Bool {
+        ![from, to, words, companies].allSatisfy(\.isEmpty) || !channels.isEmpty || !header.isEmpty
+            || outsideHours
+    }
+
+    /// True if the trigger has at least one action.
+    public var hasAction: Bool {
+        !queue.isEmpty || priority != nil || !tags.isEmpty || !fields.isEmpty
+            || !acknowledgement.isEmpty || noAcknowledgement || noAIAgent || trash
+    }
+}
+
+extension CaseEntry {
+    /// The names of the triggers that acted on the new case, in order. Nil for any other entry.
+    public var triggerNames: [String]? {
+        guard kind == .field, field == "triggers" else { return nil }
+        return text.unicodeScalars.split(separator: "\n").map(String.init)
+    }
+}

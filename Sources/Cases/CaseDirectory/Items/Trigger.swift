@@ -1,0 +1,157 @@
+import CaseAPI
+import CaseModel
+import Primitives
+
+extension Trigger: DirectoryItem {
+    package static let kind = DirectoryKind(
+        subject: .trigger,
+        nameField: "trigger.name",
+        plural: "triggers",
+        countMax: countMax,
+        editors: [.admin, .supervisor]
+    )
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.triggerTable }
+    package var record: SystemRecord { .trigger(self) }
+
+    package static let countMax = 200
+    /// The number of items in one condition.
+    static let alternativesMax = 100
+    static let phraseBytesMax = 100
+    /// The number of tags, and of fields, that one trigger sets.
+    static let valuesMax = 10
+    /// The encoded size of one trigger. It lets the whole list fit into one response.
+    static let bytesMax = 8_192
+
+    package mutating func validate(in state: SystemState) throws(SystemRefusal) {
+        try Self.checkText(name, field: "trigger.name")
+        try validateConditions()
+        try validateActions(in: state)
+        try Validation.size(encodedBytes, max: Self.bytesMax, field: "trigger")
+    }
+
+    /// Checks the conditions, and puts them into canonical form.
+    package mutating func validateConditions() throws(SystemRefusal) {
+        from = try Self.parties(from, field: "trigger.from")
+        to = try Self.parties(to, field: "trigger.to")
+        channels = CaseChannel.allCases.filter(channels.contains)
+        for (field, texts) in [("trigger.words", words), ("trigger.companies", companies)] {
+            try Validation.count(texts.count, max: Self.alternativesMax, field: field)
+            for text in texts { try Self.checkText(text, field: field) }
+        }
+        for phrase in words {
+            try Validation.size(phrase.utf8, max: Self.phraseBytesMax, field: "trigger.words")
+        }
+        try Validation.size(header.utf8, max: Self.phraseBytesMax, field: "trigger.header")
+        guard header.utf8.allSatisfy({ (0x21...0x7E).contains($0) && $0 != 0x3A }) else {
+            throw .invalid(field: "trigger.header", reason: "takes a name such as X-Spam-Flag")
+        }
+        if !headerValue.isEmpty {
+            let field = "trigger.header_value"
+            try Self.checkText(headerValue, field: field)
+            try Validation.size(headerValue.utf8, max: Self.phraseBytesMax, field: field)
+            guard !header.isEmpty else {
+                throw .invalid(field: "trigger.header", reason: "is required with a value")
+            }
+        }
+        guard hasCondition else {
+            throw .invalid(field: "trigger.conditions", reason: "needs at least one")
+        }
+    }
+
+    private mutating func validateActions(in state: SystemState) throws(SystemRefusal) {
+        guard hasAction else {
+            throw .invalid(field: "trigger.actions", reason: "needs at least one")
+        }
+        guard queue.isEmpty || state.queue(QueueID(queue)) != nil else {
+            throw .notFound(field: "trigger.queue", id: queue)
+        }
+        try Validation.count(tags.count, max: Self.valuesMax, field: "trigger.tags")
+        for tag in tags { try Self.checkText(tag, field: "trigger.tags") }
+        tags = tags.sortedOnce
+        let names = try state.references(
+            fields.map(\.name),
+            to: CustomFieldRecord.self,
+            max: Self.valuesMax,
+            field: "trigger.fields"
+        )
+        guard names.count == fields.count else {
+            throw .invalid(field: "trigger.fields", reason: "names one twice")
+        }
+        for field in fields { try Self.checkText(field.value, field: "trigger.fields") }
+        guard !acknowledgement.isEmpty else { return }
+        let field = "trigger.acknowledgement"
+        guard !noAcknowledgement else {
+            throw .invalid(field: field, reason: "can't be both sent and withheld")
+        }
+        guard let reply = state.item(CannedReply.self, named: acknowledgement) else {
+            throw .notFound(field: field, id: acknowledgement)
+        }
+        guard !reply.text.isEmpty else {
+            throw .invalid(field: field, reason: "takes a saved reply that has a text")
+        }
+    }
+
+    private static func checkText(_ text: String, field: String) throws(SystemRefusal) {
+        guard text.utf8.contains(where: { $0 != 0x20 }) else {
+            throw .invalid(field: field, reason: "is empty")
+        }
+        try IDText.checkTitle(text, field: field)
+    }
+
+    /// Returns addresses, domains, numbers and widgets in the spelling of `TriggerFacts`.
+    private static func parties(_ texts: [String], field: String) throws(SystemRefusal) -> [String]
+    {
+        try Validation.count(texts.count, max: alternativesMax, field: field)
+        return try texts.map { text throws(SystemRefusal) in
+            if let uri = ContactURI.normalized(text) { return TriggerFacts.party(uri) }
+            let domain = String(decoding: text.utf8.drop { $0 == 0x40 }, as: UTF8.self)
+            guard domain.utf8.contains(0x2E),
+                !domain.utf8.contains(where: "@*,:/ ".utf8.contains),
+                let uri = ContactURI.mail("a@" + domain)
+            else {
+                throw .invalid(
+                    field: field,
+                    reason:
+                        "takes email addresses, domains, numbers as +4681234567, and widget:name"
+                )
+            }
+            return String(decoding: TriggerFacts.party(uri).utf8.dropFirst(2), as: UTF8.self)
+        }.sortedOnce
+    }
+}
+
+extension SystemState {
+    /// All triggers, in the order in which they run. Their positions are 1, 2, 3 and so on.
+    package var triggers: [Trigger] { triggerTable.sorted.sorted { $0.position < $1.position } }
+
+    /// Names a trigger that meets the condition, as the referrer of an item.
+    func trigger(where condition: (Trigger) -> Bool) -> String? {
+        triggerTable.first(where: condition).map { "trigger \($0.name)" }
+    }
+
+    /// Puts a trigger at its position, and moves the others aside.
+    mutating func place(_ trigger: Trigger) throws(SystemRefusal) -> String {
+        var trigger = trigger
+        var list = triggers.filter { !$0.name.hasSameBytes(as: trigger.name) }
+        let last = UInt32(list.count + 1)
+        let present = item(Trigger.self, named: trigger.name)?.position ?? last
+        trigger.position = trigger.position == 0 ? present : min(trigger.position, last)
+        let name = try put(trigger)
+        list.insert(trigger, at: Int(trigger.position) - 1)
+        renumber(list)
+        return name
+    }
+
+    mutating func removeTrigger(named name: String) throws(SystemRefusal) -> String {
+        let name = try remove(Trigger.self, named: name)
+        renumber(triggers)
+        return name
+    }
+
+    private mutating func renumber(_ list: [Trigger]) {
+        for (position, var trigger) in zip(UInt32(1)..., list) where trigger.position != position {
+            trigger.position = position
+            store(trigger.record)
+        }
+    }
+}

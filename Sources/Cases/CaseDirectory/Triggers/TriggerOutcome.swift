@@ -1,0 +1,95 @@
+import CaseAPI
+import CaseModel
+import Primitives
+
+/// The values that a case's creator has chosen, and that no trigger changes.
+package struct ChosenValues: OptionSet, Sendable {
+    package let rawValue: UInt8
+    package init(rawValue: UInt8) { self.rawValue = rawValue }
+
+    package static let queue = Self(rawValue: 1)
+    package static let priority = Self(rawValue: 2)
+    /// The creator wants the case, so it is not spam.
+    package static let notSpam = Self(rawValue: 4)
+}
+
+/// The triggers' decisions that are not values of the case.
+package struct TriggerOutcome: Equatable, Sendable {
+    package enum Acknowledgement: Equatable, Sendable {
+        case withheld
+        /// The saved reply's text, with its placeholders.
+        case savedReply(String)
+    }
+
+    /// Nil if the queue decides.
+    package var acknowledgement: Acknowledgement?
+    /// The first trigger that calls the case spam.
+    package var trashedBy: String?
+
+    package init() {}
+}
+
+extension NewCase {
+    /// Lets the matching triggers act, in order. The first to set a value wins, and tags add up as
+    /// far as a case has room. The case keeps its own fields and the values in `chosen`.
+    package mutating func apply(
+        _ triggers: [Trigger],
+        keeping chosen: ChosenValues,
+        _ state: SystemState
+    ) -> TriggerOutcome {
+        var outcome = TriggerOutcome()
+        guard !triggers.isEmpty else { return outcome }
+        triggerRun = TriggerRun(
+            names: triggers.map(\.name),
+            addressedTo: queue.id,
+            noAssistant: triggers.contains(where: \.noAIAgent)
+        )
+        let queues = triggers.lazy.compactMap { state.queueFacts(QueueID($0.queue)) }
+        if !chosen.contains(.queue), let target = queues.first {
+            queue = target
+            alsoFor.removeAll { $0.team == target.team }
+        }
+        if !chosen.contains(.priority), let earned = triggers.compactMap(priority(from:)).first {
+            priority = earned
+        }
+        for trigger in triggers {
+            for tag in trigger.tags where tags.count < CaseLimits.tagsMax && !tags.contains(tag) {
+                tags.append(tag)
+            }
+            for field in trigger.fields where fields.count < CaseLimits.fieldsMax {
+                if !fields.contains(where: { $0.name == field.name }) { fields.append(field) }
+            }
+            outcome.acknowledgement = outcome.acknowledgement ?? trigger.acknowledgement(in: state)
+        }
+        // A follow-up goes on with a conversation, which is never spam.
+        if !chosen.contains(.notSpam), !links.contains(where: { $0.kind == .followUpOf }) {
+            outcome.trashedBy = triggers.first(where: \.trash)?.name
+        }
+        return outcome
+    }
+
+    /// Returns the trigger's priority, unless the sender has not earned it. A forged email earns
+    /// none above normal. An address that was only typed earns none by being somebody's.
+    private func priority(from trigger: Trigger) -> Priority? {
+        guard let wanted = trigger.priority, wanted == .high || wanted == .urgent else {
+            return trigger.priority
+        }
+        let details = firstMessage.interaction?.info ?? []
+        let isUnverified = [Interaction.forged, Interaction.ownAddress].contains {
+            details.contains(NamedValue(Interaction.sender, $0))
+        }
+        let isTyped =
+            requester.principal.rawValue.hasPrefix("visitor:")
+            || details.contains { $0.name == "through" }
+        let isByIdentity = !trigger.from.isEmpty || !trigger.companies.isEmpty
+        return isUnverified || isTyped && isByIdentity ? nil : wanted
+    }
+}
+
+extension Trigger {
+    fileprivate func acknowledgement(in state: SystemState) -> TriggerOutcome.Acknowledgement? {
+        guard !noAcknowledgement else { return .withheld }
+        let text = state.item(CannedReply.self, named: acknowledgement)?.text ?? ""
+        return text.isEmpty ? nil : .savedReply(text)
+    }
+}

@@ -1,0 +1,121 @@
+import ArgumentParser
+import CaseClient
+
+/// Commands that manage triggers.
+struct TriggerCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "trigger",
+        abstract: "Triggers: rules that route, prioritize and tag each new case.",
+        discussion: """
+            A trigger acts once, when a case is created, if all of its conditions hold. Triggers \
+            run in their order: the first to set a value wins, and tags add up. Needs a \
+            supervisor's or an admin's token; test needs a supervisor's.
+
+            EXAMPLES
+              casectl trigger test --word stolen --word "charged twice"
+              casectl trigger add Fraud --word stolen --priority urgent --tag fraud
+              casectl trigger move Fraud 1
+              casectl trigger set Fraud --disabled
+            """,
+        subcommands: TriggerOptions.commands + [
+            Show.self, Move.self, Test.self, RestoreEntry<Self>.self,
+        ]
+    )
+
+    struct Show: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "show",
+            abstract: "Show a trigger's conditions and actions."
+        )
+
+        @Argument(help: "The name.") var name: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let trigger = try await TriggerOptions.saved(name, session.client)
+            let lines =
+                ["\(trigger.position). \(trigger.name)\(trigger.disabled ? " (disabled)" : "")"]
+                + trigger.conditionTexts.map { "when  \($0)" }
+                + trigger.actionTexts.map { "then  \($0)" }
+            try session.show(
+                trigger.json,
+                lines.map { printable($0, keepLines: false) + "\n" }.joined()
+            )
+        }
+    }
+
+    struct Move: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "move",
+            abstract: "Move a trigger to another place in the list."
+        )
+
+        @Argument(help: "The name.") var name: String
+        @Argument(help: "The new position; 1 runs first.") var position: UInt32
+        @OptionGroup var global: GlobalOptions
+
+        func validate() throws {
+            guard position > 0 else { throw ValidationError("positions begin at 1") }
+        }
+
+        func run(_ session: Session) async throws {
+            try await session.change(
+                name,
+                read: { try await TriggerOptions.find(name, session.client) },
+                edit: { $0.position = position },
+                put: { try await TriggerOptions.put($0, if: $1, session) }
+            )
+        }
+    }
+
+    struct Test: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "test",
+            abstract: "List those of the last 1,000 cases that a trigger matches.",
+            discussion: "Changes nothing. Options replace the saved trigger's conditions."
+        )
+
+        @Argument(help: "A saved trigger. Without it, only the options count.") var name: String?
+        @OptionGroup(title: "Conditions") var conditions: TriggerConditions
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            var trigger = Trigger()
+            if let name { trigger = try await TriggerOptions.saved(name, session.client) }
+            conditions.apply(to: &trigger)
+            let result = try await session.client.triggers.test(trigger)
+            var table = Table("ID", "CREATED", "FROM", "TITLE")
+            for match in result.matches {
+                table.add(match.caseIDText, Times.text(match.createdAtMs), match.from, match.title)
+            }
+            let sum = "\(result.matches.count) of the last \(result.tested) cases match\n"
+            try session.show(result.json, (result.matches.isEmpty ? "" : table.text) + sum)
+        }
+    }
+}
+
+extension Trigger {
+    var conditionTexts: [String] {
+        let value = headerValue.isEmpty ? "" : ": \(headerValue)"
+        return Self.texts([
+            "from": from, "to": to, "channel": channels.map(\.label),
+            "words": words.map { "\"\($0)\"" }, "header": header.isEmpty ? [] : [header + value],
+            "company": companies,
+        ]) + (outsideHours ? ["outside business hours"] : [])
+    }
+
+    var actionTexts: [String] {
+        let flags = [
+            ("no acknowledgement", noAcknowledgement), ("no AI agent", noAIAgent), ("trash", trash),
+        ]
+        return Self.texts([
+            "queue": [queue].given, "priority": [priority?.label ?? ""].given, "tag": tags,
+            "field": fields.map { "\($0.name)=\($0.value)" },
+            "acknowledge with": [acknowledgement].given,
+        ]) + flags.filter(\.1).map(\.0)
+    }
+
+    private static func texts(_ parts: KeyValuePairs<String, [String]>) -> [String] {
+        parts.filter { !$1.isEmpty }.map { "\($0) \($1.joined(separator: ", "))" }
+    }
+}

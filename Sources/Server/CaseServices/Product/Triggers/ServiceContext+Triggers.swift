@@ -1,0 +1,101 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Mail
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// This node's compiled triggers. They are compiled again only after a trigger has changed.
+final class CompiledTriggers: Sendable {
+    private let last = Mutex((version: UInt64.max, triggers: [Trigger](), set: TriggerSet([])))
+
+    func current(in state: SystemState) -> TriggerSet {
+        last.withLock { last in
+            guard last.version != state.directoryVersion else { return last.set }
+            let triggers = state.triggers
+            let set = triggers == last.triggers ? last.set : TriggerSet(triggers)
+            last = (state.directoryVersion, triggers, set)
+            return set
+        }
+    }
+}
+
+extension TriggerSet {
+    /// Returns the triggers that match a case before its creation, or a stored one in a test.
+    func candidates(
+        for new: NewCase,
+        saying ownText: String?,
+        at: Timestamp,
+        _ state: SystemState
+    ) -> [Trigger] {
+        guard !isEmpty, !new.isSample else { return [] }
+        var facts = TriggerFacts(new, saying: ownText, at: at, state)
+        if let mail = new.firstMessage.interaction, mail.channel == .email {
+            facts.headers = MailParser.headers(named: headerNames, in: mail.raw)
+        }
+        return candidates(for: facts)
+    }
+}
+
+// Runs the triggers on a case that is about to be created. The command's idempotency key does not
+// cover their result, so a retry gets the case as the first attempt made it.
+extension ServiceContext {
+    /// Lets the triggers act on `new`. `ownText` is an email's text without its quoted history.
+    @discardableResult
+    func runTriggers(
+        on new: inout NewCase,
+        saying ownText: String? = nil,
+        keeping chosen: ChosenValues = []
+    ) async -> TriggerOutcome {
+        let state = system.machine.state
+        var found = compiledTriggers.current(in: state)
+            .candidates(for: new, saying: ownText, at: clock.now(), state)
+        do {
+            found = try await matchingCompany(found, of: new)
+        } catch {
+            // A shard can't be read. A case that is routed less well is better than none.
+            found = found.matching(company: "")
+        }
+        return new.apply(found, keeping: chosen, state)
+    }
+
+    /// The same for the callback path. It needs no task unless a profile must be read.
+    func runTriggers(
+        on new: NewCase,
+        keeping chosen: ChosenValues,
+        _ done: @escaping @Sendable (NewCase, TriggerOutcome) -> Void
+    ) {
+        let state = system.machine.state
+        let found = compiledTriggers.current(in: state)
+            .candidates(for: new, saying: nil, at: clock.now(), state)
+        guard found.needCompany else {
+            var changed = new
+            let outcome = changed.apply(found, keeping: chosen, state)
+            return done(changed, outcome)
+        }
+        Task {
+            var changed = new
+            let outcome = await runTriggers(on: &changed, keeping: chosen)
+            done(changed, outcome)
+        }
+    }
+
+    /// Drops the triggers that are for other companies than that in the customer's profile.
+    func matchingCompany(_ triggers: [Trigger], of new: NewCase) async throws -> [Trigger] {
+        guard triggers.needCompany else { return triggers }
+        let profile = try await profiles(of: [new.requester.principal]).first
+        return triggers.matching(company: profile?.details.company ?? "")
+    }
+}
+
+extension CreateRequest {
+    /// The values of this request that win over triggers. A creator who takes the case keeps its
+    /// queue, because they may not own a case in every other.
+    func chosenValues(by actor: Actor) -> ChosenValues {
+        var chosen: ChosenValues = actor.role.isStaff ? .notSpam : []
+        if !queue.isEmpty || asOwner || actor.role == .aiAgent { chosen.insert(.queue) }
+        if priority != nil { chosen.insert(.priority) }
+        return chosen
+    }
+}

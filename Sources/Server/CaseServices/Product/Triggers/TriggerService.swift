@@ -1,0 +1,69 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Primitives
+import RPC
+
+/// Implements `casecluster.v1.Triggers`.
+struct TriggerService: Sendable {
+    static let name = "casecluster.v1.Triggers"
+
+    let directory: DirectoryService
+    let intake: IntakeService
+
+    private var context: ServiceContext { directory.context }
+
+    func register(in router: inout RPCRouter) {
+        directory.put(&router, TriggersMethods.put, "trigger", \.trigger) {
+            trigger throws(WireError) in .putTrigger(try checked(trigger))
+        }
+        directory.remove(&router, TriggersMethods.remove) { .removeTrigger($0) }
+        context.lookUp(&router, TriggersMethods.list) { _, actor throws(WireError) in
+            guard actor.role == .supervisor || context.isAdmin(actor) else {
+                throw .forbidden(actor.role, needs: "a supervisor or an admin")
+            }
+            return { state in
+                .with {
+                    ($0.triggers, $0.directoryVersion) = (state.triggers, state.directoryVersion)
+                }
+            }
+        }
+        context.serve(&router, TriggersMethods.test, test)
+    }
+
+    /// Makes the checks that need Unicode's tables, which replicated apply must not use.
+    private func checked(_ given: Trigger) throws(WireError) -> Trigger {
+        var trigger = given
+        guard trigger.words.allSatisfy(PhraseSet.hasWord) else {
+            throw .invalid("trigger.words", "has one without a letter or digit")
+        }
+        guard trigger.headerValue.isEmpty || PhraseSet.hasWord(trigger.headerValue) else {
+            throw .invalid("trigger.header_value", "has no letter or digit")
+        }
+        do throws(RequestError) {
+            trigger.fields = try given.fields.checked("trigger.fields", against: context.directory)
+        } catch { throw WireError(error) }
+        return trigger
+    }
+
+    @Sendable private func test(
+        _ request: TestTriggerRequest,
+        _ actor: Actor
+    ) async throws -> TestTriggerResponse {
+        guard actor.role == .supervisor else {
+            throw WireError.forbidden(actor.role, needs: "a supervisor")
+        }
+        try await context.catchUpDirectory()
+        guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
+        var trigger = request.trigger
+        (trigger.fields, trigger.disabled) = ([], false)
+        do throws(SystemRefusal) {
+            try trigger.validateConditions()
+        } catch { throw WireError(error) }
+        return try await TriggerTest(try checked(trigger), intake).run(by: actor)
+    }
+}
+
+extension Trigger: PublishedItem {
+    func message(under version: ClusterVersion) -> Trigger { self }
+}

@@ -1,0 +1,106 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Mail
+import Primitives
+
+/// Tries one trigger on the latest cases as they were created, with the matcher of the real run.
+///
+/// Profiles and business hours are today's, because they have no history.
+struct TriggerTest: Sendable {
+    static let casesMax = 1_000
+    /// The number of cases that are read at once. Each may bring a raw email of 4 MiB.
+    private static let concurrentMax = 4
+
+    private let trigger: Trigger
+    private let set: TriggerSet
+    private let intake: IntakeService
+
+    private var context: ServiceContext { intake.context }
+
+    init(_ trigger: Trigger, _ intake: IntakeService) {
+        (self.trigger, self.set, self.intake) = (trigger, TriggerSet([trigger]), intake)
+    }
+
+    func run(by actor: Actor) async throws -> TestTriggerResponse {
+        var response = TestTriggerResponse()
+        var query = CaseQuery(scope: actor)
+        (query.statuses, query.sort) = (Array(CaseStatus.allCases), .createdDescending)
+        repeat {
+            query.limit = min(Self.casesMax - Int(response.tested), CasesService.pageMax)
+            let pages = try await context.queryAll(ListCases(query))
+            let page = ListService.merge(pages, query.sort, limit: query.limit)
+            response.matches += try await matches(among: page.records)
+            response.tested += UInt32(page.records.count)
+            query.after = page.next
+        } while query.after != nil && response.tested < Self.casesMax
+        return response
+    }
+
+    private func matches(among records: [CaseRecord]) async throws -> [TriggerMatch] {
+        try await withThrowingTaskGroup(of: CaseID?.self) { group in
+            var found: Set<CaseID?> = []
+            for (index, record) in records.enumerated() {
+                if index >= Self.concurrentMax, let id = try await group.next() { found.insert(id) }
+                try Task.checkCancellation()
+                group.addTask { try await isMatch(record) ? record.id : nil }
+            }
+            for try await id in group { found.insert(id) }
+            return records.filter { found.contains($0.id) }.map(TriggerMatch.init)
+        }
+    }
+
+    private func isMatch(_ record: CaseRecord) async throws -> Bool {
+        let query = ReadCreation(
+            id: record.id,
+            withRaw: !trigger.words.isEmpty || !trigger.header.isEmpty
+        )
+        guard let shard = context.shard(of: record.id),
+            let new = try await context.query(query, of: shard)?.new
+        else { return false }
+        let state = context.system.machine.state
+        var found = set.candidates(for: new, saying: nil, at: record.createdAt, state)
+        // The stored message has its quoted history. Only a match is worth parsing the email again.
+        if !found.isEmpty, !trigger.words.isEmpty, let mail = new.firstMessage.interaction,
+            mail.channel == .email, !mail.raw.isEmpty
+        {
+            let text = try await intake.parse(mail.raw, as: .email).contact.text
+            found = set.candidates(for: new, saying: text, at: record.createdAt, state)
+        }
+        return try await !context.matchingCompany(found, of: new).isEmpty
+    }
+}
+
+extension TriggerMatch {
+    fileprivate init(_ record: CaseRecord) {
+        self.init()
+        let customer = record.requester
+        (caseIDText, title) = (record.id.description, record.title)
+        from = [customer.address, customer.phone, customer.name].first { !$0.isEmpty } ?? ""
+        createdAtMs = record.createdAt.rawValue
+    }
+}
+
+extension ReadCreation: ShardQuery {
+    /// The creation, a message to the customer, and the triggers that acted.
+    private static let entriesMax = 3
+
+    func read(_ shard: ShardReader) throws -> Creation? {
+        guard let id else { return nil }
+        let entries = try shard.entries(of: id, limit: Self.entriesMax, includeStaff: true)
+        guard let first = entries.first, case .created(var new) = first.event else { return nil }
+        // A shard runs no triggers on the cases that it creates itself: for a message that is split
+        // off, which has no recipient, and for an archived case whose merge staff undo.
+        let isSplit = first.role == .intake && new.channelInfo.isEmpty
+        let isUnmerged = first.role.isStaff && new.firstMessage.interaction != nil
+        if isSplit && new.links.map(\.kind) == [.relatedTo] || isUnmerged { return nil }
+        for case .triggered(let run) in entries.map(\.event) { new.queue.id = run.addressedTo }
+        new.firstMessage.interaction?.html = ""
+        if withRaw, !first.isRedacted {
+            let raw = try shard.raw(of: id, entry: 1, includeStaff: true)
+            new.firstMessage.interaction?.raw = raw ?? []
+        }
+        return Creation(new: new)
+    }
+}
