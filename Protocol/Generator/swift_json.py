@@ -17,9 +17,10 @@ from swift_types import PB, TYPES
 KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
-        no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread entry_count
+        no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread mentions? entry_count
         first_response_at deliveries draft actions is_sample visitor call call_count needs_call_back""",
     "Case.outline": "id is_outline title requester created_at closed_at",
+    "Mention": "name by entry at",
     "Requester": "principal? name? address? phone?",
     "NamedValue": "name value",
     "CaseLink": "kind id=case_id",
@@ -41,7 +42,7 @@ KEYS = {
     "ArticleUse": "article offered suggested lead_thousandths scoring",
     "ArticleReference": "id title? version?",
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",
-    "Receipt": "id=case_id version status owner? at key=idempotency_key?",
+    "Receipt": "id=case_id version status owner? at key=idempotency_key? not_mentioned?",
     "WatchEvent": "token=resume_token id=case_id version at action? status? owner? actor? gone",
     "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings satisfied promised in_time waiting open pending
         first_answers=first_answer.count first_answer_average_ms=first_answer.average_ms first_answer_median_ms=first_answer.median_ms
@@ -73,7 +74,7 @@ KEYS = {
     "InboxCounts": "all unread today",
     "TestStep": "step=name milliseconds",
 
-    "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills admin email?",
+    "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills admin email? email_notifications? language?",
     "InviteResponse": "emailed obstacle? secret? link? expires_at",
     "Team": "name display_name?",
     "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills offer_time ai_agent ai_first ai_sends_unseen

@@ -30,6 +30,7 @@ extension SetSettingRequest: KeyedRequest {}
 extension SetSettingsRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}
 extension SetPresenceRequest: KeyedRequest {}
+extension SetEmailNotificationsRequest: KeyedRequest {}
 extension IssueTokenRequest: KeyedRequest {}
 extension SetUpRequest: KeyedRequest {}
 extension OpenLinkRequest: KeyedRequest {}

@@ -221,6 +221,15 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         answer(try CoordinatorQuestion(decoding: question), reply)
     }
 
+    /// Returns the coordinator's knowledge of who is present. Nil on any other node.
+    package func presenceBook() async -> PresenceBook? {
+        await withCheckedContinuation { waiter in
+            eventLoop.execute { [self] in
+                waiter.resume(returning: state.value.coordinator?.presence)
+            }
+        }
+    }
+
     // MARK: On the loop
 
     /// Returns the owner's presence, which determines whether a colleague may take over the case.

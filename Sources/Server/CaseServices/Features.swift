@@ -60,6 +60,7 @@ package final class Features: Sendable {
         let cases = CasesService(context: context, assignments: assignments)
         cases.register(in: &router)
         ListService(cases: cases).register(in: &router)
+        MentionService(cases: cases).register(in: &router)
         SearchService(context: context).register(in: &router)
         StatisticsService(context: context).register(in: &router)
         AssistantReportService(context: context).register(in: &router)
@@ -133,6 +134,13 @@ package final class Features: Sendable {
             await filing
             await sentCopies.flush()
         }
+
+        let notifications = StaffNotifications(
+            accounts: accounts,
+            coordinator: coordinator,
+            log: log
+        )
+        jobs.append { await notifications.run() }
 
         let endpoints = ModelEndpoints(accounts: accounts, metrics: metrics, log: log)
         DraftService(cases: cases, endpoints: endpoints).register(in: &router)

@@ -185,6 +185,12 @@ struct NaiveShard {
             guard known < limit else { return swept(0, false) }
             automatic[address] = (hour, known + 1)
             return swept(1, false)
+        case .readMention(let id, let person, let number):
+            guard let read = self[id]?.readingMention(by: person, through: number) else {
+                return swept(0, false)
+            }
+            amend(id) { _ in read }
+            return swept(1, false)
         case .markSeen(let id, let number):
             guard let record = self[id],
                 let seen = record.seen(

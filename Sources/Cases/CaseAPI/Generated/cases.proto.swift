@@ -216,6 +216,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// Withdrawn in cluster version 5.
         case answerWithoutTaking(TextAction)
         /// Write an internal note, which only staff can read.
+        ///
+        /// @name mentions a colleague who may read the case, and puts it into their list of mentions.
         case note(TextAction)
         /// As an AI agent, suggest an answer.
         ///
@@ -946,6 +948,92 @@ public struct ChatResponse: Hashable, Sendable, CallMessage {
     }
 }
 
+/// A request for the people whom a note can mention.
+public struct MentionableRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    package var caseIDText: String = ""
+    /// The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
+    /// Empty matches everybody.
+    public var words: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.words)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.words = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "words"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
+}
+
+/// The people whom a note can mention.
+public struct MentionableResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name. Only `name`, `display_name` and `role` are set.
+    public var people: [Principal] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.people)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.people = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "people"] }
+}
+
+/// A report that the caller has read their mention.
+public struct ReadMentionRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    package var caseIDText: String = ""
+    /// The number of the last history entry that was shown. A later mention stays. 0 stands for all.
+    public var through: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.through)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.through = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "through"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
+}
+
+/// The response to ReadMention.
+public struct ReadMentionResponse: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
 /// The filter and sort order of a case list.
 public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
@@ -966,10 +1054,12 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var mayBeOver: Bool = false
         internal var channel: CaseChannel?
         internal var inCall: Bool = false
+        internal var mentionsMe: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(240, self.mentionsMe)
             writer.plain(105, self.inCall)
             writer.optional(70, self.channel)
             writer.plain(15, self.needsHelpFrom)
@@ -1007,6 +1097,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             self.needsHelpFrom = try reader.plain(15)
             self.channel = try reader.known(70)
             self.inCall = try reader.plain(105)
+            self.mentionsMe = try reader.plain(240)
         }
     }
 
@@ -1115,6 +1206,11 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.inCall }
         _modify { Box.makeUnique(&box); yield &box.value.inCall }
     }
+    /// Matches only cases with an unread @mention of the caller. Staff only. It does not go with a watch.
+    public var mentionsMe: Bool {
+        get { box.value.mentionsMe }
+        _modify { Box.makeUnique(&box); yield &box.value.mentionsMe }
+    }
 
     public init(
     ) {
@@ -1127,7 +1223,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over", 70: "channel", 105: "in_call"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over", 70: "channel", 105: "in_call", 240: "mentions_me"] }
 }
 
 /// A request to count cases.
@@ -2277,6 +2373,8 @@ package enum CasesMethods {
     package static let look = ProtocolMethod<GetRequest, LookersResponse>(path: "/casecluster.v1.Cases/Look")
     package static let markSeen = ProtocolMethod<MarkSeenRequest, ChatResponse>(path: "/casecluster.v1.Cases/MarkSeen")
     package static let typing = ProtocolMethod<GetRequest, ChatResponse>(path: "/casecluster.v1.Cases/Typing")
+    package static let mentionable = ProtocolMethod<MentionableRequest, MentionableResponse>(path: "/casecluster.v1.Cases/Mentionable")
+    package static let readMention = ProtocolMethod<ReadMentionRequest, ReadMentionResponse>(path: "/casecluster.v1.Cases/ReadMention")
     package static let verify = ProtocolMethod<VerifyRequest, VerifyResponse>(path: "/casecluster.v1.Cases/Verify")
     package static let getRaw = ProtocolMethod<GetRawRequest, GetRawResponse>(path: "/casecluster.v1.Cases/GetRaw")
     package static let upload = ProtocolMethod<UploadRequest, UploadResponse>(path: "/casecluster.v1.Cases/Upload")

@@ -152,10 +152,14 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var email: String = ""
         internal var sessionRenewedUntilMs: Int64 = 0
         internal var setup: SetupProgress?
+        internal var emailNotifications: Bool = false
+        internal var language: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(241, self.language)
+            writer.plain(240, self.emailNotifications)
             writer.optional(80, self.setup)
             writer.plain(52, self.sessionRenewedUntilMs)
             writer.plain(51, self.email)
@@ -203,6 +207,8 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.email = try reader.plain(51)
             self.sessionRenewedUntilMs = try reader.plain(52)
             self.setup = try reader.optional(80)
+            self.emailNotifications = try reader.plain(240)
+            self.language = try reader.plain(241)
         }
     }
 
@@ -332,6 +338,17 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.setup }
         _modify { Box.makeUnique(&box); yield &box.value.setup }
     }
+    /// True if an agent or supervisor gets emails about assignments, replies and mentions while they are
+    /// offline. The emails go to `email`. Needs cluster version 5.
+    public var emailNotifications: Bool {
+        get { box.value.emailNotifications }
+        _modify { Box.makeUnique(&box); yield &box.value.emailNotifications }
+    }
+    /// The language of those emails, such as "sv". Empty selects the setting `language`.
+    public var language: String {
+        get { box.value.language }
+        _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
 
     public init(
     ) {
@@ -344,7 +361,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language"] }
 }
 
 /// No options yet.
@@ -1883,12 +1900,43 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_address", 4: "hours", 5: "sla", 6: "teammates", 7: "backup"] }
 }
 
+/// A change of `Principal.email_notifications`.
+public struct SetEmailNotificationsRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The person's name. "me" or empty means the caller.
+    public var name: String = ""
+    /// True to get the emails. That needs `Principal.email`.
+    public var enabled: Bool = false
+    /// The language of the emails, such as "sv". Empty keeps the present one.
+    public var language: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.language)
+        writer.plain(3, self.enabled)
+        writer.plain(2, self.name)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.enabled = try reader.plain(3)
+        self.language = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "enabled", 4: "language"] }
+}
+
 /// The methods of `casecluster.v1.Directory`.
 package enum DirectoryMethods {
     package static let putPrincipal = ProtocolMethod<PutPrincipalRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutPrincipal")
     package static let removePrincipal = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemovePrincipal")
     package static let listPrincipals = ProtocolMethod<ListDirectoryRequest, ListPrincipalsResponse>(path: "/casecluster.v1.Directory/ListPrincipals")
     package static let setPresence = ProtocolMethod<SetPresenceRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPresence")
+    package static let setEmailNotifications = ProtocolMethod<SetEmailNotificationsRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetEmailNotifications")
     package static let here = ProtocolMethod<HereRequest, HereResponse>(path: "/casecluster.v1.Directory/Here")
     package static let me = ProtocolMethod<MeRequest, Principal>(path: "/casecluster.v1.Directory/Me")
     package static let putTeam = ProtocolMethod<PutTeamRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutTeam")

@@ -972,10 +972,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var callCount: UInt32 = 0
         internal var needsCallBack: Bool = false
         internal var isMerged: Bool = false
+        internal var mentions: [Mention] = []
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(240, self.mentions)
             writer.plain(140, self.isMerged)
             writer.plain(107, self.needsCallBack)
             writer.plain(106, self.callCount)
@@ -1093,6 +1095,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.callCount = try reader.plain(106)
             self.needsCallBack = try reader.plain(107)
             self.isMerged = try reader.plain(140)
+            self.mentions = try reader.repeated(240)
         }
 
         internal var versionNeeded: ClusterVersion {
@@ -1412,6 +1415,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.isMerged }
         _modify { Box.makeUnique(&box); yield &box.value.isMerged }
     }
+    /// The @mentions that have not been read yet, oldest first, one for each person. Reading one gives
+    /// the case no new version. Staff only.
+    public var mentions: [Mention] {
+        get { box.value.mentions }
+        _modify { Box.makeUnique(&box); yield &box.value.mentions }
+    }
 
     public init(
     ) {
@@ -1425,7 +1434,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1439,6 +1448,36 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { statusIfKnown ?? (closedAtMs == 0 ? .open : .closed) }
         set { statusIfKnown = newValue }
     }
+}
+
+/// An internal note's @mention of a member of staff.
+public struct Mention: Hashable, Sendable, CallMessage {
+    /// The mentioned person.
+    public var name: String = ""
+    /// The note's author.
+    public var by: String = ""
+    /// The number of the note's history entry.
+    public var entry: UInt64 = 0
+    /// The time of the note.
+    package var atMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.atMs)
+        writer.plain(3, self.entry)
+        writer.plain(2, self.by)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.by = try reader.plain(2)
+        self.entry = try reader.plain(3)
+        self.atMs = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "by", 3: "entry", 4: "at"] }
 }
 
 /// The state of a widget's chat.
@@ -1884,6 +1923,8 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// Details of the mail, chat or call in which the message arrived, such as its channel and
     /// Message-ID. An email has one `to`, `cc` or, for staff only, `bcc` for each recipient.
+    /// A note has one `mentioned` for each person whom it mentions, and one `not-mentioned` for each
+    /// whom it names but who may not read the case.
     public var interaction: [NamedValue] {
         get { box.value.interaction }
         _modify { Box.makeUnique(&box); yield &box.value.interaction }
@@ -2007,10 +2048,13 @@ public struct Receipt: Hashable, Sendable, CallMessage {
     package var atMs: Int64 = 0
     /// The key under which this result is stored. The caller provided it, or the server generated it.
     public var idempotencyKey: String = ""
+    /// The people whom a note names with @, but who may not read the case. They were not notified.
+    public var notMentioned: [String] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(240, self.notMentioned)
         writer.plain(6, self.idempotencyKey)
         writer.plain(5, self.atMs)
         writer.plain(4, self.owner)
@@ -2026,9 +2070,10 @@ public struct Receipt: Hashable, Sendable, CallMessage {
         self.owner = try reader.plain(4)
         self.atMs = try reader.plain(5)
         self.idempotencyKey = try reader.plain(6)
+        self.notMentioned = try reader.repeated(240)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned"] }
 
     /// The case.
     public var caseID: CaseID {

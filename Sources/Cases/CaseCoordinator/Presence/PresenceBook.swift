@@ -157,6 +157,21 @@ package struct PresenceBook: Sendable {
         )
     }
 
+    /// Returns the time at which an absent person was last known to be at work: zero if that was
+    /// before this coordinator's knowledge, and nil if they are present.
+    package func lastActivity(
+        ofAbsent id: PrincipalID,
+        _ state: SystemState,
+        at now: Timestamp
+    ) -> Timestamp? {
+        guard absence(of: id, state, at: now) != nil else { return nil }
+        let said = state.presenceRecord(of: id)
+        return max(
+            people[id]?.activeAt ?? .zero,
+            said?.presence == .offline ? said?.since ?? .zero : .zero
+        )
+    }
+
     /// Returns the time to use as "now" when checking whether a person is inactive. It is the time
     /// of the last report from the person's node, so an outage of that node does not count as
     /// inactivity. The result is at most `times.outage` before `now`.

@@ -31,6 +31,8 @@ package enum SystemAccess {
         case .setPresence(let subject, _):
             role == .supervisor
                 || role.mayOwn && TextKey(subject.rawValue) == TextKey(principal.rawValue)
+        case .setEmailNotifications(let subject, _, _):
+            entry.isAdmin || TextKey(subject.rawValue) == TextKey(principal.rawValue)
         case .beginSession(let token):
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)

@@ -23,6 +23,9 @@ extension SystemState {
         guard known != entry else { return entry.id.rawValue }
         if known?.role == .admin, entry.role != .admin { try checkLoss(ofAdmin: entry.id) }
         store(.principal(entry))
+        if entry.hasEmailNotifications, known?.hasEmailNotifications != true {
+            startNotifications(of: entry.id)
+        }
         if returns { erase(.formerName(entry.id)) }
         if let known, known.role != entry.role { endTokens(of: entry.id) }
         // An invitation may have gone to the old address, which may be a stranger's. People who
@@ -45,6 +48,7 @@ extension SystemState {
         if entry.role == .admin { try checkLoss(ofAdmin: id) }
         for token in tokens(of: id) { erase(.token(token)) }
         erase(.principal(entry))
+        if let mark = markTable[TextKey(id.rawValue)] { erase(.notificationMark(mark)) }
         store(.formerName(id))
         if entry.role == .supervisor { dropHelper(id) }
         noteOwner(id, was: entry.role.mayOwn, is: false, index)

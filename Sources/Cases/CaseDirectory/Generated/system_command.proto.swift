@@ -227,6 +227,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Removes an article with its earlier versions.
     case removeArticle(String)
     case addQuestion(String, article: String)
+    /// Turns a person's email notifications on or off. An empty language keeps the present one.
+    case setEmailNotifications(PrincipalID, isOn: Bool, language: String)
+    /// The coordinator asks for the right to send a person one email. It is refused within
+    /// `SystemLimits.notificationInterval` of the last one.
+    case beginNotification(PrincipalID)
+    /// The coordinator raises a person's `NotificationMark.through`.
+    case markNotified(PrincipalID, through: Timestamp)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -283,6 +290,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putArticle: 160
         case .removeArticle: 161
         case .addQuestion: 162
+        case .setEmailNotifications: 240
+        case .beginNotification: 241
+        case .markNotified: 242
         }
     }
 
@@ -454,6 +464,19 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(162, since: end)
+        case .setEmailNotifications(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(240, since: end)
+        case .beginNotification(let value241):
+            writer.put(241, value241)
+        case .markNotified(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(242, since: end)
         }
     }
 
@@ -623,6 +646,18 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .addQuestion(try reader.plain(1), article: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 240:
+            let outer = try reader.enter()
+            self = .setEmailNotifications(try reader.plain(1), isOn: try reader.plain(2), language: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 241:
+            self = .beginNotification(try reader.take())
+        case 242:
+            let outer = try reader.enter()
+            self = .markNotified(try reader.plain(1), through: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -680,6 +715,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.putArticle(let left160), .putArticle(let right160)): return left160 == right160
         case (.removeArticle(let left161), .removeArticle(let right161)): return left161.hasSameBytes(as: right161)
         case (.addQuestion(let left1, let left2), .addQuestion(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.setEmailNotifications(let left1, let left2, let left3), .setEmailNotifications(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3.hasSameBytes(as: right3)
+        case (.beginNotification(let left241), .beginNotification(let right241)): return left241 == right241
+        case (.markNotified(let left1, let left2), .markNotified(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
         }
     }
@@ -794,6 +832,12 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .removeArticle(_):
             needed = 5
         case .addQuestion(_, _):
+            needed = 5
+        case .setEmailNotifications(_, _, _):
+            needed = 5
+        case .beginNotification(_):
+            needed = 5
+        case .markNotified(_, _):
             needed = 5
         }
         return needed

@@ -34,6 +34,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case article(ArticleRecord)
     /// An earlier version of an article. It is kept only in the store, not in the in-memory state.
     case articleVersion(ArticleRecord)
+    case notificationMark(NotificationMark)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -63,6 +64,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .trigger: 110
         case .article: 160
         case .articleVersion: 161
+        case .notificationMark: 240
         }
     }
 
@@ -118,6 +120,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(160, value160)
         case .articleVersion(let value161):
             writer.put(161, value161)
+        case .notificationMark(let value240):
+            writer.put(240, value240)
         }
     }
 
@@ -173,6 +177,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .article(try reader.take())
         case 161:
             self = .articleVersion(try reader.take())
+        case 240:
+            self = .notificationMark(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -230,6 +236,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .article(_):
             needed = 5
         case .articleVersion(_):
+            needed = 5
+        case .notificationMark(_):
             needed = 5
         }
         return needed
@@ -1019,6 +1027,10 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     /// The phones at which an agent or supervisor answers calls: numbers in E.164 format, extensions,
     /// or SIP names in lower case. Sorted, and unique among staff.
     package var phones: [String]
+    /// True if an agent or supervisor gets emails about their cases while they are offline.
+    package var hasEmailNotifications: Bool
+    /// The language of those emails. Empty for the company's.
+    package var language: String
 
     package init(
         id: PrincipalID,
@@ -1031,7 +1043,9 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         caseMaximum: UInt32 = 0,
         hasAdminPermission: Bool = false,
         email: String = "",
-        phones: [String] = []
+        phones: [String] = [],
+        hasEmailNotifications: Bool = false,
+        language: String = ""
     ) {
         self.id = id
         self.role = role
@@ -1044,9 +1058,13 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.hasAdminPermission = hasAdminPermission
         self.email = email
         self.phones = phones
+        self.hasEmailNotifications = hasEmailNotifications
+        self.language = language
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(241, self.language)
+        writer.plain(240, self.hasEmailNotifications)
         writer.repeated(105, self.phones)
         writer.plain(51, self.email)
         writer.plain(50, self.hasAdminPermission)
@@ -1072,6 +1090,8 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.hasAdminPermission = try reader.plain(50)
         self.email = try reader.plain(51)
         self.phones = try reader.repeated(105)
+        self.hasEmailNotifications = try reader.plain(240)
+        self.language = try reader.plain(241)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1086,6 +1106,8 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         guard left.hasAdminPermission == right.hasAdminPermission else { return false }
         guard left.email.hasSameBytes(as: right.email) else { return false }
         guard left.phones.hasSameBytes(as: right.phones) else { return false }
+        guard left.hasEmailNotifications == right.hasEmailNotifications else { return false }
+        guard left.language.hasSameBytes(as: right.language) else { return false }
         return true
     }
 
@@ -1094,6 +1116,8 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         if !self.hasAdminPermission.isProtoDefault { needed = max(needed, 5) }
         if !self.email.isProtoDefault { needed = max(needed, 5) }
         if !self.phones.isEmpty { needed = max(needed, 5) }
+        if !self.hasEmailNotifications.isProtoDefault { needed = max(needed, 5) }
+        if !self.language.isProtoDefault { needed = max(needed, 5) }
         return needed
     }
 }
@@ -2603,5 +2627,36 @@ package struct Restoration: Hashable, Sendable, ProtoMessage {
         self.isReadOnly = try reader.plain(3)
         self.openedAt = try reader.optional(4)
         self.sendsWaiting = try reader.plain(5)
+    }
+}
+
+/// The progress of one person's email notifications. A new coordinator goes on from it.
+package struct NotificationMark: Hashable, Sendable, ProtoMessage {
+    package var principal: PrincipalID
+    /// Events up to this time have been emailed, or the person has been at work since.
+    package var through: Timestamp
+    /// The time of the last attempt to send an email.
+    package var attemptedAt: Timestamp?
+
+    package init(
+        principal: PrincipalID,
+        through: Timestamp,
+        attemptedAt: Timestamp? = nil
+    ) {
+        self.principal = principal
+        self.through = through
+        self.attemptedAt = attemptedAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.attemptedAt)
+        writer.plain(2, self.through)
+        writer.plain(1, self.principal)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.principal = try reader.plain(1)
+        self.through = try reader.plain(2)
+        self.attemptedAt = try reader.optional(3)
     }
 }

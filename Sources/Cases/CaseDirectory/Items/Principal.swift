@@ -28,9 +28,16 @@ extension DirectoryEntry: DirectoryItem {
             ("principal.case_maximum", caseMaximum == 0 || role.mayOwn),
             ("principal.admin", !hasAdminPermission || role.hasTeams),
             ("principal.phones", phones.isEmpty || role.isPerson),
+            ("principal.email_notifications", !hasEmailNotifications || role.isPerson),
             ("principal.email", email.isEmpty || role.hasTeams || role == .admin),
         ] where !isAllowed {
             throw .invalid(field: field, reason: "does not go with the role \(role)")
+        }
+        guard language.utf8.count <= SystemLimits.languageBytesMax else {
+            throw .tooLong(
+                field: "principal.language",
+                limit: UInt32(SystemLimits.languageBytesMax)
+            )
         }
         guard caseMaximum <= SystemLimits.caseMaximumMax else {
             throw .invalid(

@@ -94,6 +94,8 @@ extension SystemState {
         case .addQuestion(_, let name):
             let record = article(name)?.withoutSecrets.record
             return AuditedRow(subject: .article, name: name, record: record)
+        case .setEmailNotifications(let id, _, _):
+            return AuditedRow(subject: .principal, name: id.rawValue, record: principal(id)?.record)
         case .issueToken(let token): return row(ofToken: token.id)
         case .revokeToken(let id): return row(ofToken: id)
         case .addMember(let member), .updateMember(let member): return row(ofMember: member.id)

@@ -47,6 +47,7 @@ enum RecordKind: UInt8 {
     case backup = 19
     case restoration = 20
     case articleVersion = 161
+    case notificationMark = 240
 }
 
 extension SystemRecord {
@@ -60,6 +61,7 @@ extension SystemRecord {
         case .backup: Self.key(.backup, "")
         case .restoration: Self.key(.restoration, "")
         case .presence(let record): Self.key(.presence, record.principal.rawValue)
+        case .notificationMark(let mark): Self.key(.notificationMark, mark.principal.rawValue)
         case .token(let token): Self.key(.token, token.id)
         case .notice(let notice): Self.key(.notice, notice.principal.rawValue)
         case .night(let night): Self.key(.night, "\(night.number)")

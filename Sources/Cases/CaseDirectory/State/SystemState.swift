@@ -28,6 +28,7 @@ package struct SystemState: Sendable, Equatable {
     var queueTable = Table<TextKey, WorkQueue>()
     var principalTable = Table<TextKey, DirectoryEntry>()
     var presenceTable = Table<TextKey, PresenceRecord>()
+    var markTable = Table<TextKey, NotificationMark>()
     var tokenTable = Table<TextKey, AccessToken>()
     var noticeTable = Table<TextKey, OwnerNotice>()
     var mailboxTable = Table<TextKey, MailboxRecord>()
@@ -109,6 +110,7 @@ package struct SystemState: Sendable, Equatable {
         case .queue(let queue): storeQueue(queue)
         case .principal(let entry): storePrincipal(entry)
         case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = record
+        case .notificationMark(let mark): markTable[TextKey(mark.principal.rawValue)] = mark
         case .token(let token): storeToken(token)
         case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = notice
         case .night(let night): storeNight(night)
@@ -128,6 +130,7 @@ package struct SystemState: Sendable, Equatable {
         case .queue(let queue): eraseQueue(queue)
         case .principal(let entry): erasePrincipal(entry)
         case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = nil
+        case .notificationMark(let mark): markTable[TextKey(mark.principal.rawValue)] = nil
         case .token(let token): eraseToken(token)
         case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = nil
         case .night(let night): nights.removeAll { $0.number == night.number }

@@ -47,7 +47,7 @@ extension ShardCommand {
         // Nodes propose these commands only after the cluster has reached `versionNeeded`.
         // Receiving one therefore proves that the cluster has that version.
         case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail, .markSeen,
-            .onProfile, .eraseProfile:
+            .onProfile, .eraseProfile, .readMention:
             versionNeeded
         default: nil
         }

@@ -117,6 +117,15 @@ extension ShardRequest<Grant> {
         Self(.markSeen(id, through: number))
     }
 
+    /// Ends a person's mention. Denied if they have none up to this entry.
+    package static func readMention(
+        _ id: CaseID,
+        by person: PrincipalID,
+        through number: UInt64
+    ) -> Self {
+        Self(.readMention(id, by: person, through: number))
+    }
+
     private init(_ command: ShardCommand) {
         self.init(counting: command) { $0.count == 1 ? .granted : .denied }
     }

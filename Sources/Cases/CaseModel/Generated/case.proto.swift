@@ -136,6 +136,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var merge: CaseMerge?
         internal var mergeSources: [MergeSource]
         internal var assistance: Assistance?
+        internal var mentions: [MentionRecord]
 
         internal init(
             id: CaseID,
@@ -218,7 +219,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             hasAIAnswer: Bool = false,
             merge: CaseMerge? = nil,
             mergeSources: [MergeSource] = [],
-            assistance: Assistance? = nil
+            assistance: Assistance? = nil,
+            mentions: [MentionRecord] = []
         ) {
             self.id = id
             self.version = version
@@ -301,9 +303,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.merge = merge
             self.mergeSources = mergeSources
             self.assistance = assistance
+            self.mentions = mentions
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(240, self.mentions)
             writer.optional(190, self.assistance)
             writer.plain(171, self.hasAIAnswer)
             writer.optional(170, self.assistant)
@@ -469,6 +473,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assistant = try reader.optional(170)
             self.hasAIAnswer = try reader.plain(171)
             self.assistance = try reader.optional(190)
+            self.mentions = try reader.repeated(240)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -553,6 +558,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.merge == right.merge else { return false }
             guard left.mergeSources == right.mergeSources else { return false }
             guard left.assistance == right.assistance else { return false }
+            guard left.mentions == right.mentions else { return false }
             return true
         }
 
@@ -576,6 +582,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if self.merge != nil { needed = max(needed, 5) }
             if !self.mergeSources.isEmpty { needed = max(needed, 5) }
             if self.assistance != nil { needed = max(needed, 5) }
+            if !self.mentions.isEmpty { needed = max(needed, 5) }
             return needed
         }
     }
@@ -1011,6 +1018,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.assistance }
         _modify { Box.makeUnique(&box); yield &box.value.assistance }
     }
+    /// The unread @mentions, oldest first: one for each person, at most `CaseLimits.mentionsMax`.
+    package var mentions: [MentionRecord] {
+        get { box.value.mentions }
+        _modify { Box.makeUnique(&box); yield &box.value.mentions }
+    }
 
     package init(
         id: CaseID,
@@ -1093,9 +1105,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         hasAIAnswer: Bool = false,
         merge: CaseMerge? = nil,
         mergeSources: [MergeSource] = [],
-        assistance: Assistance? = nil
+        assistance: Assistance? = nil,
+        mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1134,6 +1147,42 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             visitor: visitor,
             chat: chat
         )
+    }
+}
+
+/// An internal note's @mention of a member of staff.
+package struct MentionRecord: Hashable, Sendable, ProtoMessage {
+    package var name: PrincipalID
+    /// The note's author.
+    package var by: PrincipalID
+    /// The number of the note's history entry.
+    package var entry: UInt64
+    package var at: Timestamp
+
+    package init(
+        name: PrincipalID,
+        by: PrincipalID,
+        entry: UInt64 = 0,
+        at: Timestamp
+    ) {
+        self.name = name
+        self.by = by
+        self.entry = entry
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.at)
+        writer.plain(3, self.entry)
+        writer.plain(2, self.by)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.by = try reader.plain(2)
+        self.entry = try reader.plain(3)
+        self.at = try reader.plain(4)
     }
 }
 

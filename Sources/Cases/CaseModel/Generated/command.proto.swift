@@ -194,6 +194,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var chat: ChatFacts?
         internal var articles: ArticleUse?
         internal var handOver: HandOverReason?
+        internal var named: [Actor]
 
         internal init(
             actor: Actor,
@@ -215,7 +216,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             titleFromLine: String = "",
             chat: ChatFacts? = nil,
             articles: ArticleUse? = nil,
-            handOver: HandOverReason? = nil
+            handOver: HandOverReason? = nil,
+            named: [Actor] = []
         ) {
             self.actor = actor
             self.target = target
@@ -237,9 +239,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.chat = chat
             self.articles = articles
             self.handOver = handOver
+            self.named = named
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(240, self.named)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
             writer.optional(95, self.chat)
@@ -283,6 +287,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.chat = try reader.optional(95)
             self.articles = try reader.optional(190)
             self.handOver = try reader.optional(191)
+            self.named = try reader.repeated(240)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -306,6 +311,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.chat == right.chat else { return false }
             guard left.articles == right.articles else { return false }
             guard left.handOver == right.handOver else { return false }
+            guard left.named == right.named else { return false }
             return true
         }
 
@@ -322,6 +328,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             if self.chat != nil { needed = max(needed, 5) }
             if self.articles != nil { needed = max(needed, 5) }
             if self.handOver != nil { needed = max(needed, 5) }
+            if !self.named.isEmpty { needed = max(needed, 5) }
+            for item in self.named { needed = max(needed, item.versionNeeded) }
             return needed
         }
     }
@@ -433,6 +441,12 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.handOver }
         _modify { Box.makeUnique(&box); yield &box.value.handOver }
     }
+    /// The people whom a note names with @, with their rights. The shard mentions those who may read
+    /// the case.
+    package var named: [Actor] {
+        get { box.value.named }
+        _modify { Box.makeUnique(&box); yield &box.value.named }
+    }
 
     package init(
         actor: Actor,
@@ -454,9 +468,10 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         titleFromLine: String = "",
         chat: ChatFacts? = nil,
         articles: ArticleUse? = nil,
-        handOver: HandOverReason? = nil
+        handOver: HandOverReason? = nil,
+        named: [Actor] = []
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2676,22 +2691,27 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
     package var owner: PrincipalID?
     /// The time of the command, by the shard's clock.
     package var at: Timestamp
+    /// The people whom a note names with @, but who may not read the case.
+    package var notMentioned: [String]
 
     package init(
         id: CaseID,
         version: UInt64 = 0,
         status: CaseStatus,
         owner: PrincipalID? = nil,
-        at: Timestamp
+        at: Timestamp,
+        notMentioned: [String] = []
     ) {
         self.id = id
         self.version = version
         self.status = status
         self.owner = owner
         self.at = at
+        self.notMentioned = notMentioned
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(240, self.notMentioned)
         writer.plain(5, self.at)
         writer.optional(4, self.owner)
         writer.plain(3, self.status)
@@ -2705,6 +2725,23 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         self.status = try reader.plain(3)
         self.owner = try reader.optional(4)
         self.at = try reader.plain(5)
+        self.notMentioned = try reader.repeated(240)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.version == right.version else { return false }
+        guard left.status == right.status else { return false }
+        guard left.owner == right.owner else { return false }
+        guard left.at == right.at else { return false }
+        guard left.notMentioned.hasSameBytes(as: right.notMentioned) else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.notMentioned.isEmpty { needed = max(needed, 5) }
+        return needed
     }
 }
 

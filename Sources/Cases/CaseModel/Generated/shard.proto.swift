@@ -137,6 +137,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     indirect case onProfile(ProfileCommand, IdempotencyScope)
     /// Erases the profile with this ID. Returns 1 if it existed.
     case eraseProfile(CaseID)
+    /// Ends a person's mention, if its note is at or before the entry `through`. This is no change of
+    /// the case: it gets no new version and no history entry. Returns 1 if there was such a mention.
+    case readMention(CaseID, by: PrincipalID, through: UInt64)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -167,6 +170,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .markSeen: 24
         case .onProfile: 130
         case .eraseProfile: 131
+        case .readMention: 240
         }
     }
 
@@ -315,6 +319,12 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.nest(130, since: end)
         case .eraseProfile(let value131):
             writer.put(131, value131)
+        case .readMention(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(240, since: end)
         }
     }
 
@@ -441,6 +451,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 131:
             self = .eraseProfile(try reader.take())
+        case 240:
+            let outer = try reader.enter()
+            self = .readMention(try reader.plain(1), by: try reader.plain(2), through: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -474,6 +489,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.markSeen(let left1, let left2), .markSeen(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.onProfile(let left1, let left2), .onProfile(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.eraseProfile(let left131), .eraseProfile(let right131)): return left131 == right131
+        case (.readMention(let left1, let left2, let left3), .readMention(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         default: return true
         }
     }
@@ -533,6 +549,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .onProfile(_, _):
             needed = 5
         case .eraseProfile(_):
+            needed = 5
+        case .readMention(_, _, _):
             needed = 5
         }
         return needed
@@ -871,8 +889,8 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         switch self {
-        case .accepted(_):
-            break
+        case .accepted(let value1):
+            needed = max(needed, value1.versionNeeded)
         case .refused(let value2):
             needed = max(needed, value2.versionNeeded)
         case .claimed(_):

@@ -24,7 +24,8 @@ package final class CaseStep: Equatable, Sendable {
             version: record.version,
             status: record.status,
             owner: record.owner,
-            at: audit.at
+            at: audit.at,
+            notMentioned: audit.action == .note ? events.names(Interaction.notMentioned) : []
         )
     }
 

@@ -103,7 +103,9 @@ extension CommandContext {
         // The customer's text is a public comment, like their other messages.
         case .rejectSolution(let words), .acceptSolution(let words):
             return words.isBlank ? [] : [comment(words)]
-        case .note(let text), .release(let text):
+        case .note(let text):
+            return [try noteWithMentions(text)]
+        case .release(let text):
             return [note(text)]
         case .draft(let text):
             return [.drafted(text: text)]

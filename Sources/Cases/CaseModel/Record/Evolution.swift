@@ -36,6 +36,7 @@ extension CaseRecord {
         // The customer was not silent if the AI agent was late.
         if action == .noAnswer, awaitsAssistant { next.isUnanswered = false }
         if rules >= 5 { next.trackAssistance(events, by: actor, action: action) }
+        next.trackMentions(events, by: actor, action: action, at: at)
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
         if next.status != status || !action.isMark { next.changeVersion = next.version }
@@ -429,6 +430,7 @@ extension CaseRecord {
         fields = []
         links = []
         (merge, mergeSources) = (nil, [])
+        mentions = []
         escalation = nil
         returnedFrom = nil
         backSince = nil

@@ -69,6 +69,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var after: CaseSortKey?
         internal var limit: Int
         internal var isInCall: Bool
+        internal var mentioned: PrincipalID?
 
         internal init(
             scope: Actor?,
@@ -89,7 +90,8 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             sort: CaseSort = CaseSort.created,
             after: CaseSortKey? = nil,
             limit: Int = 100,
-            isInCall: Bool = false
+            isInCall: Bool = false,
+            mentioned: PrincipalID? = nil
         ) {
             self.scope = scope
             self.statuses = statuses
@@ -110,9 +112,11 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.after = after
             self.limit = limit
             self.isInCall = isInCall
+            self.mentioned = mentioned
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(240, self.mentioned)
             writer.plain(105, self.isInCall)
             writer.plain(18, self.limit)
             writer.optional(17, self.after)
@@ -154,6 +158,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.after = try reader.optional(17)
             self.limit = try reader.plain(18)
             self.isInCall = try reader.plain(105)
+            self.mentioned = try reader.optional(240)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -176,6 +181,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.after == right.after else { return false }
             guard left.limit == right.limit else { return false }
             guard left.isInCall == right.isInCall else { return false }
+            guard left.mentioned == right.mentioned else { return false }
             return true
         }
 
@@ -184,6 +190,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if let item = self.scope { needed = max(needed, item.versionNeeded) }
             needed = max(needed, self.sort.versionNeeded)
             if !self.isInCall.isProtoDefault { needed = max(needed, 5) }
+            if self.mentioned != nil { needed = max(needed, 5) }
             return needed
         }
     }
@@ -287,6 +294,11 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isInCall }
         _modify { Box.makeUnique(&box); yield &box.value.isInCall }
     }
+    /// Matches only cases with an unread mention of this person.
+    package var mentioned: PrincipalID? {
+        get { box.value.mentioned }
+        _modify { Box.makeUnique(&box); yield &box.value.mentioned }
+    }
 
     package init(
         scope: Actor?,
@@ -307,9 +319,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         sort: CaseSort = CaseSort.created,
         after: CaseSortKey? = nil,
         limit: Int = 100,
-        isInCall: Bool = false
+        isInCall: Bool = false,
+        mentioned: PrincipalID? = nil
     ) {
-        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, mayBeOver: mayBeOver, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit, isInCall: isInCall))
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, mayBeOver: mayBeOver, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

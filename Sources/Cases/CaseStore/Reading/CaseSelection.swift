@@ -93,7 +93,9 @@ struct CaseSelection {
         // A query for deleted cases must also read the `archived` table, because archived cases
         // stay there when they are erased.
         guard part == .archived else { return true }
-        guard query.sort != .queue, query.sort != .due, query.needsHelpIn == nil else {
+        guard query.sort != .queue, query.sort != .due, query.needsHelpIn == nil,
+            query.mentioned == nil
+        else {
             return false
         }
         return query.statuses.isEmpty || query.statuses.contains(.archived)
@@ -121,6 +123,7 @@ struct CaseSelection {
         // erased case has an empty requester.
         if query.statuses.contains(.deleted) { add(Self.notErased) }
         if query.isUnread { add("unread = 1") }
+        add("id IN (SELECT case_id FROM mentions WHERE principal = ?)", query.mentioned?.rawValue)
         if query.isInCall {
             // A case has this timer exactly while it is in a call.
             let kind = CaseTimer.Kind.call.rawValue

@@ -20,7 +20,9 @@ struct ListPlan {
 
 extension CaseQuery {
     /// True if a filter that matches few cases has an index of its own, so that no walk is needed.
-    var isNarrow: Bool { isOfRequester || isInCall || needsHelpIn != nil || isUnread }
+    var isNarrow: Bool {
+        isOfRequester || isInCall || needsHelpIn != nil || isUnread || mentioned != nil
+    }
 
     /// The sets of rows that a lookup or a count reads one by one.
     var indexedRows: [CaseSelection.Rows] {
@@ -113,7 +115,7 @@ extension CaseSelection {
 
     private var narrowIndex: String? {
         if query.isOfRequester { return "INDEXED BY \(part.table)_requested" }
-        if query.isInCall { return "NOT INDEXED" }
+        if query.isInCall || query.mentioned != nil { return "NOT INDEXED" }
         if query.needsHelpIn != nil { return "INDEXED BY cases_needing_help" }
         if query.isUnread { return "INDEXED BY \(part.table)_unread" }
         return rows == .doubtful ? "INDEXED BY cases_elsewhere" : nil

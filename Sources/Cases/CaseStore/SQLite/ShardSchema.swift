@@ -144,6 +144,15 @@ enum ShardSchema {
             CREATE INDEX redactions_of_case ON redactions (case_id)
             """
         ),
+        // Each page of the desk counts its reader's mentions.
+        (
+            5,
+            """
+            CREATE TABLE mentions (
+                principal TEXT NOT NULL, case_id INTEGER NOT NULL, PRIMARY KEY (principal, case_id)
+            ) WITHOUT ROWID
+            """
+        ),
         // The reports on the AI agent would otherwise read every case of their period.
         (
             5,
@@ -320,6 +329,7 @@ enum ShardSchema {
         ("uploads", "case_id, holder, file"),
         ("profiles", "id"), ("profile_identities", "identity, profile"),
         ("profile_words", "word, profile"),
+        ("mentions", "principal, case_id"),
         ("redactions", "position"),
         ("assisted", "kind, name, id"), ("assisted_counts", "day, kind, name"),
     ]

@@ -113,6 +113,7 @@ final class CaseTable {
     /// Updates a case's row. `old` must be the row's current content.
     func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
         try tags?.update(stored, over: old)
+        try MentionTable(sql: sql).update(stored, over: old)
         guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
         // Leave unchanged columns out of the UPDATE, because SQLite rewrites the index of every
         // column that an UPDATE sets, even if the value is the same. Most comments change none, and
@@ -130,7 +131,10 @@ final class CaseTable {
     /// Moves a case's record to the `archived` table. Its history stays in `changes`.
     func archive(_ stored: StoredCase) throws(StoreError) {
         // The row may be older than the writer's last state of the case, so read it.
-        if let tags, let old = try Self.load(stored.record.id, sql) { try tags.remove(old) }
+        if let tags, let old = try Self.load(stored.record.id, sql) {
+            try tags.remove(old)
+            try MentionTable(sql: sql).update(stored, over: old)
+        }
         try sql.run("DELETE FROM cases WHERE id = ?", stored.record.id)
         try run(insertArchived, stored, columns)
         try tags?.insert(stored)

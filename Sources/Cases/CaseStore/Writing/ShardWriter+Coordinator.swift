@@ -79,6 +79,10 @@ extension ShardWriter {
         case .allowAutomatic(let address, let limit):
             return try allowAutomatic(address, perHour: limit)
         case .refuseMail(let key, let mail): return try refuse(mail, under: key)
+        case .readMention(let id, let person, let number):
+            let read = try load(id)?.record.readingMention(by: person, through: number)
+            if let read { try amend(id) { _ in read } }
+            return try answer(count: read == nil ? 0 : 1, more: false)
         case .markSeen(let id, let number):
             return try answer(count: try markSeen(id, through: number) ? 1 : 0, more: false)
         case .raiseVersion:

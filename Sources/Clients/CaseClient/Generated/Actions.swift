@@ -26,6 +26,8 @@ extension CaseOperation {
     }
 
     /// Write an internal note, which only staff can read.
+    ///
+    /// @name mentions a colleague who may read the case, and puts it into their list of mentions.
     public static func note(_ text: String) -> CaseOperation {
         CaseOperation(.note(.with {
             $0.text = text

@@ -111,6 +111,23 @@ extension CaseClient {
             try await client.command(DirectoryMethods.setPresence, .with { $0.presence = presence; $0.name = name }, options).directoryVersion
         }
 
+        /// Turns a person's email notifications on or off. The caller must be that person or an admin.
+        /// - Parameters:
+        ///   - enabled: True to get the emails. That needs `Principal.email`.
+        ///   - name: The person's name. "me" or empty means the caller.
+        ///   - language: The language of the emails, such as "sv". Empty keeps the present one.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func setEmailNotifications(
+            _ enabled: Bool,
+            of name: String = "",
+            language: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.setEmailNotifications, .with { $0.enabled = enabled; $0.name = name; $0.language = language }, options).directoryVersion
+        }
+
         /// Reports that the caller has typed or clicked and is therefore present. The desk (the agents'
         /// web UI) calls this at most every 30 s. Every call that changes data also counts as activity.
         /// - Parameters:
@@ -568,6 +585,36 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) {
             _ = try await client.read(CasesMethods.typing, .with { $0.caseID = caseID }, options)
+        }
+
+        /// Lists at most 20 colleagues whom a note on the case can @mention: those who may read it. Staff
+        /// only.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - words: The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
+        ///     Empty matches everybody.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: Sorted by name. Only `name`, `display_name` and `role` are set.
+        public func mentionable(
+            on caseID: CaseID,
+            matching words: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Principal] {
+            try await client.read(CasesMethods.mentionable, .with { $0.caseID = caseID; $0.words = words }, options).people
+        }
+
+        /// Takes a case out of the caller's list of mentions. The case gets no new version, and the call is
+        /// safe to repeat.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - through: The number of the last history entry that was shown. A later mention stays. 0 stands for all.
+        ///   - options: The deadline and token of this call.
+        public func readMention(
+            on caseID: CaseID,
+            through: UInt64 = 0,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(CasesMethods.readMention, .with { $0.caseID = caseID; $0.through = through }, options)
         }
 
         /// Recomputes a case's audit chain from its entries.

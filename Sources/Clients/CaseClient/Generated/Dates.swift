@@ -69,6 +69,14 @@ extension Case {
     }
 }
 
+extension Mention {
+    /// The time of the note.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
 extension PhoneCall {
     /// The time of the earliest event.
     public var startedAt: Date {

@@ -1,38 +1,68 @@
-// Offers known customers while the user types in a field with `data-complete`. See `Completion`.
+// Offers known customers while the user types in a field with `data-complete`, and teammates after an @ in a note. See
+// `Completion` and `MentionRoutes`.
 //
-// No option is chosen until the user goes to it, so Enter and Tab never replace a typed address with a similar one.
+// No customer is chosen until the user goes to it, so Enter and Tab never replace a typed address with a similar one.
 
-const waitMilliseconds = 150, lettersMin = 2;
+const waitMilliseconds = 150, lettersMin = 2, lettersMax = 80;
 let timer, asking;
 
 const list = () => document.querySelector("#known");
 // A list of addresses completes its last one.
 const startOf = field => field.dataset.complete === "list" ? field.value.search(/[^,;]*$/) : 0;
+const isComposer = field => field.matches?.("#composer textarea");
+const completes = field => field.dataset?.complete || isComposer(field);
+// Returns the letters between an @ and the cursor of a note. As on the server, an email address has none.
+const mentionIn = field => field.form.elements.kind.value !== "note" ? undefined
+  : /(?:^|[\s([{<"',;:*“‘])@([\p{L}\d_.+-]*)$/u.exec(field.value.slice(0, field.selectionEnd).slice(-lettersMax))?.[1];
+
+// Returns the address of the options for what the user has typed, if there can be any.
+function sourceOf(field) {
+  const q = isComposer(field) ? mentionIn(field) : field.value.slice(startOf(field)).trim();
+  if (isComposer(field)) return q !== undefined && `/cases/${field.form.dataset.case}/mentionable?${new URLSearchParams({ q })}`;
+  return q.length >= lettersMin && `/completions?${new URLSearchParams({ q, for: field.dataset.complete })}`;
+}
+
+function select(field, chosen) {
+  for (const option of list().children) option.ariaSelected = option === chosen || null;
+  field.setAttribute("aria-activedescendant", chosen.id);
+  chosen.scrollIntoView({ block: "nearest" });
+}
 
 function close() {
   clearTimeout(timer);
   asking?.abort();
+  for (const name of ["aria-activedescendant", "aria-controls"]) list()?.previousSibling.removeAttribute(name);
   list()?.remove();
-  for (const name of ["aria-activedescendant", "aria-controls"]) document.querySelector(`[data-complete][${name}]`)?.removeAttribute(name);
 }
 
 async function ask(field) {
-  const q = field.value.slice(startOf(field)).trim();
-  if (q.length < lettersMin) return close();
+  const source = sourceOf(field);
+  if (!source) return close();
   try {
     const { signal } = asking = new AbortController();
-    const answer = await fetch(`/completions?${new URLSearchParams({ q, for: field.dataset.complete })}`, { signal });
+    const answer = await fetch(source, { signal });
     const markup = answer.ok && !answer.redirected ? await answer.text() : "";
     close();
     if (!markup || field !== document.activeElement) return;
     field.insertAdjacentHTML("afterend", markup);
     field.setAttribute("aria-controls", "known");
+    if (isComposer(field)) select(field, list().firstChild);
   } catch {
     // The user has typed on, or no node responds. The field works without options.
   }
 }
 
+function mention(field, text) {
+  const typed = mentionIn(field);
+  close();
+  // The cursor may have moved away.
+  if (typed === undefined) return;
+  field.setRangeText(text, field.selectionEnd - typed.length - 1, field.selectionEnd, "end");
+  field.dispatchEvent(new Event("input", { bubbles: true }));
+}
+
 function choose(field, { dataset }) {
+  if (dataset.mention) return mention(field, dataset.mention);
   const start = startOf(field), { complete } = field.dataset;
   field.value = complete === "list" ? `${field.value.slice(0, start)}${start ? " " : ""}${dataset.address}, ` : dataset[complete];
   // A new case takes the customer's other details too, unless the user has typed them.
@@ -42,14 +72,19 @@ function choose(field, { dataset }) {
 }
 
 document.addEventListener("input", ({ target }) => {
-  if (!target.dataset.complete) return;
+  if (!completes(target)) return;
+  if (isComposer(target) && !sourceOf(target)) return close();
   clearTimeout(timer);
   asking?.abort();
   // The options stay until the next ones come, but they were chosen for the earlier text.
   list()?.querySelector("[aria-selected]")?.removeAttribute("aria-selected");
+  // Enter right after the last letter must still find the teammate.
+  const typed = isComposer(target) && `@${mentionIn(target).toLowerCase()}`;
+  const next = typed && [...list()?.children ?? []].find(option => option.dataset.mention?.startsWith(typed));
+  if (next) select(target, next);
   timer = setTimeout(ask, waitMilliseconds, target);
 });
-document.addEventListener("focusout", ({ target }) => target.dataset?.complete && close());
+document.addEventListener("focusout", ({ target }) => completes(target) && close());
 document.addEventListener("mousedown", event => event.target.closest("#known") && event.preventDefault());
 document.addEventListener("click", ({ target }) => target.closest("#known li") && choose(list().previousSibling, target.closest("li")));
 
@@ -58,12 +93,9 @@ addEventListener("keydown", event => {
   if (!list() || event.isComposing) return;
   const { key, target } = event, all = [...list().children], now = all.findIndex(option => option.ariaSelected);
   if (key === "Escape") close();
-  else if (key === "ArrowDown" || key === "ArrowUp") {
-    const next = key === "ArrowDown" ? all[(now + 1) % all.length] : all.at(Math.max(now, 0) - 1);
-    for (const option of all) option.ariaSelected = option === next || null;
-    target.setAttribute("aria-activedescendant", next.id);
-    next.scrollIntoView({ block: "nearest" });
-  } else if (now >= 0 && (key === "Enter" || key === "Tab")) choose(target, all[now]);
+  else if (key === "ArrowDown") select(target, all[(now + 1) % all.length]);
+  else if (key === "ArrowUp") select(target, all.at(Math.max(now, 0) - 1));
+  else if (now >= 0 && !event.ctrlKey && !event.metaKey && (key === "Enter" || key === "Tab")) choose(target, all[now]);
   else return;
   event.preventDefault();
   event.stopImmediatePropagation();

@@ -182,11 +182,12 @@ struct ConversationLog {
         let author = author(entry)
         // An address in brackets gives no initials.
         let face = Frame.face(String(author.prefix { $0 != "(" }), isOurs: side != .theirs)
-        let body = MessageBody(t: t, caseID: record.id, entry: entry)
+        let mentions = NoteMentions(entry: entry, name: name)
+        let body = MessageBody(t: t, caseID: record.id, entry: entry, highlighted: mentions.text)
         return """
             <li class="entry\(side.cssClass)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(origin)\(warning(entry))\(ArticleLinks.save(entry, in: self))\(delivery(of: entry, reports))</header>
-            \(Addressees(entry).markup(t))\(body.html)\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
+            \(Addressees(entry).markup(t))\(body.html)\(mentions.warning(t))\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 

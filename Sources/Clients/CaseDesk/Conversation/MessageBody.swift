@@ -19,6 +19,8 @@ struct MessageBody {
     let t: Language
     let caseID: CaseID
     let entry: CaseEntry
+    /// The plain text with its @mentions highlighted, if it has any.
+    var highlighted: HTML?
 
     private var path: String { "/cases/\(caseID)/entries/\(entry.number)" }
 
@@ -39,7 +41,8 @@ struct MessageBody {
                 #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
         }
         let quotation = entry.fact("folded").map { _ in fold(t("Show quoted text")) }
-        return #"<p class="text">\#(Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
+        return
+            #"<p class="text">\#(highlighted ?? Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
     }
 
     /// An AI agent's message as the customer reads it: a quoted article, or titles to choose from.

@@ -15,6 +15,7 @@ struct Area: Sendable {
         .emailPreview,
         .inbox,
         .live,
+        .mentions,
         .merge,
         .navigation,
         .profiles,

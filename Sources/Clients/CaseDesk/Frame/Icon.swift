@@ -11,7 +11,7 @@ enum Icon: String, CaseIterable {
     // Writing
     case bold, list, link
     // Navigation
-    case filter, inbox, people, clock, board, trend, gear, changes, person, book
+    case filter, inbox, people, clock, board, trend, gear, changes, person, book, at
     // Indicators
     case clip, eye, program, warning, bell, copy, lock
 
@@ -109,6 +109,7 @@ enum Icon: String, CaseIterable {
             line(
                 "M8 4.5c-1.5-1.2-3.5-1.5-6-1.5v9.5c2.5 0 4.5.3 6 1.5 1.5-1.2 3.5-1.5 6-1.5V3c-2.5 0-4.5.3-6 1.5zV14"
             )
+        case .at: ring(2.4) + line("M10.4 5.6v3.2a1.8 1.8 0 0 0 3.6 0V8a6 6 0 1 0-2.4 4.8")
         case .lock: line("M3.5 7.5h9v6h-9zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5")
         case .copy: line("M5.5 5.5h8v8h-8zM10.5 3V2.5h-8v8H3")
         case .warning: line("M8 2.5 14 13H2zM8 6.5v3M8 11.3h.01")

@@ -10,6 +10,8 @@ struct CaseFilter: Hashable, Sendable {
     var query = ListRequest()
     /// True if the list also holds closed cases whose last comment is unread. They are not counted.
     var includesUnread = false
+    /// The person whom `query.mentionsMe` means.
+    var user = ""
 
     /// The queries whose results together are the list.
     var queries: [ListRequest] {
@@ -44,6 +46,7 @@ struct CaseFilter: Hashable, Sendable {
             && (query.tag.isEmpty || record.tags.contains { $0.utf8.elementsEqual(query.tag.utf8) })
             && (query.channel == nil || query.channel == record.channel)
             && (query.needsHelpFrom.isEmpty || alertsUser)
+            && (!query.mentionsMe || record.mention(of: user) != nil)
             && (order != .due || record.slaTargetMs != nil)
     }
 
@@ -86,6 +89,7 @@ extension DeskView {
         case .all: query.statuses = offeredStatuses
         case .due: query.order = .due
         case .alerts: query.needsHelpFrom = user
+        case .mentions: (query.mentionsMe, query.statuses) = (true, offeredStatuses)
         case .trash: query.statuses = [.deleted]
         case .queue(let name): (query.queue, query.statuses) = (name, CaseFilter.live)
         case .find(let words): (query.words, query.order) = (words, .liveFirst)
@@ -102,7 +106,11 @@ extension DeskView {
             case .sort: break
             }
         }
-        return CaseFilter(query: query, includesUnread: kind == .mine && choices[.status] == nil)
+        return CaseFilter(
+            query: query,
+            includesUnread: kind == .mine && choices[.status] == nil,
+            user: query.mentionsMe ? user : ""
+        )
     }
 }
 

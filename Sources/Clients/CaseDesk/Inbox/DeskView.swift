@@ -19,6 +19,8 @@ struct DeskView: Hashable, Sendable {
         case due
         /// Cases that have a supervisor alert for the user.
         case alerts
+        /// Cases with an unread @mention of the user.
+        case mentions
         /// Deleted cases that can still be restored.
         case trash
         /// A queue's live cases.
@@ -61,6 +63,7 @@ struct DeskView: Hashable, Sendable {
     static let mine = DeskView(.mine)
     static let unassigned = DeskView(.unassigned)
     static let alerts = DeskView(.alerts)
+    static let mentions = DeskView(.mentions)
     static func queue(_ name: String) -> DeskView { DeskView(.queue(name)) }
     static func owner(_ name: String) -> DeskView { DeskView(.owner(name)) }
     static func find(_ words: String) -> DeskView { DeskView(.find(words)) }
@@ -75,6 +78,7 @@ struct DeskView: Hashable, Sendable {
         switch kind {
         case .unassigned: [.new, .escalated]
         case .resolved, .allResolved: [.resolved, .closed, .archived]
+        case .mentions: CaseFilter.live + [.resolved, .closed]
         case .trash: []
         case .due, .alerts: CaseFilter.live
         case .mine, .owner: [.assigned, .open, .parked, .pending, .resolved, .closed]
@@ -112,7 +116,7 @@ struct DeskView: Hashable, Sendable {
     var sort: Sort { choices[.sort].flatMap(Sort.init) ?? defaultSort }
 
     private var defaultSort: Sort {
-        [.resolved, .allResolved, .trash].contains(kind) ? .updated : .urgent
+        [.resolved, .allResolved, .trash, .mentions].contains(kind) ? .updated : .urgent
     }
 
     /// The choices that narrow the list, in the order of the filter form.
@@ -129,7 +133,7 @@ struct DeskView: Hashable, Sendable {
 
     private static let names: [Kind: String] = [
         .mine: "mine", .unassigned: "waiting", .resolved: "solved", .allResolved: "all-solved",
-        .all: "all", .due: "due", .alerts: "help", .trash: "bin",
+        .all: "all", .due: "due", .alerts: "help", .trash: "bin", .mentions: "mentions",
     ]
 
     /// Parses an `address`. Returns nil if it names no list. Unknown choices are left out.

@@ -54,6 +54,9 @@ struct EmptyPane: Component {
         case .alerts:
             let text = t("Urgent and overdue cases appear here if their queue alerts you.")
             return state(.solved, t("No supervisor alerts"), text)
+        case .mentions:
+            let text = t("A case appears here when a note mentions you with @, until you open it.")
+            return state(.at, t("No unread mentions"), text)
         case .due: return state(.solved, t("No SLA target is running"), "")
         case .trash:
             let text = t("Deleted cases can be restored from here until they are erased.")

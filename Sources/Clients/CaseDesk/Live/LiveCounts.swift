@@ -20,11 +20,20 @@ struct LiveCounts: Sendable {
 
     init(_ client: CaseClient) { self.client = client }
 
+    /// Recounts the user's mentions. No other user gets the same number.
+    func beginMentions(_ session: Session) -> Recount {
+        let query = DeskView.mentions.filter(for: session.me.name).countQuery
+        let key = Key(query: query, user: session.me.name)
+        let read = reads.begin(key) { try await count(query, session) }
+        return Recount(view: .mentions, reads: [(query, read)])
+    }
+
     func begin(after events: [WatchEvent], _ session: Session) -> [Recount] {
         // Only a change of status, owner, queue or alert moves a case between these views.
         let (moves, me) = (events.filter { $0.before != nil }, session.me)
         guard !moves.isEmpty else { return [] }
-        var views = Set(Sidebar.counted(for: me))
+        // An event does not tell of mentions, so each move would recount them for everybody.
+        var views = Set(Sidebar.counted(for: me)).subtracting([.mentions])
         for event in moves {
             let places = [
                 (event.queue, event.team), (event.before?.queue ?? "", event.before?.team ?? ""),

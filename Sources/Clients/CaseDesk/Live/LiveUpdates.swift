@@ -138,7 +138,7 @@ struct LiveUpdates: Sendable {
         for event in events { latest[event.caseIDText] = event }
         let changes = Array(latest.values)
         let reads = changes.map { $0.gone ? nil : rows.read($0, session) }
-        let counted = counts.begin(after: events, session)
+        var counted = counts.begin(after: events, session)
         for (event, reading) in zip(changes, reads) {
             let row =
                 event.gone
@@ -151,6 +151,11 @@ struct LiveUpdates: Sendable {
             } else if let record = rows.record(event.caseIDText), record.version == event.version {
                 await rings.note(record)
             }
+        }
+        if changes.contains(where: {
+            rows.record($0.caseIDText)?.mention(of: session.me.name) != nil
+        }) {
+            counted.append(counts.beginMentions(session))
         }
         for (caseID, why) in alerts(events, session) {
             guard let record = rows.record(caseID) else { continue }
@@ -175,7 +180,7 @@ struct LiveUpdates: Sendable {
 
     /// Returns alert texts, keyed by case ID.
     ///
-    /// A user is alerted when a case is assigned to them, needs their help or gets a customer
+    /// A user is alerted when a case is assigned to them, mentions them, needs their help or gets a customer
     /// reply. Agents who pick cases manually are also alerted to new cases. Supervisors who pick
     /// cases manually are also alerted to escalated cases. A hand-over by the built-in AI agent
     /// counts as a new case.
@@ -183,7 +188,11 @@ struct LiveUpdates: Sendable {
         let (me, t) = (session.me, session.t)
         var found: [String: String] = [:]
         for event in events where event.actor != me.name && !event.gone {
-            if event.needsYourHelp, event.before?.needsYourHelp == false {
+            if event.action == "note",
+                rows.record(event.caseIDText)?.mention(of: me.name)?.atMs == event.atMs
+            {
+                found[event.caseIDText] = t("You were mentioned")
+            } else if event.needsYourHelp, event.before?.needsYourHelp == false {
                 found[event.caseIDText] = t("Supervisor alert")
             } else if event.owner == me.name {
                 let last = rows.record(event.caseIDText)?.lastMessage

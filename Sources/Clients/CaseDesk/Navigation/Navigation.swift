@@ -61,6 +61,7 @@ struct Navigation {
         let views: [(isShown: Bool, kind: DeskView.Kind, icon: Icon, key: String)] = [
             (session.ownsCases, .mine, .inbox, "G M"),
             (true, .unassigned, .people, "G U"),
+            (role != .aiAgent, .mentions, .at, "G N"),
             (sidebar.hasSLA, .due, .clock, "G D"),
             (isSupervisor, .alerts, .warning, ""),
             (isSupervisor, .all, .texts, "G A"),
@@ -150,7 +151,7 @@ struct Navigation {
             <details id="alerts"><summary data-command>\(Icon.bell.html())\(t("Notifications"))</summary>
             \(field("title", t("Count in the tab's title")))\(field("notification", t("Desktop notification")))
             <p id="alerts-refused" class="late" role="alert" hidden>\(refused)</p>\(field("sound", t("Sound")))\
-            \(field("chat", t("Ring for chats")))</details>
+            \(field("chat", t("Ring for chats")))\(EmailSwitch(session: session, view: view ?? .mine))</details>
             """
     }
 }
@@ -165,6 +166,7 @@ extension Language {
         case .all: self("All cases")
         case .due: self("SLA due")
         case .alerts: self("Supervisor alerts")
+        case .mentions: self("Mentions")
         case .trash: self("Trash")
         case .queue(let name), .owner(let name), .find(let name), .customer(let name): name
         }

@@ -16,7 +16,7 @@ struct Sidebar: Sendable {
 
     /// The views that show a count, apart from the queues.
     static func counted(for me: Principal) -> [DeskView] {
-        [.mine, .unassigned] + (me.role == .supervisor ? [.alerts] : [])
+        [.mine, .unassigned, .mentions] + (me.role == .supervisor ? [.alerts] : [])
     }
 
     /// Returns the filters whose counts add up to a view's count. A team's count is the same for

@@ -102,6 +102,13 @@ document.addEventListener("change", async ({ target: field }) => {
   writeTitle();
 });
 
+// Saves the switch for emails without leaving the page. An ordinary submission shows why that failed.
+document.addEventListener("change", async ({ target: { form } }) => {
+  if (form?.id !== "email-switch") return;
+  const answer = await fetch(form.action, { method: "POST", body: new URLSearchParams(new FormData(form)) }).catch(() => null);
+  if (!answer?.ok || !new URL(answer.url).pathname.startsWith("/desk/")) form.submit();
+});
+
 export function begin() {
   document.addEventListener("visibilitychange", watchSight);
   watchSight();

@@ -20,7 +20,7 @@ struct CaseCommand: AsyncParsableCommand {
                 subcommands: [
                     CreateCommand.self,
                     ShowCommand.self, ListCommand.self, HistoryCommand.self, VerifyCommand.self,
-                    RawCommand.self, AttachmentCommand.self,
+                    RawCommand.self, AttachmentCommand.self, ReadMentionCommand.self,
                 ]
             )
         ] + verbs

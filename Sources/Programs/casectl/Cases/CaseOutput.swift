@@ -9,6 +9,8 @@ extension Session {
         let line =
             "\(receipt.caseID)  \(label(receipt.statusIfKnown))  version \(receipt.version)  "
             + "owner \(owner)\n"
+            + receipt.notMentioned.map { "\($0) may not read this case, and was not notified\n" }
+            .joined()
         try show(receipt.json, printable(line, keepLines: true))
     }
 
@@ -20,6 +22,7 @@ extension Session {
         lines.add("status", label(record.statusIfKnown))
         lines.add("version", "\(record.version)")
         lines.add("owner", record.owner)
+        lines.add("mentions", record.mentions.map(\.name).joined(separator: ", "))
         lines.add("queue", record.queue)
         lines.add("team", record.team)
         lines.add("priority", label(record.priority))

@@ -115,6 +115,9 @@ struct ListCommand: SessionCommand {
     @Option(help: "Only cases that arrived through this channel.", transform: CaseChannel.parse)
     var channel: CaseChannel?
 
+    @Flag(help: "Only cases with a note that mentions you, until you have read it.")
+    var mentions = false
+
     @Flag(help: "Only cases with a phone call that rings or goes on.")
     var inCall = false
 
@@ -159,6 +162,7 @@ struct ListCommand: SessionCommand {
         query.tag = tag
         query.channel = channel
         query.inCall = inCall
+        query.mentionsMe = mentions
         query.words = find
         query.mayBeOver = mayBeOver
         query.pageSize = all ? 500 : UInt32(min(limit, 500))

@@ -17,7 +17,7 @@ struct AgentCommand: AsyncParsableCommand {
               casectl token issue anna
             """,
         subcommands: AgentOptions.commands + [
-            InviteCommand.self, PresenceCommand.self, Relieve.self,
+            InviteCommand.self, PresenceCommand.self, NotificationsCommand.self, Relieve.self,
             RestoreEntry<Self>.self,
         ]
     )
@@ -122,6 +122,7 @@ private struct AgentOptions: EntryOptions {
 
     func apply(to entry: inout Principal) {
         if let role { entry.role = role }
+        if entry.role != .agent, entry.role != .supervisor { entry.emailNotifications = false }
         if !team.isEmpty { entry.teams = team.given }
         if !queue.isEmpty { entry.queues = queue.given }
         if let maximum { entry.maximum = maximum }

@@ -79,7 +79,8 @@ struct AnswerWithoutTakingVerb: CaseVerb, TextCommand {
 struct NoteVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "note",
-        abstract: "Write an internal note, which only staff can read."
+        abstract: "Write an internal note, which only staff can read.",
+        discussion: "@name mentions a colleague who may read the case, and puts it into their list of mentions."
     )
     static let textHelp = "The text."
     static let isTextRequired = true

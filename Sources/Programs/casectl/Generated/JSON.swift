@@ -41,6 +41,7 @@ extension Case {
             "review": review,
             "senders": senders,
             "unread": unread,
+            "mentions": JSONValue.optional(mentions),
             "entry_count": entryCount,
             "first_response_at": Times.json(firstResponseAtMs),
             "deliveries": deliveries,
@@ -64,6 +65,17 @@ extension Case {
             "requester": requester,
             "created_at": Times.json(createdAtMs),
             "closed_at": Times.json(closedAtMs)
+        ]
+    }
+}
+
+extension Mention: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "by": by,
+            "entry": entry,
+            "at": Times.json(atMs)
         ]
     }
 }
@@ -315,7 +327,8 @@ extension Receipt: JSONConvertible {
             "status": statusIfKnown.label,
             "owner": JSONValue.optional(owner),
             "at": Times.json(atMs),
-            "key": JSONValue.optional(idempotencyKey)
+            "key": JSONValue.optional(idempotencyKey),
+            "not_mentioned": JSONValue.optional(notMentioned)
         ]
     }
 }
@@ -644,7 +657,9 @@ extension Principal: JSONConvertible {
             "maximum": JSONValue.optional(maximum),
             "skills": skills,
             "admin": admin,
-            "email": JSONValue.optional(email)
+            "email": JSONValue.optional(email),
+            "email_notifications": JSONValue.optional(emailNotifications),
+            "language": JSONValue.optional(language)
         ]
     }
 }

@@ -42,6 +42,17 @@ extension Case {
         self.isSample = value.isSample
         self.visitor = value.visitor
         if let item = value.chat { self.chat = .init(item) }
+        for item in value.mentions { self.mentions.append(.init(item)) }
+    }
+}
+
+extension Mention {
+    package init(_ value: MentionRecord) {
+        self.init()
+        self.name = value.name.rawValue
+        self.by = value.by.rawValue
+        self.entry = value.entry
+        self.atMs = value.at.rawValue
     }
 }
 
@@ -91,6 +102,7 @@ extension Receipt {
         self.statusIfKnown = value.status
         if let item = value.owner { self.owner = item.rawValue }
         self.atMs = value.at.rawValue
+        self.notMentioned = value.notMentioned
     }
 }
 

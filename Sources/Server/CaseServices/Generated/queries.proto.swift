@@ -43,7 +43,8 @@ enum ShardQuestion {
         126: ReadHits.self,
         190: CountAssisted.self,
         191: ListAssisted.self,
-        192: ReadOpenQuestions.self
+        192: ReadOpenQuestions.self,
+        240: ReadNotifications.self
     ]
 }
 
@@ -81,6 +82,7 @@ extension ReadHits { static let fieldNumber: UInt64 = 126 }
 extension CountAssisted { static let fieldNumber: UInt64 = 190 }
 extension ListAssisted { static let fieldNumber: UInt64 = 191 }
 extension ReadOpenQuestions { static let fieldNumber: UInt64 = 192 }
+extension ReadNotifications { static let fieldNumber: UInt64 = 240 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -1814,5 +1816,132 @@ package struct ReadOpenQuestions: Hashable, Sendable, ProtoMessage {
         var needed = ClusterVersion.first
         if !self.firstDay.isProtoDefault { needed = max(needed, 5) }
         return needed
+    }
+}
+
+/// Finds the cases of one shard that people have to be emailed about.
+package struct ReadNotifications: Hashable, Sendable, ProtoMessage {
+    package struct Recipient: Hashable, Sendable, ProtoMessage {
+        package var actor: Actor
+        /// Only later events count.
+        package var after: Timestamp
+
+        package init(
+            actor: Actor,
+            after: Timestamp
+        ) {
+            self.actor = actor
+            self.after = after
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.after)
+            writer.plain(1, self.actor)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.actor = try reader.plain(1)
+            self.after = try reader.plain(2)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.actor.versionNeeded)
+            return needed
+        }
+    }
+
+    package var recipients: [ReadNotifications.Recipient]
+    /// Only events up to this time count.
+    package var through: Timestamp
+
+    package init(
+        recipients: [ReadNotifications.Recipient] = [],
+        through: Timestamp
+    ) {
+        self.recipients = recipients
+        self.through = through
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.through)
+        writer.repeated(1, self.recipients)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.recipients = try reader.repeated(1)
+        self.through = try reader.plain(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.recipients.isEmpty { needed = max(needed, 5) }
+        for item in self.recipients { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+}
+
+/// One case in an email to a member of staff.
+package struct StaffNotification: Hashable, Sendable, ProtoMessage {
+    package enum Reason: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        case mentioned = 1
+        case assigned = 2
+        case replied = 3
+
+        package var label: String {
+            switch self {
+            case .mentioned: "mentioned"
+            case .assigned: "assigned"
+            case .replied: "replied"
+            }
+        }
+    }
+
+    package var recipient: PrincipalID
+    package var caseID: CaseID
+    package var title: String
+    package var reason: StaffNotification.Reason
+    /// The time of the event.
+    package var at: Timestamp
+
+    package init(
+        recipient: PrincipalID,
+        caseID: CaseID,
+        title: String = "",
+        reason: StaffNotification.Reason,
+        at: Timestamp
+    ) {
+        self.recipient = recipient
+        self.caseID = caseID
+        self.title = title
+        self.reason = reason
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.at)
+        writer.plain(4, self.reason)
+        writer.plain(3, self.title)
+        writer.plain(2, self.caseID)
+        writer.plain(1, self.recipient)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.recipient = try reader.plain(1)
+        self.caseID = try reader.plain(2)
+        self.title = try reader.plain(3)
+        self.reason = try reader.plain(4)
+        self.at = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.recipient == right.recipient else { return false }
+        guard left.caseID == right.caseID else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.reason == right.reason else { return false }
+        guard left.at == right.at else { return false }
+        return true
     }
 }

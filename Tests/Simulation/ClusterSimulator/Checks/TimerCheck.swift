@@ -357,7 +357,8 @@ extension ShardCommand {
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail, .markSeen, .onProfile,
+            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail, .markSeen, .readMention,
+            .onProfile,
             .eraseProfile:
             nil
         }

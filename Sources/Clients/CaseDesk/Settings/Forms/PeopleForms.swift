@@ -24,7 +24,7 @@ extension SettingsData {
             ? (shown.hasTeams ? [teamChoice] : [])
             : [role(roles, hint: hint), teamChoice, permission]
         let hasWorkload = person != nil && (!isMe || shown.mayOwn)
-        let work = hasWorkload ? [phones] + workload : []
+        let work = hasWorkload ? [notifications, phones] + workload : []
         return Editor(
             subject: person ?? new,
             entry: SettingsEntry.principal,
@@ -135,6 +135,16 @@ extension SettingsData {
         )
     }
 
+    private var notifications: Property<Principal> {
+        let hint = t("While they are offline: assigned cases, customers' replies and mentions.")
+        return Property(
+            "email_notifications",
+            t("Email notifications"),
+            \.emailNotifications,
+            hint: hint
+        )
+    }
+
     private var phones: Property<Principal> {
         Property(
             "phones",
@@ -196,7 +206,7 @@ extension Principal {
     fileprivate mutating func dropValuesOfOtherRoles() {
         if role?.hasTeams != true { (teams, admin) = ([], false) }
         if role?.mayOwn != true { (skills, maximum) = ([], 0) }
-        if role != .agent, role != .supervisor { phones = [] }
+        if role != .agent, role != .supervisor { (phones, emailNotifications) = ([], false) }
         if role != .aiAgent { queues = [] }
     }
 }

@@ -119,6 +119,10 @@ struct AuditSentence {
         }
         if change.added { return t.markup("\(who) added \(what).") }
         if change.removed { return t.markup("\(who) removed \(what).") }
+        // The switch at the desk also stores the browser's language.
+        if change.fields.allSatisfy({ ["email_notifications", "language"].contains($0.name) }) {
+            return t.markup("\(who) changed the email notifications of \(what).")
+        }
         return switch field {
         case "admin" where change.fields[0].after.isEmpty:
             t.markup("\(who) took the admin permission from \(what).")

@@ -29,42 +29,19 @@ struct SignInEmails: Sendable {
     ) async -> EmailObstacle? {
         let state = accounts.context.system.machine.state
         if let obstacle = state.linkObstacle { return obstacle }
-        guard let sender = state.mailSender(for: state.settings.defaultQueue)?.address else {
+        guard var mail = accounts.automaticMail(to: address, mark: "sign-in-") else {
             return .noMailbox
         }
-        let (from, to) = (OutgoingMail.ascii(sender), OutgoingMail.ascii(address))
-        let mark = "sign-in-" + Hex.encode(ServiceContext.randomBytes(12))
-        var mail = OutgoingMail(
-            sender: .init(name: state.companyName, address: from),
-            recipient: .init(name: "", address: to),
-            subject: "",
-            text: "",
-            messageID: mark + from.drop { $0 != "@" },
-            date: accounts.context.clock.now(),
-            isAutomatic: true
-        )
-        mail.write(
+        mail.message.write(
             kind,
             link: link,
             company: state.companyName,
             in: state.language(preferring: language)
         )
-        let mailbox = state.mailbox(sender)
-        let ownServer = mailbox?.usesRelay == false ? mailbox : nil
-        let outcome: MailRelay.Outcome
-        do {
-            outcome = try await accounts.sending(from: mailbox) { [mail] relay in
-                // Ask for no bounce, which would bring the link back, unless the server may demand
-                // a return address.
-                try await blocking { relay.send(mail, from: ownServer == nil ? "" : from, to: to) }
-            }
-        } catch {
-            outcome = .unavailable("\(error)")
-        }
-        switch outcome {
+        switch await accounts.sendAtOnce(mail) {
         case .taken:
-            if let ownServer {
-                Task { await deleteSentCopy(of: kind, marked: mark, in: ownServer) }
+            if let ownServer = mail.ownServer {
+                Task { [mail] in await deleteSentCopy(of: kind, marked: mail.mark, in: ownServer) }
             }
             return nil
         case .unavailable, .denied: log.notice("failed to reach the mail server for a sign-in link")

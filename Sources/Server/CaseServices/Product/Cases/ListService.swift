@@ -382,6 +382,14 @@ extension ServiceContext {
             query.requesters = found.isEmpty ? [PrincipalID(request.requester)] : found
         }
         query.isUnread = request.unread && actor.role != .requester
+        if request.mentionsMe {
+            guard actor.role != .requester else {
+                throw RequestError("mentions_me", "is for staff")
+            }
+            // An older cluster has no mentions, and its nodes may not know the filter.
+            query.mentioned = state.clusterVersion >= 5 ? actor.id : nil
+            if query.mentioned == nil { query.updatedSince = .distantFuture }
+        }
         if request.inCall {
             guard actor.role != .requester else { throw RequestError("in_call", "is for staff") }
             // An older cluster has no such calls, and its nodes may not know the filter.

@@ -39,6 +39,7 @@ extension Principal {
         skills = entry.skills
         admin = entry.hasAdminPermission
         email = entry.email
+        (emailNotifications, language) = (entry.hasEmailNotifications, entry.language)
     }
 
     private static func stripped(_ uri: String, _ scheme: String) -> String? {

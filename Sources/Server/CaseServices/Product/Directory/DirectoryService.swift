@@ -38,6 +38,7 @@ struct DirectoryService: Sendable {
         context.serve(&router, DirectoryMethods.removeQueue, removeQueue)
         remove(&router, DirectoryMethods.revokeToken) { .revokeToken($0) }
         context.change(&router, DirectoryMethods.setPresence, setPresence)
+        context.change(&router, DirectoryMethods.setEmailNotifications, setEmailNotifications)
         context.change(&router, DirectoryMethods.issueToken, issueToken)
         router.unary(DirectoryMethods.here) { [context] request, reply in
             context.answering(reply) { actor throws(WireError) in
@@ -157,7 +158,9 @@ struct DirectoryService: Sendable {
                 hasAdminPermission: found.admin,
                 email: found.email,
                 phones: role == .requester
-                    ? [] : found.phones.map { CallParty($0, countryCode: countryCode).text }
+                    ? [] : found.phones.map { CallParty($0, countryCode: countryCode).text },
+                hasEmailNotifications: found.emailNotifications,
+                language: try emailLanguage(found.language, field: "principal.language")
             )
         )
     }
@@ -236,6 +239,7 @@ extension DirectoryEntry {
         entry.contacts = []
         entry.email = ""
         entry.phones = []
+        (entry.hasEmailNotifications, entry.language) = (false, "")
         return entry
     }
 }

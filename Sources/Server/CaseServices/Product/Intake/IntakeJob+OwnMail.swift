@@ -11,6 +11,14 @@ extension IntakeJob {
 
     /// Processes the contact, and gives a case to a queue that only this copy of an email names.
     mutating func runForAllQueues() async throws -> SubmitResponse {
+        if contact.channel == .email,
+            NotificationEmail.isAnswered(by: contact, context.system.machine.state)
+        {
+            // The list of refused emails must name no person.
+            return try await refuse(
+                RefusedMailRecord(from: "", reason: "answers a notification to staff")
+            )
+        }
         guard contact.channel == .email, contact.report == nil else { return try await run() }
         if let response = try await ignoreOwnMail() { return response }
         let response = try await run()

@@ -82,7 +82,13 @@ extension IntakeJob {
     /// Adds a delivery report that matches none of our sent mails to the list of rejected mails.
     /// Such a report means that someone else has sent mail in our name.
     func refuseReport() async throws -> SubmitResponse {
-        let mail = RefusedMailRecord(from: contact.writtenFrom, reason: "about no mail of ours")
+        try await refuse(
+            RefusedMailRecord(from: contact.writtenFrom, reason: "about no mail of ours")
+        )
+    }
+
+    /// Creates no case, and adds the email to the list of refused ones.
+    func refuse(_ mail: RefusedMailRecord) async throws -> SubmitResponse {
         let result = try await context.propose(.refuseMail(key: key, mail), to: home)
         return .with {
             $0.outcome = .refused

@@ -1,0 +1,62 @@
+import CaseClient
+import CaseModel
+import Translations
+import WebPages
+
+/// Shows the @mentions of an internal note.
+struct NoteMentions {
+    let entry: CaseEntry
+    /// Returns a colleague's display name, given their principal.
+    let name: (String) -> String
+
+    private func people(_ key: String) -> [String] {
+        guard entry.kind == .note, entry.isByStaff else { return [] }
+        return entry.interaction.filter { $0.name == key }.map(\.value)
+    }
+
+    /// The note's text with its mentions highlighted. Nil if it has none.
+    var text: HTML? {
+        let mentioned = people(Interaction.mentioned)
+        guard !mentioned.isEmpty else { return nil }
+        let scalars = entry.text.unicodeScalars
+        var (parts, start) = ([HTML](), scalars.startIndex)
+        for match in MentionText.matches(in: entry.text) {
+            guard
+                let person = [match.name, match.name.lowercased()].first(where: mentioned.contains)
+            else { continue }
+            parts.append(MessageBody.blocks(of: String(scalars[start..<match.range.lowerBound])))
+            parts.append(#"<mark class="mention" translate="no">@\#(name(person))</mark>"#)
+            start = match.range.upperBound
+        }
+        parts.append(MessageBody.blocks(of: String(scalars[start...])))
+        return "\(parts)"
+    }
+
+    /// Tells the author whom the note has not reached.
+    func warning(_ t: Language) -> HTML? {
+        let missed = people(Interaction.notMentioned).map(name).joined(separator: ", ")
+        guard !missed.isEmpty else { return nil }
+        let words = t("Not notified, because they can't see this case: \(missed)")
+        return #"<small class="late">\#(Icon.warning.html()) \#(words)</small>"#
+    }
+}
+
+/// The form that takes the open case out of the user's mentions. `mentions.js` sends it as soon as
+/// the page is in sight.
+struct MentionReceipt: Component {
+    let session: Session
+    let record: Case
+
+    var html: HTML {
+        guard let mention = record.mention(of: session.me.name) else { return .nothing }
+        return """
+            <li class="entry event without-script"><form id="mention" method="post" action="/cases/\(record.id)/mention">\
+            \(Frame.hidden("through", "\(mention.entry)"))<button>\(session.t("Mark mention as read"))</button></form></li>
+            """
+    }
+}
+
+extension Case {
+    /// Returns a person's unread mention, if there is one.
+    func mention(of name: String) -> Mention? { mentions.first { $0.name == name } }
+}
