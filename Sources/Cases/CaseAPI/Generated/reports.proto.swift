@@ -180,8 +180,8 @@ public struct FiguresRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "by"] }
 }
 
-/// The statistics of one interval or group. Cases are counted, not events: see "How cases are
-/// counted" in the guide's page on reports.
+/// The statistics of one interval or group. Cases are counted, not events: the guide's page
+/// "How cases are counted" has the definitions.
 public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var day: String = ""
@@ -340,12 +340,13 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.solution }
         _modify { Box.makeUnique(&box); yield &box.value.solution }
     }
-    /// The number of replies and solutions that had a service-level deadline.
+    /// The number of service-level targets that were met or missed. A case has up to three: the first
+    /// response, all later ones, and the resolution.
     public var promised: UInt64 {
         get { box.value.promised }
         _modify { Box.makeUnique(&box); yield &box.value.promised }
     }
-    /// The number of replies and solutions that met their deadline.
+    /// The number of those targets that were met.
     public var inTime: UInt64 {
         get { box.value.inTime }
         _modify { Box.makeUnique(&box); yield &box.value.inTime }
@@ -365,8 +366,7 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.pending }
         _modify { Box.makeUnique(&box); yield &box.value.pending }
     }
-    /// The number of thank-you messages that customers sent after their case was resolved or had
-    /// ended.
+    /// The number of cases in which a customer's message was only a thank-you.
     public var thanks: UInt64 {
         get { box.value.thanks }
         _modify { Box.makeUnique(&box); yield &box.value.thanks }

@@ -1,12 +1,14 @@
+import Primitives
+
 /// A day of the proleptic Gregorian calendar, by its number: 0 is 1970-01-01.
 ///
 /// Source of the arithmetic: H. Hinnant, "chrono-Compatible Low-Level Date Algorithms".
 package struct CivilDay: Hashable, Comparable, Sendable {
     static let seconds: Int64 = 86_400
 
-    var number: Int64
+    package var number: Int64
 
-    init(number: Int64) { self.number = number }
+    package init(number: Int64) { self.number = number }
 
     package init(year: Int64, month: Int64, day: Int64) {
         let shifted = month <= 2 ? year - 1 : year
@@ -27,7 +29,7 @@ package struct CivilDay: Hashable, Comparable, Sendable {
     var previous: CivilDay { CivilDay(number: number - 1) }
 
     /// The day of the week, where 0 is Sunday.
-    var weekday: Int64 { floorRemainder(number + 4, 7) }
+    package var weekday: Int64 { floorRemainder(number + 4, 7) }
 
     var year: Int64 {
         let shifted = number + 719_468
@@ -39,6 +41,20 @@ package struct CivilDay: Hashable, Comparable, Sendable {
         // This algorithm counts years from 1 March, so day 306 is 1 January of the next calendar
         // year.
         return yearOfEra + era * 400 + (dayOfYear >= 306 ? 1 : 0)
+    }
+
+    /// Reads a date such as `2026-12-19`. Nil unless it is a day between 1970 and 9999.
+    package init?(date: String) {
+        guard date.utf8.count == 10 else { return nil }
+        let numbers = date.split(separator: "-").compactMap { Int64($0) }
+        guard numbers.count == 3, numbers[0] >= 1970 else { return nil }
+        self.init(year: numbers[0], month: numbers[1], day: numbers[2])
+        guard self.date == date else { return nil }
+    }
+
+    /// The date, such as `2026-12-19`.
+    package var date: String {
+        String(Timestamp(millisecondsSince1970: localSeconds * 1_000).description.prefix(10))
     }
 
     static func isLeap(_ year: Int64) -> Bool {

@@ -55,7 +55,7 @@ package struct ZoneRules: Hashable, Sendable {
     }
 
     /// Returns the first transition after the given Unix time, or nil if there is none.
-    func nextChange(after seconds: Int64) -> Change? {
+    package func nextChange(after seconds: Int64) -> Change? {
         let position = firstChange(after: seconds)
         if position < changes.count { return changes[position] }
         guard let rule else { return nil }
@@ -113,7 +113,7 @@ package struct ZoneRules: Hashable, Sendable {
     }
 
     /// Returns the local day at the given time.
-    func day(at time: Timestamp) -> CivilDay {
+    package func day(at time: Timestamp) -> CivilDay {
         let seconds = floorDivide(time.rawValue, 1_000)
         return CivilDay(localSeconds: seconds + offset(at: seconds))
     }
@@ -126,8 +126,7 @@ package struct ZoneRules: Hashable, Sendable {
         var found: [(start: Timestamp, name: String)] = []
         while found.count <= count {
             if let start = instant(of: day, minute: 0) {
-                let date = Timestamp(millisecondsSince1970: day.localSeconds * 1_000).description
-                found.append((start, String(date.prefix(10))))
+                found.append((start, day.date))
             }
             day = day.previous
         }

@@ -583,6 +583,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.mergeSources.isEmpty { needed = max(needed, 5) }
             if self.assistance != nil { needed = max(needed, 5) }
             if !self.mentions.isEmpty { needed = max(needed, 5) }
+            for item in self.mentions { needed = max(needed, item.versionNeeded) }
             return needed
         }
     }
@@ -1158,20 +1159,26 @@ package struct MentionRecord: Hashable, Sendable, ProtoMessage {
     /// The number of the note's history entry.
     package var entry: UInt64
     package var at: Timestamp
+    /// The facts by which the statistics count the case, at most one of each kind. Empty if the case
+    /// began below cluster version 5, is a sample, or is erased.
+    package var milestones: [Milestone]
 
     package init(
         name: PrincipalID,
         by: PrincipalID,
         entry: UInt64 = 0,
-        at: Timestamp
+        at: Timestamp,
+        milestones: [Milestone] = []
     ) {
         self.name = name
         self.by = by
         self.entry = entry
         self.at = at
+        self.milestones = milestones
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(270, self.milestones)
         writer.plain(4, self.at)
         writer.plain(3, self.entry)
         writer.plain(2, self.by)
@@ -1183,6 +1190,13 @@ package struct MentionRecord: Hashable, Sendable, ProtoMessage {
         self.by = try reader.plain(2)
         self.entry = try reader.plain(3)
         self.at = try reader.plain(4)
+        self.milestones = try reader.repeated(270)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.milestones.isEmpty { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -1309,6 +1323,95 @@ package struct ArticleChoice: Hashable, Sendable, ProtoMessage {
         self.pick = try reader.plain(1)
         self.scoring = try reader.plain(2)
         self.leadThousandths = try reader.optional(3)
+    }
+}
+
+/// A fact about a case that the statistics count, with the row in which it is counted.
+package struct Milestone: Hashable, Sendable, ProtoMessage {
+    package enum Kind: UInt8, ProtoEnumeration {
+        package typealias RawValue = UInt8
+
+        case created = 1
+        case firstResponse = 2
+        /// The resolution that stands. `value` is 1 for a first-contact resolution.
+        case resolved = 3
+        case resolvedByAIAgent = 4
+        /// The latest reopening.
+        case reopened = 5
+        case closed = 6
+        /// `value` is the rating.
+        case rated = 7
+        case thanked = 8
+        /// For these three service-level targets, `value` is 1 if the target was met.
+        case firstResponseTarget = 9
+        case nextResponseTarget = 10
+        case resolutionTarget = 11
+        /// The case is not live. `value` is the raw value of its last live status.
+        case leftBacklog = 12
+        /// One contact was not enough, so no resolution is a first-contact resolution.
+        case furtherContact = 13
+        /// The case is no matter of its own: it is merged, or was only a thank-you.
+        case setAside = 14
+
+        package var label: String {
+            switch self {
+            case .created: "created"
+            case .firstResponse: "first-response"
+            case .resolved: "resolved"
+            case .resolvedByAIAgent: "resolved-by-ai-agent"
+            case .reopened: "reopened"
+            case .closed: "closed"
+            case .rated: "rated"
+            case .thanked: "thanked"
+            case .firstResponseTarget: "first-response-target"
+            case .nextResponseTarget: "next-response-target"
+            case .resolutionTarget: "resolution-target"
+            case .leftBacklog: "left-backlog"
+            case .furtherContact: "further-contact"
+            case .setAside: "set-aside"
+            }
+        }
+    }
+
+    package var kind: Milestone.Kind
+    package var at: Timestamp
+    package var queue: QueueID
+    package var team: TeamID
+    package var agent: PrincipalID?
+    package var value: UInt8
+
+    package init(
+        kind: Milestone.Kind,
+        at: Timestamp,
+        queue: QueueID,
+        team: TeamID,
+        agent: PrincipalID? = nil,
+        value: UInt8
+    ) {
+        self.kind = kind
+        self.at = at
+        self.queue = queue
+        self.team = team
+        self.agent = agent
+        self.value = value
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.value)
+        writer.optional(5, self.agent)
+        writer.plain(4, self.team)
+        writer.plain(3, self.queue)
+        writer.plain(2, self.at)
+        writer.plain(1, self.kind)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.kind = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.queue = try reader.plain(3)
+        self.team = try reader.plain(4)
+        self.agent = try reader.optional(5)
+        self.value = try reader.plain(6)
     }
 }
 

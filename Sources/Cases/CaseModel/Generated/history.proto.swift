@@ -1158,40 +1158,197 @@ package struct CallChange: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
-/// Case statistics. They can be summed across shards and periods in any order.
-package struct CaseStatistics: Hashable, Sendable, ProtoMessage {
-    /// The number of cases created, minus those that turned out to be only a thank-you message. It can
-    /// be negative: a case may be counted in one queue, moved, and then subtracted in another queue.
-    package var created: Int64
-    /// The number of times that a case was resolved. A case that is reopened and resolved again counts
-    /// twice. A case that ends with its phone call also counts.
-    package var resolved: UInt64
-    /// The number of cases that ended.
-    package var closed: UInt64
-    /// The number of cases that were reopened after a solution and needed another reply.
-    package var reopened: UInt64
-    /// The number of closed cases that were solved at the first attempt: the case was not transferred,
-    /// the customer did not ask twice, and staff replied at most once.
-    package var solvedAtOnce: UInt64
-    /// The number of replies to resolved or ended cases that were only thank-yous.
-    package var thanks: UInt64
-    /// The number of surveys that customers answered.
-    package var surveys: UInt64
-    /// The sum of all survey ratings.
-    package var ratings: UInt64
-    /// The number of replies and solutions that had a service-level deadline.
-    package var promised: UInt64
-    /// The number of replies and solutions that met their deadline.
-    package var inTime: UInt64
-    /// The time from case creation to the first reply by human staff.
-    package var firstAnswer: DurationSketch
-    /// The time from case creation to each solution.
-    package var solution: DurationSketch
+/// Case statistics. They can be summed across shards and periods in any order. Sums wrap around, so
+/// that a difference has the same type. See `v1.Figures` for the meaning of each number.
+package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var created: Int64
+        internal var resolved: UInt64
+        internal var closed: UInt64
+        internal var reopened: UInt64
+        internal var solvedAtOnce: UInt64
+        internal var thanks: UInt64
+        internal var surveys: UInt64
+        internal var ratings: UInt64
+        internal var promised: UInt64
+        internal var inTime: UInt64
+        internal var firstAnswer: DurationSketch
+        internal var solution: DurationSketch
+        internal var backlog: Backlog
+        internal var resolvedByAI: UInt64
+        internal var dissatisfied: UInt64
+        internal var satisfied: UInt64
+        internal var arrivals: [Int64]
+
+        internal init(
+            created: Int64 = 0,
+            resolved: UInt64 = 0,
+            closed: UInt64 = 0,
+            reopened: UInt64 = 0,
+            solvedAtOnce: UInt64 = 0,
+            thanks: UInt64 = 0,
+            surveys: UInt64 = 0,
+            ratings: UInt64 = 0,
+            promised: UInt64 = 0,
+            inTime: UInt64 = 0,
+            firstAnswer: DurationSketch = DurationSketch(),
+            solution: DurationSketch = DurationSketch(),
+            backlog: Backlog = Backlog(),
+            resolvedByAI: UInt64 = 0,
+            dissatisfied: UInt64 = 0,
+            satisfied: UInt64 = 0,
+            arrivals: [Int64] = []
+        ) {
+            self.created = created
+            self.resolved = resolved
+            self.closed = closed
+            self.reopened = reopened
+            self.solvedAtOnce = solvedAtOnce
+            self.thanks = thanks
+            self.surveys = surveys
+            self.ratings = ratings
+            self.promised = promised
+            self.inTime = inTime
+            self.firstAnswer = firstAnswer
+            self.solution = solution
+            self.backlog = backlog
+            self.resolvedByAI = resolvedByAI
+            self.dissatisfied = dissatisfied
+            self.satisfied = satisfied
+            self.arrivals = arrivals
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(193, self.arrivals)
+            writer.plain(192, self.satisfied)
+            writer.plain(191, self.dissatisfied)
+            writer.plain(190, self.resolvedByAI)
+            writer.plain(13, self.backlog)
+            writer.plain(12, self.solution)
+            writer.plain(11, self.firstAnswer)
+            writer.plain(10, self.inTime)
+            writer.plain(9, self.promised)
+            writer.plain(8, self.ratings)
+            writer.plain(7, self.surveys)
+            writer.plain(6, self.thanks)
+            writer.plain(5, self.solvedAtOnce)
+            writer.plain(4, self.reopened)
+            writer.plain(3, self.closed)
+            writer.plain(2, self.resolved)
+            writer.plain(1, self.created)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.created = try reader.plain(1)
+            self.resolved = try reader.plain(2)
+            self.closed = try reader.plain(3)
+            self.reopened = try reader.plain(4)
+            self.solvedAtOnce = try reader.plain(5)
+            self.thanks = try reader.plain(6)
+            self.surveys = try reader.plain(7)
+            self.ratings = try reader.plain(8)
+            self.promised = try reader.plain(9)
+            self.inTime = try reader.plain(10)
+            self.firstAnswer = try reader.plain(11)
+            self.solution = try reader.plain(12)
+            self.backlog = try reader.plain(13)
+            self.resolvedByAI = try reader.plain(190)
+            self.dissatisfied = try reader.plain(191)
+            self.satisfied = try reader.plain(192)
+            self.arrivals = try reader.repeated(193)
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.firstAnswer.versionNeeded)
+            needed = max(needed, self.solution.versionNeeded)
+            if !self.resolvedByAI.isProtoDefault { needed = max(needed, 5) }
+            if !self.dissatisfied.isProtoDefault { needed = max(needed, 5) }
+            if !self.satisfied.isProtoDefault { needed = max(needed, 5) }
+            if !self.arrivals.isEmpty { needed = max(needed, 5) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// It can be negative in rows of cluster version 4, which subtracts a mere thank-you in the queue
+    /// that it was moved to.
+    package var created: Int64 {
+        get { box.value.created }
+        _modify { Box.makeUnique(&box); yield &box.value.created }
+    }
+    package var resolved: UInt64 {
+        get { box.value.resolved }
+        _modify { Box.makeUnique(&box); yield &box.value.resolved }
+    }
+    package var closed: UInt64 {
+        get { box.value.closed }
+        _modify { Box.makeUnique(&box); yield &box.value.closed }
+    }
+    package var reopened: UInt64 {
+        get { box.value.reopened }
+        _modify { Box.makeUnique(&box); yield &box.value.reopened }
+    }
+    package var solvedAtOnce: UInt64 {
+        get { box.value.solvedAtOnce }
+        _modify { Box.makeUnique(&box); yield &box.value.solvedAtOnce }
+    }
+    package var thanks: UInt64 {
+        get { box.value.thanks }
+        _modify { Box.makeUnique(&box); yield &box.value.thanks }
+    }
+    package var surveys: UInt64 {
+        get { box.value.surveys }
+        _modify { Box.makeUnique(&box); yield &box.value.surveys }
+    }
+    package var ratings: UInt64 {
+        get { box.value.ratings }
+        _modify { Box.makeUnique(&box); yield &box.value.ratings }
+    }
+    package var promised: UInt64 {
+        get { box.value.promised }
+        _modify { Box.makeUnique(&box); yield &box.value.promised }
+    }
+    package var inTime: UInt64 {
+        get { box.value.inTime }
+        _modify { Box.makeUnique(&box); yield &box.value.inTime }
+    }
+    package var firstAnswer: DurationSketch {
+        get { box.value.firstAnswer }
+        _modify { Box.makeUnique(&box); yield &box.value.firstAnswer }
+    }
+    package var solution: DurationSketch {
+        get { box.value.solution }
+        _modify { Box.makeUnique(&box); yield &box.value.solution }
+    }
     /// The change in the number of unresolved cases during the period. In the special row
     /// `StatisticsKey.now`, this is the current number instead.
-    package var backlog: Backlog
+    package var backlog: Backlog {
+        get { box.value.backlog }
+        _modify { Box.makeUnique(&box); yield &box.value.backlog }
+    }
     /// The number of cases that ended with an AI agent's answer. They are not in `resolved`.
-    package var resolvedByAI: UInt64
+    package var resolvedByAI: UInt64 {
+        get { box.value.resolvedByAI }
+        _modify { Box.makeUnique(&box); yield &box.value.resolvedByAI }
+    }
+    /// The number of ratings below 4.
+    package var dissatisfied: UInt64 {
+        get { box.value.dissatisfied }
+        _modify { Box.makeUnique(&box); yield &box.value.dissatisfied }
+    }
+    /// The number of ratings of 4 or 5.
+    package var satisfied: UInt64 {
+        get { box.value.satisfied }
+        _modify { Box.makeUnique(&box); yield &box.value.satisfied }
+    }
+    /// A `Histogram` of the cases created, by quarter of an hour since Thursday 00:00 UTC. Empty in the
+    /// row of a single quarter.
+    package var arrivals: [Int64] {
+        get { box.value.arrivals }
+        _modify { Box.makeUnique(&box); yield &box.value.arrivals }
+    }
 
     package init(
         created: Int64 = 0,
@@ -1207,63 +1364,20 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage {
         firstAnswer: DurationSketch = DurationSketch(),
         solution: DurationSketch = DurationSketch(),
         backlog: Backlog = Backlog(),
-        resolvedByAI: UInt64 = 0
+        resolvedByAI: UInt64 = 0,
+        dissatisfied: UInt64 = 0,
+        satisfied: UInt64 = 0,
+        arrivals: [Int64] = []
     ) {
-        self.created = created
-        self.resolved = resolved
-        self.closed = closed
-        self.reopened = reopened
-        self.solvedAtOnce = solvedAtOnce
-        self.thanks = thanks
-        self.surveys = surveys
-        self.ratings = ratings
-        self.promised = promised
-        self.inTime = inTime
-        self.firstAnswer = firstAnswer
-        self.solution = solution
-        self.backlog = backlog
-        self.resolvedByAI = resolvedByAI
+        box = Box(Fields(created: created, resolved: resolved, closed: closed, reopened: reopened, solvedAtOnce: solvedAtOnce, thanks: thanks, surveys: surveys, ratings: ratings, promised: promised, inTime: inTime, firstAnswer: firstAnswer, solution: solution, backlog: backlog, resolvedByAI: resolvedByAI, dissatisfied: dissatisfied, satisfied: satisfied, arrivals: arrivals))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(190, self.resolvedByAI)
-        writer.plain(13, self.backlog)
-        writer.plain(12, self.solution)
-        writer.plain(11, self.firstAnswer)
-        writer.plain(10, self.inTime)
-        writer.plain(9, self.promised)
-        writer.plain(8, self.ratings)
-        writer.plain(7, self.surveys)
-        writer.plain(6, self.thanks)
-        writer.plain(5, self.solvedAtOnce)
-        writer.plain(4, self.reopened)
-        writer.plain(3, self.closed)
-        writer.plain(2, self.resolved)
-        writer.plain(1, self.created)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.created = try reader.plain(1)
-        self.resolved = try reader.plain(2)
-        self.closed = try reader.plain(3)
-        self.reopened = try reader.plain(4)
-        self.solvedAtOnce = try reader.plain(5)
-        self.thanks = try reader.plain(6)
-        self.surveys = try reader.plain(7)
-        self.ratings = try reader.plain(8)
-        self.promised = try reader.plain(9)
-        self.inTime = try reader.plain(10)
-        self.firstAnswer = try reader.plain(11)
-        self.solution = try reader.plain(12)
-        self.backlog = try reader.plain(13)
-        self.resolvedByAI = try reader.plain(190)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.resolvedByAI.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A histogram of durations. Averages are exact, and percentiles are accurate to 3%. Sketches can be
@@ -1296,20 +1410,25 @@ package struct DurationSketch: Hashable, Sendable, ProtoMessage {
     package var count: UInt64
     /// The sum of all durations, in milliseconds.
     package var sum: UInt64
-    /// The histogram's non-empty buckets, in ascending order.
+    /// The histogram's non-empty buckets in ascending order, as cluster version 4 writes them.
     package var classes: [DurationSketch.SizeClass]
+    /// The buckets as a `Histogram`, which is several times as fast to read.
+    package var buckets: [Int64]
 
     package init(
         count: UInt64 = 0,
         sum: UInt64 = 0,
-        classes: [DurationSketch.SizeClass] = []
+        classes: [DurationSketch.SizeClass] = [],
+        buckets: [Int64] = []
     ) {
         self.count = count
         self.sum = sum
         self.classes = classes
+        self.buckets = buckets
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(4, self.buckets)
         writer.repeated(3, self.classes)
         writer.plain(2, self.sum)
         writer.plain(1, self.count)
@@ -1319,6 +1438,13 @@ package struct DurationSketch: Hashable, Sendable, ProtoMessage {
         self.count = try reader.plain(1)
         self.sum = try reader.plain(2)
         self.classes = try reader.repeated(3)
+        self.buckets = try reader.repeated(4)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.buckets.isEmpty { needed = max(needed, 5) }
+        return needed
     }
 }
 

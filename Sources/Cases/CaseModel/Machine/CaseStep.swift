@@ -125,7 +125,7 @@ extension CaseMachine {
         guard let start = before ?? beginning(events, id: newID, at: at) else {
             preconditionFailure("decide creates only from nothing, with an id")
         }
-        let after = start.applying(
+        var after = start.applying(
             events,
             by: command.actor,
             action: command.action.name,
@@ -133,6 +133,9 @@ extension CaseMachine {
             service: facts.service,
             under: facts.version
         )
+        if facts.version >= 5 {
+            after.recordMilestones(events, since: start, command.action.name, by: command.actor)
+        }
         return CaseStep(command, events, from: before, to: after)
     }
 

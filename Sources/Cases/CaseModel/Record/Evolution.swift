@@ -442,6 +442,7 @@ extension CaseRecord {
         review = nil
         calls = nil
         assistance = nil
+        milestones = []
         senders = []
         lastMessage = nil
         alsoFor = []

@@ -635,6 +635,8 @@ package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
         case agent = 3
         /// The channel of the case's first contact.
         case channel = 4
+        /// Each of the case's tags.
+        case tag = 5
 
         package var label: String {
             switch self {
@@ -642,6 +644,14 @@ package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
             case .team: "team"
             case .agent: "agent"
             case .channel: "channel"
+            case .tag: "tag"
+            }
+        }
+
+        package var versionNeeded: ClusterVersion {
+            switch self {
+            case .tag: 5
+            default: .first
             }
         }
     }
@@ -650,16 +660,22 @@ package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
     /// is quarter hours since 1970.
     package var bounds: [Int64]
     package var parts: [StatisticsQuery.Part]
+    /// The values that a row must have; `period` is ignored. Always set from cluster version 5 on.
+    /// Without it, the result has the form of version 4.
+    package var filter: StatisticsGroup?
 
     package init(
         bounds: [Int64] = [],
-        parts: [StatisticsQuery.Part] = []
+        parts: [StatisticsQuery.Part] = [],
+        filter: StatisticsGroup? = nil
     ) {
         self.bounds = bounds
         self.parts = parts
+        self.filter = filter
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.filter)
         writer.repeated(2, self.parts)
         writer.repeated(1, self.bounds)
     }
@@ -667,6 +683,15 @@ package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.bounds = try reader.repeated(1)
         self.parts = try reader.repeated(2)
+        self.filter = try reader.optional(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.parts { needed = max(needed, item.versionNeeded) }
+        if self.filter != nil { needed = max(needed, 5) }
+        if let item = self.filter { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 }
 
@@ -683,22 +708,27 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
     package var agent: PrincipalID?
     /// Nil unless the query groups by channel.
     package var channel: CaseChannel?
+    /// Nil unless the query groups by tag.
+    package var tag: String?
 
     package init(
-        period: Int,
+        period: Int = 0,
         queue: QueueID? = nil,
         team: TeamID? = nil,
         agent: PrincipalID? = nil,
-        channel: CaseChannel? = nil
+        channel: CaseChannel? = nil,
+        tag: String? = nil
     ) {
         self.period = period
         self.queue = queue
         self.team = team
         self.agent = agent
         self.channel = channel
+        self.tag = tag
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(6, self.tag)
         writer.optional(5, self.channel)
         writer.optional(4, self.agent)
         writer.optional(3, self.team)
@@ -712,6 +742,23 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
         self.team = try reader.optional(3)
         self.agent = try reader.optional(4)
         self.channel = try reader.optional(5)
+        self.tag = try reader.optional(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.period == right.period else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.team == right.team else { return false }
+        guard left.agent == right.agent else { return false }
+        guard left.channel == right.channel else { return false }
+        guard left.tag.hasSameBytes(as: right.tag) else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if self.tag != nil { needed = max(needed, 5) }
+        return needed
     }
 }
 

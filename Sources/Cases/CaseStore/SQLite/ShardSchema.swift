@@ -167,6 +167,22 @@ enum ShardSchema {
             ) WITHOUT ROWID
             """
         ),
+        // A year's report would otherwise read about one row for each event.
+        (
+            5,
+            """
+            CREATE TABLE figure_sums (
+                dimensions INTEGER NOT NULL, span INTEGER NOT NULL, quarter INTEGER NOT NULL,
+                queue TEXT NOT NULL, team TEXT NOT NULL, agent TEXT NOT NULL,
+                channel INTEGER NOT NULL, tag TEXT NOT NULL, figures BLOB NOT NULL,
+                PRIMARY KEY (dimensions, span, quarter, queue, team, agent, channel, tag)
+            ) WITHOUT ROWID;
+            CREATE TABLE figure_marks (
+                id INTEGER PRIMARY KEY CHECK (id = 1), kept_from INTEGER NOT NULL,
+                summed_until INTEGER NOT NULL
+            )
+            """
+        ),
     ]
 
     /// The tables of the first version.
@@ -332,5 +348,7 @@ enum ShardSchema {
         ("mentions", "principal, case_id"),
         ("redactions", "position"),
         ("assisted", "kind, name, id"), ("assisted_counts", "day, kind, name"),
+        ("figure_sums", "dimensions, span, quarter, queue, team, agent, channel, tag"),
+        ("figure_marks", "id"),
     ]
 }

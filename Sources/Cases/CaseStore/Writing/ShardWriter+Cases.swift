@@ -228,7 +228,7 @@ extension ShardWriter {
             if let old = stored?.record { memory.tallies[TallyKey(old), default: 0] -= 1 }
             memory.tallies[TallyKey(step.record), default: 0] += 1
         }
-        for (key, more) in step.statistics(after: stored?.record, by: command.actor) {
+        for (key, more) in step.statistics(after: stored?.record, by: command.actor, under: rules) {
             memory.statistics[key, default: CaseStatistics()].add(more)
         }
         if step.record.assistance != nil || stored?.record.assistance != nil {

@@ -258,7 +258,7 @@ extension ShardWriter {
             memory.state.nightBoundary = boundary
             memory.state.shardTime = max(memory.state.shardTime, boundary)
             let oldest = boundary.rawValue - StoreLimits.statisticsLifetime.milliseconds
-            try StatisticsTable(sql: sql).remove(before: oldest / StatisticsKey.quarterMilliseconds)
+            try removeStatistics(before: oldest / StatisticsKey.quarterMilliseconds)
         }
         // A repeated command for a nightly run leaves the stored cutoff time unchanged. New or
         // repeated, the response says whether cases remain to be archived.

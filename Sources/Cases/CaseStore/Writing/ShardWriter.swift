@@ -46,6 +46,8 @@ final class ShardWriter {
         var oldestFeedItem: Timestamp?
         /// The statistics accumulated since the transaction began.
         var statistics: [StatisticsKey: CaseStatistics] = [:]
+        /// Nil below cluster version 5.
+        var statisticsMarks: StatisticsMarks?
         /// The changes in case counts since the transaction began.
         var tallies: [TallyKey: Int64] = [:]
         /// True if this transaction erased a case or removed customer names from the feed.
@@ -96,6 +98,7 @@ final class ShardWriter {
             oldestKey: try keys.oldest(),
             oldestFeedItem: try ChangeTable(sql: sql).time(after: state.feedFloor)
         )
+        if state.version >= 5 { memory.statisticsMarks = try StatisticsMarks(loading: sql) }
     }
 
     /// Applies a batch. Entries that were already applied are skipped; the rest must follow without
@@ -172,6 +175,7 @@ final class ShardWriter {
             if case .markSeen = stamped.command { result.nextDueAt = try timers.first() }
         }
         try trimFeed()
+        try sumStatistics()
         return result
     }
 
@@ -189,6 +193,7 @@ final class ShardWriter {
             try translating { try sql.db.execute(sql: migration.sql) }
         }
         if memory.state.version < 5, version >= 5 { try TagTable(sql: sql).fill() }
+        if version >= 5 { memory.statisticsMarks = try StatisticsMarks(loading: sql) }
         memory.state.version = version
         cases = CaseTable(sql, version: version)
     }
@@ -211,11 +216,8 @@ final class ShardWriter {
     }
 
     private func writeCounts() throws(StoreError) {
-        let (statistics, tallies) = (StatisticsTable(sql: sql), TallyTable(sql: sql))
-        for key in memory.statistics.keys.sorted() {
-            if let more = memory.statistics[key] { try statistics.add(more, key) }
-        }
-        memory.statistics = [:]
+        try writeStatistics()
+        let tallies = TallyTable(sql: sql)
         for key in memory.tallies.keys.sorted() { try tallies.add(memory.tallies[key] ?? 0, key) }
         memory.tallies = [:]
     }

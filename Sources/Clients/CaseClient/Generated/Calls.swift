@@ -520,7 +520,7 @@ extension CaseClient {
         }
 
         /// Returns the statistics of any period: totals, a series, a breakdown and the busiest hours. For
-        /// supervisors, reviewers and admins.
+        /// supervisors, reviewers and admins. It needs cluster version 5.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The deadline and token of this call.

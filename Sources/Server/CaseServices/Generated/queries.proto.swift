@@ -29,6 +29,7 @@ enum ShardQuestion {
         17: ListMails.self,
         18: ReadDispatch.self,
         19: ReadStatistics.self,
+        270: ReadReport.self,
         20: GetFile.self,
         21: ReadSecretKeys.self,
         22: CountHeld.self,
@@ -67,6 +68,7 @@ extension ReadOutboundMessage { static let fieldNumber: UInt64 = 16 }
 extension ListMails { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
 extension ReadStatistics { static let fieldNumber: UInt64 = 19 }
+extension ReadReport { static let fieldNumber: UInt64 = 270 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
@@ -1348,55 +1350,92 @@ package struct ReadStatistics: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.query = try reader.plain(1)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.query.versionNeeded)
+        return needed
+    }
 }
 
-/// The statistics of one group.
-package struct StatisticsRow: Hashable, Sendable, ProtoMessage, CustomReflectable {
+/// Reads one shard's part of a report, from one snapshot.
+package struct ReadReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        package var series: [StatisticsRow]
+        package var groups: [StatisticsRow]
+
+        package init(
+            series: [StatisticsRow] = [],
+            groups: [StatisticsRow] = []
+        ) {
+            self.series = series
+            self.groups = groups
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(2, self.groups)
+            writer.repeated(1, self.series)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.series = try reader.repeated(1)
+            self.groups = try reader.repeated(2)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            for item in self.series { needed = max(needed, item.versionNeeded) }
+            for item in self.groups { needed = max(needed, item.versionNeeded) }
+            return needed
+        }
+    }
+
     struct Fields: Hashable, Sendable {
-        internal var group: StatisticsGroup
-        internal var figures: CaseStatistics
+        internal var series: StatisticsQuery
+        internal var groups: StatisticsQuery?
 
         internal init(
-            group: StatisticsGroup,
-            figures: CaseStatistics
+            series: StatisticsQuery,
+            groups: StatisticsQuery? = nil
         ) {
-            self.group = group
-            self.figures = figures
+            self.series = series
+            self.groups = groups
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(2, self.figures)
-            writer.plain(1, self.group)
+            writer.optional(2, self.groups)
+            writer.plain(1, self.series)
         }
 
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.group = try reader.plain(1)
-            self.figures = try reader.plain(2)
+            self.series = try reader.plain(1)
+            self.groups = try reader.optional(2)
         }
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
-            needed = max(needed, self.figures.versionNeeded)
+            needed = max(needed, self.series.versionNeeded)
+            if let item = self.groups { needed = max(needed, item.versionNeeded) }
             return needed
         }
     }
 
     var box: Box<Fields>
 
-    package var group: StatisticsGroup {
-        get { box.value.group }
-        _modify { Box.makeUnique(&box); yield &box.value.group }
+    package var series: StatisticsQuery {
+        get { box.value.series }
+        _modify { Box.makeUnique(&box); yield &box.value.series }
     }
-    package var figures: CaseStatistics {
-        get { box.value.figures }
-        _modify { Box.makeUnique(&box); yield &box.value.figures }
+    package var groups: StatisticsQuery? {
+        get { box.value.groups }
+        _modify { Box.makeUnique(&box); yield &box.value.groups }
     }
 
     package init(
-        group: StatisticsGroup,
-        figures: CaseStatistics
+        series: StatisticsQuery,
+        groups: StatisticsQuery? = nil
     ) {
-        box = Box(Fields(group: group, figures: figures))
+        box = Box(Fields(series: series, groups: groups))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1405,6 +1444,37 @@ package struct StatisticsRow: Hashable, Sendable, ProtoMessage, CustomReflectabl
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     package var versionNeeded: ClusterVersion { box.value.versionNeeded }
+}
+
+/// The statistics of one group.
+package struct StatisticsRow: Hashable, Sendable, ProtoMessage {
+    package var group: StatisticsGroup
+    package var figures: CaseStatistics
+
+    package init(
+        group: StatisticsGroup,
+        figures: CaseStatistics
+    ) {
+        self.group = group
+        self.figures = figures
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.figures)
+        writer.plain(1, self.group)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.group = try reader.plain(1)
+        self.figures = try reader.plain(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.group.versionNeeded)
+        needed = max(needed, self.figures.versionNeeded)
+        return needed
+    }
 }
 
 package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {

@@ -5,8 +5,8 @@ import CaseStore
 import Primitives
 import RPC
 
-/// Implements `casecluster.v1.Cases/Figures`: daily statistics in the cluster's time zone, summed
-/// over all shards.
+/// Implements `Figures` and `Report` of `casecluster.v1.Cases`: statistics in the cluster's time
+/// zone, summed over all shards.
 struct StatisticsService: Sendable {
     /// The maximum number of days per response.
     static let daysMax: UInt32 = 366
@@ -21,14 +21,36 @@ struct StatisticsService: Sendable {
 
     func register(in router: inout RPCRouter) {
         router.unary(CasesMethods.figures, calling: figures)
+        router.unary(CasesMethods.report, calling: report)
+    }
+
+    private func requireReader(_ actor: Actor) throws(WireError) {
+        guard [.supervisor, .reviewer].contains(actor.role) || context.isAdmin(actor) else {
+            throw .forbidden(actor.role, needs: "a supervisor, a reviewer or an admin")
+        }
+    }
+
+    @Sendable
+    private func report(_ request: ReportRequest, _ reply: MessageReply<CaseReport>) {
+        context.answering(reply) { actor throws(WireError) in
+            try requireReader(actor)
+            let name = context.system.machine.state.settings.zone
+            let zone = ZoneFiles.rules(named: name) ?? .utc
+            let plan = try ReportPlan(request, zone: zone, now: context.clock.now())
+            context.queryAll(plan.query, for: reply.context) { result in
+                reply.answer(result) { shards throws(WireError) in
+                    var report = try plan.report(from: shards)
+                    report.zone = name
+                    return report
+                }
+            }
+        }
     }
 
     @Sendable
     private func figures(_ request: FiguresRequest, _ reply: MessageReply<FiguresResponse>) {
         context.answering(reply) { actor throws(WireError) in
-            guard [.supervisor, .reviewer].contains(actor.role) || context.isAdmin(actor) else {
-                throw .forbidden(actor.role, needs: "a supervisor, a reviewer or an admin")
-            }
+            try requireReader(actor)
             guard request.days <= Self.daysMax else {
                 throw WireError.invalid("days", "must be at most \(Self.daysMax)")
             }
@@ -43,20 +65,14 @@ struct StatisticsService: Sendable {
             let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
             let days = zone.days(Int(max(1, request.days)), through: context.clock.now())
             let bounds = days.map { $0.start.rawValue / StatisticsKey.quarterMilliseconds }
-            let query = StatisticsQuery(bounds: bounds, parts: parts)
+            let filter = context.clusterVersion >= 5 ? StatisticsGroup() : nil
+            let query = StatisticsQuery(bounds: bounds, parts: parts, filter: filter)
             context.queryAll(ReadStatistics(query), for: reply.context) { result in
                 reply.answer(result) { shards throws(WireError) in
-                    var all: [StatisticsGroup: CaseStatistics] = [:]
-                    for row in shards.joined() {
-                        all[row.group, default: CaseStatistics()].add(row.figures)
-                    }
-                    all.countBacklog(periods: bounds.count - 1)
+                    let all = StatisticsRow.sum(shards.joined(), periods: bounds.count - 1)
                     guard all.count <= Self.rowsMax else { throw Self.tooMany }
-                    let rows = all.map { group, figures in
-                        let row = Statistics(group, figures, day: days[group.period].name)
-                        return (sortKey: row.sortKey, row: row)
-                    }
-                    return .with { $0.rows = rows.sorted { $0.sortKey < $1.sortKey }.map(\.row) }
+                    let rows = all.map { Statistics($0, $1, day: days[$0.period].name) }
+                    return .with { $0.rows = rows.sorted(by: Statistics.precedes) }
                 }
             }
         }
@@ -68,37 +84,60 @@ extension ReadStatistics: ShardQuery {
         guard let found = try shard.statistics(query, groupsMax: StatisticsService.rowsMax) else {
             throw StatisticsService.tooMany
         }
-        return found.map { StatisticsRow(group: $0.key, figures: $0.value) }
-    }
-}
-
-extension [StatisticsGroup: CaseStatistics] {
-    /// Converts backlog deltas into absolute sizes. Starts from the current size and works
-    /// backwards to compute the size at the end of each period.
-    fileprivate mutating func countBacklog(periods: Int) {
-        for (now, figures) in self where now.period == periods {
-            self[now] = nil
-            var backlog = figures.backlog
-            for period in (0..<periods).reversed() {
-                var group = now
-                group.period = period
-                let change = self[group]?.backlog
-                guard change != nil || backlog != Backlog() else { continue }
-                self[group, default: CaseStatistics()].backlog = backlog
-                backlog.add(change ?? Backlog(), times: -1)
-            }
+        return found.map {
+            StatisticsRow(group: $0, figures: query.filter == nil ? $1.inVersion4 : $1)
         }
     }
 }
 
+extension ReadReport: ShardQuery {
+    func read(_ shard: ShardReader) throws -> Answer {
+        Answer(
+            series: try ReadStatistics(series).read(shard),
+            groups: try groups.map { try ReadStatistics($0).read(shard) } ?? []
+        )
+    }
+}
+
+extension StatisticsRow {
+    /// Sums the shards' rows, and converts the backlog's changes into its size at the end of each
+    /// period, working backwards from the present size. The last period must reach the present.
+    static func sum(
+        _ rows: some Sequence<StatisticsRow>,
+        periods: Int
+    ) -> [StatisticsGroup: CaseStatistics] {
+        var all: [StatisticsGroup: CaseStatistics] = [:]
+        // A group without a present backlog has no row for it, but may have had a backlog before.
+        var present: [StatisticsGroup: Backlog] = [:]
+        for row in rows {
+            var group = row.group
+            if group.period < periods { all[group, default: CaseStatistics()].add(row.figures) }
+            let backlog = group.period < periods ? Backlog() : row.figures.backlog
+            group.period = periods
+            present[group, default: Backlog()].add(backlog)
+        }
+        for (var group, var backlog) in present {
+            for period in (0..<periods).reversed() {
+                group.period = period
+                let change = all[group]?.backlog
+                guard change != nil || backlog != Backlog() else { continue }
+                all[group, default: CaseStatistics()].backlog = backlog
+                backlog.add(change ?? Backlog(), times: -1)
+            }
+        }
+        return all
+    }
+}
+
 extension Statistics {
-    fileprivate init(_ group: StatisticsGroup, _ figures: CaseStatistics, day: String) {
+    init(_ group: StatisticsGroup, _ figures: CaseStatistics, day: String) {
         self.init()
         self.day = day
         queue = group.queue?.rawValue ?? ""
         team = group.team?.rawValue ?? ""
         agent = group.agent?.rawValue ?? ""
         channel = group.channel
+        tag = group.tag ?? ""
         created = UInt64(max(0, figures.created))
         resolved = figures.resolved
         resolvedByAI = figures.resolvedByAI
@@ -108,6 +147,7 @@ extension Statistics {
         thanks = figures.thanks
         surveys = figures.surveys
         ratings = figures.ratings
+        satisfied = figures.satisfied
         promised = figures.promised
         inTime = figures.inTime
         firstAnswer = Durations(figures.firstAnswer)
@@ -119,7 +159,11 @@ extension Statistics {
         pending = UInt64(clamping: figures.backlog.pending)
     }
 
-    fileprivate var sortKey: [String] { [day, queue, team, agent, "\(channel?.rawValue ?? 0)"] }
+    static func precedes(_ left: Statistics, _ right: Statistics) -> Bool {
+        left.sortKey.lexicographicallyPrecedes(right.sortKey)
+    }
+
+    private var sortKey: [String] { [day, queue, team, agent, "\(channel?.rawValue ?? 0)", tag] }
 }
 
 extension Durations {
@@ -129,11 +173,5 @@ extension Durations {
         averageMs = UInt64(sketch.average?.milliseconds ?? 0)
         medianMs = UInt64(sketch.percentile(50)?.milliseconds ?? 0)
         p90Ms = UInt64(sketch.percentile(90)?.milliseconds ?? 0)
-    }
-}
-
-extension [String] {
-    fileprivate static func < (left: [String], right: [String]) -> Bool {
-        left.lexicographicallyPrecedes(right)
     }
 }

@@ -1,0 +1,162 @@
+import Primitives
+
+// A case keeps the few facts by which it is counted, so that each can be replaced or withdrawn later.
+// `Deploy/Guide/counting.md` states these rules in words.
+
+extension [Milestone] {
+    package subscript(kind: Milestone.Kind) -> Milestone? { first { $0.kind == kind } }
+}
+
+extension CaseRecord {
+    var hasClocks: Bool { answerClock != nil || solutionClock != nil }
+
+    /// Updates `milestones` after a command's events have been applied to `before`.
+    mutating func recordMilestones(
+        _ events: [CaseEvent],
+        since before: CaseRecord,
+        _ action: ActionName,
+        by actor: Actor
+    ) {
+        // The most common command reaches no milestone: a plain comment on an answered case.
+        if action == .comment, events.count == 1, before.answers > 1, channel != .chat,
+            !before.hasClocks
+        {
+            return
+        }
+        if before.version == 0, !isSample { reach(.created, by: nil) }
+        guard !milestones.isEmpty else { return }
+        // An answered phone call is an answer of the agent who spoke, not of the phone system.
+        let responder = actor.role.isStaff ? actor.id : events.lazy.compactMap(\.callAgent).first
+        if before.answers == 0, answers > 0 { reach(.firstResponse, by: responder) }
+        if milestones[.furtherContact] == nil,
+            isFurtherContact(events, since: before, action, by: actor)
+        {
+            mark(as: .furtherContact)
+        }
+        if reopenCount > before.reopenCount { reach(.reopened, by: before.owner) }
+        if action == .thanks, milestones[.thanked] == nil { reach(.thanked, by: actor.id) }
+        if let survey, before.survey == nil { reach(.rated, by: owner, survey.rating) }
+        recordStatus(since: before, action)
+        let isResolution = recordResolution(since: before, action)
+        let target: Milestone.Kind =
+            before.answers == 0 ? .firstResponseTarget : .nextResponseTarget
+        record(target, of: .answer, isDone: answers > before.answers, by: responder, since: before)
+        record(.resolutionTarget, of: .solution, isDone: isResolution, by: owner, since: before)
+    }
+
+    /// True if the command shows that one question and one answer did not settle the case.
+    private func isFurtherContact(
+        _ events: [CaseEvent],
+        since before: CaseRecord,
+        _ action: ActionName,
+        by actor: Actor
+    ) -> Bool {
+        // All lines of a chat are one question and one answer.
+        let isChat = channel == .chat
+        switch action {
+        case .requestInfo where actor.role.isPerson: return true
+        case .close: return actor.role == .requester || before.status == .pending
+        case .noAnswer: return before.status == .pending && answers > 0
+        case .comment where actor.role == .requester:
+            return isChat ? events.contains { $0.interaction?.channel == .email } : answers == 0
+        case .reportCall:
+            let isSecondCall = calls?.count ?? 0 > max(1, before.calls?.count ?? 0)
+            return before.answers == 0 ? isSecondCall : answers > before.answers
+        default: return before.answers > 0 && answers > before.answers && !isChat
+        }
+    }
+
+    private mutating func recordStatus(since before: CaseRecord, _ action: ActionName) {
+        if status.isLive {
+            withdraw(.leftBacklog)
+            withdraw(.setAside)
+            return
+        }
+        if before.version > 0, before.status.isLive {
+            reach(.leftBacklog, by: owner, before.status.rawValue)
+        }
+        if action == .merge || action == .thanks && answers == 0 && milestones[.resolved] == nil {
+            mark(as: .setAside)
+        } else if status == .closed, before.statusOutsideTrash != .closed {
+            reach(.closed, by: owner)
+        }
+    }
+
+    /// Withdraws a resolution that no longer stands. Returns true if the command is a new one.
+    private mutating func recordResolution(since before: CaseRecord, _ action: ActionName) -> Bool {
+        // A customer's reply may be only a thank-you, so the resolution stands until staff answer.
+        let isUndone = status.isLive && (answeredSolution == nil || answers > before.answers)
+        if isUndone || reopenCount > before.reopenCount {
+            withdraw(.resolved)
+            if milestones[.resolutionTarget]?.value == 1 { withdraw(.resolutionTarget) }
+        }
+        guard before.status.isLive, status == .resolved || status == .closed,
+            milestones[.resolved] == nil, milestones[.setAside] == nil
+        else { return false }
+        if action == .acceptSolution {
+            reach(.resolvedByAIAgent, by: owner)
+            return false
+        }
+        guard status == .resolved || answers > 0 || hasSpoken else { return false }
+        let isAtOnce =
+            (answers > 0 || hasSpoken) && reopenCount == 0 && !wasHandedOn
+            && milestones[.furtherContact] == nil
+        reach(.resolved, by: owner, isAtOnce ? 1 : 0)
+        return true
+    }
+
+    /// Records that a service-level target is met or missed. A miss replaces a success, and stays.
+    private mutating func record(
+        _ target: Milestone.Kind,
+        of goal: ServiceGoal,
+        isDone: Bool,
+        by agent: PrincipalID?,
+        since before: CaseRecord
+    ) {
+        guard let running = before.clock(goal), running.stage != .late,
+            milestones[target]?.value != 0
+        else { return }
+        if isDone, updatedAt <= running.dueAt {
+            if milestones[target] == nil { reach(target, by: agent, 1) }
+        } else if isDone {
+            reach(target, by: agent, 0)
+        } else if clock(goal)?.stage == .late {
+            reach(target, by: owner, 0)
+        }
+    }
+
+    private mutating func reach(_ kind: Milestone.Kind, by agent: PrincipalID?, _ value: UInt8 = 0)
+    {
+        withdraw(kind)
+        milestones.append(
+            Milestone(
+                kind: kind,
+                at: updatedAt,
+                queue: queue,
+                team: team,
+                agent: agent,
+                value: value
+            )
+        )
+    }
+
+    /// Adds a milestone that is counted in no row, and so needs no names.
+    private mutating func mark(as kind: Milestone.Kind) {
+        withdraw(kind)
+        milestones.append(
+            Milestone(kind: kind, at: updatedAt, queue: QueueID(""), team: TeamID(""), value: 0)
+        )
+    }
+
+    private mutating func withdraw(_ kind: Milestone.Kind) {
+        if let index = milestones.firstIndex(where: { $0.kind == kind }) {
+            milestones.remove(at: index)
+        }
+    }
+}
+
+extension CaseEvent {
+    var callAgent: PrincipalID? {
+        if case .callChanged(let change) = self { change.call.agent } else { nil }
+    }
+}

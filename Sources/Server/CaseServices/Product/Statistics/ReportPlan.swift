@@ -1,0 +1,182 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Primitives
+import RPC
+
+/// Turns a request for a report into a query for each shard, and the shards' rows into the report.
+/// Shards know only quarters of an hour in UTC, so everything about calendars is here.
+struct ReportPlan: Sendable {
+    /// The maximum length of a period. Statistics are kept for no longer.
+    static let daysMax = StoreLimits.statisticsLifetime.milliseconds / 86_400_000
+    /// The maximum length of a series by hour.
+    static let hourlyDaysMax: Int64 = 31
+    private static let daysDefault: Int64 = 7
+    private static let quarterSeconds = StatisticsKey.quarterMilliseconds / 1_000
+    private static let hoursOfWeek = 168
+    /// 1970 began on a Thursday, which is this many hours after Monday 00:00.
+    private static let hoursBeforeThursday: Int64 = 72
+
+    /// A part of one point of the series, during which the clocks don't change. Times are seconds.
+    private struct Slice: Sendable {
+        let start: Int64
+        let offset: Int64
+        let point: Int
+    }
+
+    let query: ReadReport
+    /// The report without its numbers.
+    private var empty = CaseReport()
+    private var slices: [Slice] = []
+
+    /// - Throws: INVALID_ARGUMENT, which names the field.
+    init(_ request: ReportRequest, zone: ZoneRules, now: Timestamp) throws(WireError) {
+        let days = try Self.days(of: request, today: zone.day(at: now))
+        let interval = request.interval ?? Self.interval(forDays: days.count)
+        guard interval != .hour || days.count <= Self.hourlyDaysMax else {
+            throw .invalid("interval", "can be hours for at most \(Self.hourlyDaysMax) days")
+        }
+        var end: Int64 = 0
+        for day in days.map(CivilDay.init(number:)) {
+            let times = zone.times(of: day)
+            var start = times.lowerBound.rawValue / 1_000
+            end = times.upperBound.rawValue / 1_000
+            var beginsPoint = empty.series.isEmpty || interval.begins(on: day)
+            while start < end {
+                let offset = zone.offset(at: start)
+                let sinceMidnight = start + offset - day.localSeconds
+                if beginsPoint {
+                    var point = Statistics()
+                    point.day = day.date
+                    if interval == .hour { point.hour = UInt32(clamping: sinceMidnight / 3_600) }
+                    empty.series.append(point)
+                }
+                if beginsPoint || offset != slices.last?.offset {
+                    slices.append(
+                        Slice(start: start, offset: offset, point: empty.series.count - 1)
+                    )
+                }
+                let next = interval == .hour ? start + 3_600 - sinceMidnight % 3_600 : end
+                start = min(next, zone.nextChange(after: start)?.at ?? next)
+                beginsPoint = interval == .hour
+            }
+        }
+        empty.firstDay = CivilDay(number: days.lowerBound).date
+        empty.lastDay = CivilDay(number: days.upperBound).date
+        empty.interval = interval
+        // The time after the period is read too, because the backlog is known only for the present.
+        let starts = slices.map { max(0, $0.start) / Self.quarterSeconds }
+        let after = [end / Self.quarterSeconds, StatisticsKey.now]
+        let filter = try Self.filter(of: request)
+        let part = request.by.flatMap {
+            StatisticsQuery.Part(rawValue: UInt8(clamping: $0.rawValue))
+        }
+        query = ReadReport(
+            series: StatisticsQuery(bounds: starts + after, filter: filter),
+            groups: part.map {
+                StatisticsQuery(bounds: starts.prefix(1) + after, parts: [$0], filter: filter)
+            }
+        )
+    }
+
+    func report(from shards: [ReadReport.Answer]) throws(WireError) -> CaseReport {
+        var report = empty
+        let found = StatisticsRow.sum(shards.flatMap(\.series), periods: slices.count + 1)
+        func figures(_ period: Int) -> CaseStatistics {
+            found[StatisticsGroup(period: period)] ?? CaseStatistics()
+        }
+        var total = CaseStatistics()
+        var points = [CaseStatistics](repeating: total, count: report.series.count)
+        var hours = [Int64](repeating: 0, count: Self.hoursOfWeek)
+        for (period, slice) in slices.enumerated() {
+            let more = figures(period)
+            total.add(more)
+            points[slice.point].add(more)
+            (total.backlog, points[slice.point].backlog) = (more.backlog, more.backlog)
+            for (quarter, count) in more.arrivals.bucketCounts {
+                let seconds = quarter * Self.quarterSeconds + slice.offset
+                let hour = (seconds + Self.hoursBeforeThursday * 3_600) / 3_600
+                hours[Int(hour) % Self.hoursOfWeek] += count
+            }
+        }
+        report.series = zip(report.series, points).map { label, figures in
+            var point = Statistics(StatisticsGroup(), figures, day: label.day)
+            point.hour = label.hour
+            return point
+        }
+        report.total = Statistics(StatisticsGroup(), total, day: report.firstDay)
+        let present = CaseStatistics(backlog: figures(slices.count).backlog)
+        report.now = Statistics(StatisticsGroup(), present, day: "")
+        report.busiestHours = hours.map { UInt64(clamping: $0) }
+        report.groups = StatisticsRow.sum(shards.flatMap(\.groups), periods: 2)
+            .filter { $0.key.period == 0 && $0.value != CaseStatistics() }
+            .map { Statistics($0, $1, day: empty.firstDay) }.sorted(by: Statistics.precedes)
+        guard report.groups.count <= StatisticsService.rowsMax else {
+            throw StatisticsService.tooMany
+        }
+        return report
+    }
+
+    /// Returns the numbers of the period's days.
+    private static func days(
+        of request: ReportRequest,
+        today: CivilDay
+    ) throws(WireError) -> ClosedRange<Int64> {
+        func day(_ date: String, _ field: String) throws(WireError) -> Int64? {
+            guard !date.isEmpty else { return nil }
+            guard let day = CivilDay(date: date) else {
+                throw .invalid(field, "must be a date such as 2026-12-19")
+            }
+            return day.number
+        }
+        let last = try day(request.lastDay, "last_day") ?? today.number
+        let given = try day(request.firstDay, "first_day")
+        let first =
+            given ?? max(0, last + 1 - (request.days == 0 ? daysDefault : Int64(request.days)))
+        guard first <= last else { throw .invalid("first_day", "is after the last day") }
+        guard last - first < daysMax else {
+            throw .invalid(given == nil ? "days" : "first_day", "gives over \(daysMax) days")
+        }
+        return first...last
+    }
+
+    private static func interval(forDays count: Int) -> ReportInterval {
+        switch count {
+        case ...2: .hour
+        case ...62: .day
+        case ...182: .week
+        default: .month
+        }
+    }
+
+    /// Names are not looked up, because a removed queue or agent still has statistics.
+    private static func filter(of request: ReportRequest) throws(WireError) -> StatisticsGroup {
+        func name(_ text: String, _ field: String) throws(WireError) -> String? {
+            guard text.utf8.count <= CaseLimits.nameBytesMax else {
+                throw .invalid(field, "is too long for a name")
+            }
+            return text.isEmpty ? nil : text
+        }
+        guard request.tag.isEmpty || request.by != .tag else {
+            throw .invalid("tag", "can't be combined with a breakdown by tag")
+        }
+        return StatisticsGroup(
+            queue: try name(request.queue, "queue").map { QueueID($0) },
+            team: try name(request.team, "team").map { TeamID($0) },
+            agent: try name(request.agent, "agent").map { PrincipalID($0) },
+            channel: request.channel,
+            tag: try name(request.tag, "tag")
+        )
+    }
+}
+
+extension ReportInterval {
+    fileprivate func begins(on day: CivilDay) -> Bool {
+        switch self {
+        case .hour, .day: true
+        case .week: day.weekday == 1
+        case .month: day.date.hasSuffix("-01")
+        }
+    }
+}
