@@ -81,7 +81,9 @@ KEYS = {
         service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after reminder? silence_after silence_solves
         silence_message?""",
     "Token": "id=token_id principal kind created_at expires_at revoked",
-    "Reply": "name text",
+    "Reply": """name text add_tags=steps.add_tags remove_tags=steps.remove_tags priority=steps.priority queue=steps.queue?
+        status=steps.status""",
+    "SavedView": "name shared statuses priority queue? owner? tag? channel words? order",
     "Article.whole": "name title language? public=is_public automatic=is_automatic version changed_by? changed_at questions text",
     "Article": "name title language? public=is_public automatic=is_automatic version changed_by? changed_at question_count text_bytes",
     "Widget": "name queue sites colour greeting? privacy_link? key_made_at",

@@ -38,6 +38,8 @@ extension SignInRequest: KeyedRequest {}
 extension SignOutRequest: KeyedRequest {}
 extension NameRequest: KeyedRequest {}
 extension RestoreRequest: KeyedRequest {}
+extension PutViewRequest: KeyedRequest {}
+extension RemoveViewRequest: KeyedRequest {}
 extension SendLineRequest: KeyedRequest {}
 extension PutArticleRequest: KeyedRequest {}
 extension AddQuestionRequest: KeyedRequest {}

@@ -88,6 +88,14 @@ package enum SystemLimits {
     package static let repliesMax = 500
     /// The maximum size of a canned reply in bytes.
     package static let replyBytesMax = 8_192
+    /// The maximum number of tags that a macro adds, and that it removes. Each is a command.
+    package static let macroTagsMax = 10
+    /// The maximum number of one person's own views. All stand in the sidebar.
+    package static let ownViewsMax = 20
+    /// The maximum number of shared views.
+    package static let sharedViewsMax = 30
+    /// The maximum total number of views (about 400 bytes each, 40 MB in total).
+    package static let viewsMax = 100_000
     /// The maximum number of articles. Every node has all of them in memory, with their index.
     package static let articlesMax = 500
     /// The maximum size in bytes of an article's text and example questions together.

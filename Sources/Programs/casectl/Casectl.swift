@@ -53,7 +53,7 @@ struct Casectl: AsyncParsableCommand {
                 name: "Directory",
                 subcommands: [
                     AgentCommand.self, RequesterCommand.self, TeamCommand.self, QueueCommand.self,
-                    FieldCommand.self, WidgetCommand.self, SavedReplyCommand.self,
+                    FieldCommand.self, WidgetCommand.self, SavedReplyCommand.self, ViewCommand.self,
                     TriggerCommand.self, ArticleCommand.self, AssistantCommand.self,
                     TokenCommand.self,
                     SettingsCommand.self,

@@ -78,7 +78,7 @@ def people(node, browser, mia):
     press(nils, "Remove saved reply")
     assert node.ctl("saved-reply", "list") == []
     press(nils, "Restore")
-    assert node.ctl("saved-reply", "list") == [{"name": "Restart", "text": "Hello {customer}!"}]
+    assert [(reply["name"], reply["text"]) for reply in node.ctl("saved-reply", "list")] == [("Restart", "Hello {customer}!")]
 
     go(mia, "People", "Nils Wik")
     mia.submit(maximum="5", skills="billing systems, fibre", phones="201\n+46 8 465 004 01")

@@ -2,41 +2,6 @@
 
 import Primitives
 
-/// The sort order of a case list.
-public enum ListOrder: UInt8, ProtoEnumeration {
-    public typealias RawValue = UInt8
-
-    /// Newest first.
-    case createdDescending = 1
-    /// Oldest first.
-    case created = 2
-    /// The order in which a queue is served: by priority, then `Case.turn`, then waiting time.
-    case queue = 3
-    /// Most recently changed first.
-    case changedDescending = 4
-    /// Earliest reply or solution deadline first. Cases without a deadline are omitted.
-    case due = 5
-    /// Active cases, newest first, followed by ended cases, most recently ended first.
-    case liveFirst = 6
-    /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest SLA target, the
-    /// highest priority and the oldest case. The last stage has the most recently changed case first.
-    /// Staff only. Below cluster version 5, unassigned cases come in queue order, and any other list
-    /// has the most recently changed case first.
-    case work = 7
-
-    public var label: String {
-        switch self {
-        case .createdDescending: "created-descending"
-        case .created: "created"
-        case .queue: "queue"
-        case .changedDescending: "changed-descending"
-        case .due: "due"
-        case .liveFirst: "live-first"
-        case .work: "work"
-        }
-    }
-}
-
 /// A new case.
 public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
@@ -1962,10 +1927,13 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     public var customersCases: UInt32 = 0
     /// The cases that `waiting` counts in each queue. Default: the new and escalated ones.
     public var perQueue: ListRequest?
+    /// If true, the response lists the caller's saved views with their counts.
+    public var views: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(210, self.views)
         writer.optional(70, self.perQueue)
         writer.plain(6, self.customersCases)
         writer.plain(5, self.entries)
@@ -1983,9 +1951,10 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
         self.entries = try reader.plain(5)
         self.customersCases = try reader.plain(6)
         self.perQueue = try reader.optional(70)
+        self.views = try reader.plain(210)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views"] }
 
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
     /// caller is viewing the case.
@@ -2014,10 +1983,14 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var suggestedCustomer: Customer?
         internal var fields: [CustomField] = []
         internal var aids: WritingAids?
+        internal var views: [CountedView] = []
+        internal var savesViews: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(211, self.savesViews)
+            writer.repeated(210, self.views)
             writer.optional(180, self.aids)
             writer.repeated(150, self.fields)
             writer.optional(132, self.suggestedCustomer)
@@ -2051,6 +2024,8 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             self.suggestedCustomer = try reader.optional(132)
             self.fields = try reader.repeated(150)
             self.aids = try reader.optional(180)
+            self.views = try reader.repeated(210)
+            self.savesViews = try reader.plain(211)
         }
 
         internal var versionNeeded: ClusterVersion {
@@ -2143,6 +2118,16 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.aids }
         _modify { Box.makeUnique(&box); yield &box.value.aids }
     }
+    /// The caller's saved views, as `ListViews` orders them, if requested.
+    public var views: [CountedView] {
+        get { box.value.views }
+        _modify { Box.makeUnique(&box); yield &box.value.views }
+    }
+    /// True if the cluster is at version 5 or later, so that views can be saved.
+    public var savesViews: Bool {
+        get { box.value.savesViews }
+        _modify { Box.makeUnique(&box); yield &box.value.savesViews }
+    }
 
     public init(
     ) {
@@ -2156,7 +2141,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids", 210: "views", 211: "saves_views"] }
 }
 
 /// The parts of the knowledge base and the AI agent that can help an agent to write.

@@ -587,7 +587,7 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         _modify { Box.makeUnique(&box); yield &box.value.origin }
     }
     /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget, field,
-    /// article or node.
+    /// view, article or node.
     public var subject: String {
         get { box.value.subject }
         _modify { Box.makeUnique(&box); yield &box.value.subject }
@@ -1154,17 +1154,20 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 65: "keeps_open", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers", 170: "ai_agent"] }
 }
 
-/// A text that staff send often.
+/// A text that staff send often. With steps, it is a macro.
 public struct SavedReply: Hashable, Sendable, CallMessage {
     /// A unique name, at most 256 bytes. Required.
     public var name: String = ""
     /// The text, at most 8,192 bytes. The desk replaces `{customer}`, `{first_name}` and `{agent}` with
-    /// names.
+    /// names. It may be empty if there are steps.
     public var text: String = ""
+    /// The changes that go with the text. Steps need cluster version 5.
+    public var steps: MacroSteps = .init()
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(3, self.steps)
         writer.plain(2, self.text)
         writer.plain(1, self.name)
     }
@@ -1172,16 +1175,73 @@ public struct SavedReply: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
         self.text = try reader.plain(2)
+        if let value: MacroSteps = try reader.optional(3) { self.steps = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "text"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "text", 3: "steps"] }
+}
+
+/// The changes that a macro makes to a case. A client runs them, each as an action of its own.
+public struct MacroSteps: Hashable, Sendable, ProtoMessage {
+    /// The tags to add, at most 10.
+    public var addTags: [String]
+    /// The tags to remove, at most 10.
+    public var removeTags: [String]
+    /// The new priority.
+    public var priority: Priority?
+    /// The queue to transfer the case to. It can't be removed while a macro names it.
+    public var queue: String
+    /// Pending or resolved. Pending needs a text. Neither goes with a queue, because a transfer makes
+    /// the case new and takes it from its owner.
+    public var status: CaseStatus?
+
+    public init(
+        addTags: [String] = [],
+        removeTags: [String] = [],
+        priority: Priority? = nil,
+        queue: String = "",
+        status: CaseStatus? = nil
+    ) {
+        self.addTags = addTags
+        self.removeTags = removeTags
+        self.priority = priority
+        self.queue = queue
+        self.status = status
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.status)
+        writer.plain(4, self.queue)
+        writer.optional(3, self.priority)
+        writer.repeated(2, self.removeTags)
+        writer.repeated(1, self.addTags)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.addTags = try reader.repeated(1)
+        self.removeTags = try reader.repeated(2)
+        self.priority = try reader.optional(3)
+        self.queue = try reader.plain(4)
+        self.status = try reader.optional(5)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.addTags.hasSameBytes(as: right.addTags) else { return false }
+        guard left.removeTags.hasSameBytes(as: right.removeTags) else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.queue.hasSameBytes(as: right.queue) else { return false }
+        guard left.status == right.status else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "add_tags", 2: "remove_tags", 3: "priority", 4: "queue", 5: "status"] }
 }
 
 /// Adds or replaces a canned reply.
 public struct PutReplyRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete reply. An empty text removes the reply. Required.
+    /// The complete reply. Without text and steps, the reply is removed. Required.
     public var reply: SavedReply = .init()
     /// See PutPrincipalRequest.
     public var onlyNew: Bool = false
@@ -1948,6 +2008,9 @@ package enum DirectoryMethods {
     package static let issueToken = ProtocolMethod<IssueTokenRequest, IssueTokenResponse>(path: "/casecluster.v1.Directory/IssueToken")
     package static let putReply = ProtocolMethod<PutReplyRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutReply")
     package static let listReplies = ProtocolMethod<ListDirectoryRequest, ListRepliesResponse>(path: "/casecluster.v1.Directory/ListReplies")
+    package static let putView = ProtocolMethod<PutViewRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutView")
+    package static let removeView = ProtocolMethod<RemoveViewRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveView")
+    package static let listViews = ProtocolMethod<ListViewsRequest, ListViewsResponse>(path: "/casecluster.v1.Directory/ListViews")
     package static let putWidget = ProtocolMethod<PutWidgetRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutWidget")
     package static let removeWidget = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveWidget")
     package static let listWidgets = ProtocolMethod<ListDirectoryRequest, ListWidgetsResponse>(path: "/casecluster.v1.Directory/ListWidgets")

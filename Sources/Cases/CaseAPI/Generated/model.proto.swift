@@ -81,6 +81,41 @@ public enum Role: UInt8, ProtoEnumeration {
     }
 }
 
+/// The sort order of a case list.
+public enum ListOrder: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// Newest first.
+    case createdDescending = 1
+    /// Oldest first.
+    case created = 2
+    /// The order in which a queue is served: by priority, then `Case.turn`, then waiting time.
+    case queue = 3
+    /// Most recently changed first.
+    case changedDescending = 4
+    /// Earliest reply or solution deadline first. Cases without a deadline are omitted.
+    case due = 5
+    /// Active cases, newest first, followed by ended cases, most recently ended first.
+    case liveFirst = 6
+    /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest SLA target, the
+    /// highest priority and the oldest case. The last stage has the most recently changed case first.
+    /// Staff only. Below cluster version 5, unassigned cases come in queue order, and any other list
+    /// has the most recently changed case first.
+    case work = 7
+
+    public var label: String {
+        switch self {
+        case .createdDescending: "created-descending"
+        case .created: "created"
+        case .queue: "queue"
+        case .changedDescending: "changed-descending"
+        case .due: "due"
+        case .liveFirst: "live-first"
+        case .work: "work"
+        }
+    }
+}
+
 /// The urgency of a case.
 public enum Priority: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8

@@ -38,6 +38,7 @@ package enum SystemAccess {
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
         case .putArticle(let article):
             entry.mayPublish || role == .agent && !article.isPublic
+        case .putView(let view, _), .removeView(let view): view.isEditable(by: entry)
         case .addQuestion: entry.mayPublish || role == .agent
         // Commands that edit no item are the cluster's own.
         default:

@@ -135,6 +135,10 @@ extension SystemState {
                 settings.value(of: $0.name)?.hasSameBytes(as: $0.value) == true
             }
             guard isCurrent else { throw .directoryChanged(current: meta.directoryVersion) }
+        case (.isNew, .putView(let new, _)):
+            guard viewTable[TextKey(new.name)]?.view.name != new.view.name else {
+                throw .exists(field: "view.name", id: new.view.name)
+            }
         case (.isNew, _):
             // No other command overwrites an entry.
             if case .put = DirectoryEdit(command), let row = auditedRow(of: command),
@@ -177,7 +181,9 @@ extension SystemState {
         case .setSettings(let pairs): try set(pairs)
         case .putMailbox(let mailbox, let queue): try put(mailbox, for: queue)
         case .updateMailbox(let old, let new): try update(old, to: new)
-        case .putReply(let reply) where reply.text.isEmpty: try remove(reply)
+        case .putReply(let reply) where reply.isRemoval: try remove(reply)
+        case .putView(let view, let oldName): try put(view, replacing: oldName)
+        case .removeView(let view): try remove(view)
         case .putArticle(let article): try put(article, by: actor)
         case .addQuestion(let question, let name): try add(question, toArticle: name, by: actor)
         case .removeArticle(let name): try removeArticle(named: name)
@@ -222,6 +228,7 @@ extension SystemState {
     }
 
     private mutating func remove(_ reply: CannedReply) throws(SystemRefusal) -> String {
+        var reply = reply
         try reply.validate(in: self)
         return try remove(CannedReply.self, named: reply.name)
     }

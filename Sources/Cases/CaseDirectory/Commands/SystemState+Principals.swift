@@ -47,6 +47,7 @@ extension SystemState {
         }
         if entry.role == .admin { try checkLoss(ofAdmin: id) }
         for token in tokens(of: id) { erase(.token(token)) }
+        for view in views(of: id) { erase(view.record) }
         erase(.principal(entry))
         if let mark = markTable[TextKey(id.rawValue)] { erase(.notificationMark(mark)) }
         store(.formerName(id))

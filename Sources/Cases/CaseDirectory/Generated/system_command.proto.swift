@@ -147,7 +147,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case putQueue(WorkQueue)
     /// Removes a queue that nothing refers to.
     case removeQueue(QueueID)
-    /// Adds or replaces a canned reply; an empty text removes it.
+    /// Adds or replaces a saved reply. One without text and steps is removed.
     case putReply(CannedReply)
     /// Adds or replaces a principal. If a previously removed principal is added again, every shard
     /// is notified.
@@ -222,6 +222,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case removeTrigger(String)
     case putField(CustomFieldRecord)
     case removeField(String)
+    /// Adds, replaces or renames a saved view.
+    case putView(ViewRecord, replaces: String)
+    /// Removes the view with this person and name.
+    case removeView(ViewRecord)
     /// Adds or replaces an article, and keeps the version that it replaces.
     case putArticle(ArticleRecord)
     /// Removes an article with its earlier versions.
@@ -287,6 +291,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .removeTrigger: 111
         case .putField: 150
         case .removeField: 151
+        case .putView: 140
+        case .removeView: 141
         case .putArticle: 160
         case .removeArticle: 161
         case .addQuestion: 162
@@ -455,6 +461,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(150, value150)
         case .removeField(let value151):
             writer.put(151, value151)
+        case .putView(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(140, since: end)
+        case .removeView(let value141):
+            writer.put(141, value141)
         case .putArticle(let value160):
             writer.put(160, value160)
         case .removeArticle(let value161):
@@ -637,6 +650,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .putField(try reader.take())
         case 151:
             self = .removeField(try reader.take())
+        case 140:
+            let outer = try reader.enter()
+            self = .putView(try reader.plain(1), replaces: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 141:
+            self = .removeView(try reader.take())
         case 160:
             self = .putArticle(try reader.take())
         case 161:
@@ -712,6 +732,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.removeTrigger(let left111), .removeTrigger(let right111)): return left111.hasSameBytes(as: right111)
         case (.putField(let left150), .putField(let right150)): return left150 == right150
         case (.removeField(let left151), .removeField(let right151)): return left151.hasSameBytes(as: right151)
+        case (.putView(let left1, let left2), .putView(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.removeView(let left141), .removeView(let right141)): return left141 == right141
         case (.putArticle(let left160), .putArticle(let right160)): return left160 == right160
         case (.removeArticle(let left161), .removeArticle(let right161)): return left161.hasSameBytes(as: right161)
         case (.addQuestion(let left1, let left2), .addQuestion(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
@@ -749,8 +771,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             needed = max(needed, value11.versionNeeded)
         case .removeQueue(_):
             break
-        case .putReply(_):
-            break
+        case .putReply(let value13):
+            needed = max(needed, value13.versionNeeded)
         case .putPrincipal(let value14):
             needed = max(needed, value14.versionNeeded)
         case .removePrincipal(_):
@@ -826,6 +848,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putField(_):
             needed = 5
         case .removeField(_):
+            needed = 5
+        case .putView(_, _):
+            needed = 5
+        case .removeView(_):
             needed = 5
         case .putArticle(_):
             needed = 5

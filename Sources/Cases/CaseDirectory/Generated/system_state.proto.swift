@@ -30,6 +30,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case restoration(Restoration)
     case widget(WidgetRecord)
     case field(CustomFieldRecord)
+    case view(ViewRecord)
     case trigger(Trigger)
     case article(ArticleRecord)
     /// An earlier version of an article. It is kept only in the store, not in the in-memory state.
@@ -61,6 +62,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .restoration: 20
         case .widget: 21
         case .field: 22
+        case .view: 40
         case .trigger: 110
         case .article: 160
         case .articleVersion: 161
@@ -114,6 +116,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(21, value21)
         case .field(let value22):
             writer.put(22, value22)
+        case .view(let value40):
+            writer.put(40, value40)
         case .trigger(let value110):
             writer.put(110, value110)
         case .article(let value160):
@@ -171,6 +175,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .widget(try reader.take())
         case 22:
             self = .field(try reader.take())
+        case 40:
+            self = .view(try reader.take())
         case 110:
             self = .trigger(try reader.take())
         case 160:
@@ -214,8 +220,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             needed = max(needed, value13.versionNeeded)
         case .formerName(_):
             break
-        case .reply(_):
-            break
+        case .reply(let value15):
+            needed = max(needed, value15.versionNeeded)
         case .change(let value16):
             needed = max(needed, value16.versionNeeded)
         case .mailbox(let value17):
@@ -230,6 +236,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .widget(_):
             needed = 5
         case .field(_):
+            needed = 5
+        case .view(_):
             needed = 5
         case .trigger(_):
             needed = 5
@@ -768,16 +776,21 @@ package struct CannedReply: Hashable, Sendable, ProtoMessage {
     package var name: String
     /// The text. The placeholders `{customer}` and `{agent}` are replaced with names.
     package var text: String
+    /// Nil if the reply is no macro.
+    package var steps: MacroSteps?
 
     package init(
         name: String = "",
-        text: String = ""
+        text: String = "",
+        steps: MacroSteps? = nil
     ) {
         self.name = name
         self.text = text
+        self.steps = steps
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.steps)
         writer.plain(2, self.text)
         writer.plain(1, self.name)
     }
@@ -785,12 +798,45 @@ package struct CannedReply: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
         self.text = try reader.plain(2)
+        self.steps = try reader.optional(3)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.name.hasSameBytes(as: right.name) else { return false }
         guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.steps == right.steps else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if self.steps != nil { needed = max(needed, 5) }
+        return needed
+    }
+}
+
+/// A saved view.
+package struct ViewRecord: Hashable, Sendable, ProtoMessage {
+    /// The person whose own view this is. Nil for a shared view.
+    package var person: PrincipalID?
+    package var view: SavedView
+
+    package init(
+        person: PrincipalID? = nil,
+        view: SavedView
+    ) {
+        self.person = person
+        self.view = view
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.view)
+        writer.optional(1, self.person)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.person = try reader.optional(1)
+        self.view = try reader.plain(2)
     }
 }
 
@@ -1384,6 +1430,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case restoration = 20
         case widget = 21
         case field = 22
+        case view = 40
         case trigger = 110
         case article = 160
 
@@ -1402,6 +1449,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .restoration: "restoration"
             case .widget: "widget"
             case .field: "field"
+            case .view: "view"
             case .trigger: "trigger"
             case .article: "article"
             }
@@ -1415,6 +1463,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .restoration: 4
             case .widget: 5
             case .field: 5
+            case .view: 5
             case .trigger: 5
             case .article: 5
             default: .first

@@ -93,6 +93,7 @@ extension SystemRecord {
         case .widget(let widget): widget
         case .trigger(let trigger): trigger
         case .field(let field): field
+        case .view(let view): view
         case .article(let article): article
         default: nil
         }

@@ -70,5 +70,6 @@ extension WorkQueue: DirectoryItem {
         return state.principalTable.first { $0.queues.contains(id) }.map { "principal \($0.id)" }
             ?? state.widgetTable.first { $0.queue == id }.map { "widget \($0.name)" }
             ?? state.trigger { $0.queue.hasSameBytes(as: name) }
+            ?? state.replyTable.first { $0.steps?.queue == name }.map { "macro \($0.name)" }
     }
 }

@@ -50,6 +50,8 @@ extension DirectoryChangeRecord {
             let key = SystemRecordKey(kind: subject.rawValue, key: name)
             func read(_ row: [UInt8]?) throws(ProtoDecodingError) -> SystemRecord? {
                 guard let row else { return nil }
+                // A renamed view had another key before.
+                guard subject != .view else { return try SystemRecord(decoding: row) }
                 return try SystemRecord(key: key, value: row)
             }
             return (try read(before), try read(after))
@@ -96,6 +98,8 @@ extension SystemState {
             return AuditedRow(subject: .article, name: name, record: record)
         case .setEmailNotifications(let id, _, _):
             return AuditedRow(subject: .principal, name: id.rawValue, record: principal(id)?.record)
+        case .putView(let view, let oldName): return auditedRow(of: view, replacing: oldName)
+        case .removeView(let view): return auditedRow(of: view, replacing: "")
         case .issueToken(let token): return row(ofToken: token.id)
         case .revokeToken(let id): return row(ofToken: id)
         case .addMember(let member), .updateMember(let member): return row(ofMember: member.id)

@@ -34,6 +34,7 @@ package struct SystemState: Sendable, Equatable {
     var mailboxTable = Table<TextKey, MailboxRecord>()
     var providerTable = Table<TextKey, MailProviderRecord>()
     var replyTable = Table<TextKey, CannedReply>()
+    var viewTable = Table<TextKey, ViewRecord>()
     var widgetTable = Table<TextKey, WidgetRecord>()
     var triggerTable = Table<TextKey, Trigger>()
     var fieldTable = Table<TextKey, CustomFieldRecord>()
@@ -55,6 +56,8 @@ package struct SystemState: Sendable, Equatable {
     /// Maps a secret's hexadecimal hash to its token id.
     private var tokenByHash = Table<TextKey, String>()
     private var tokensByPrincipal = Table<TextKey, [String]>()
+    /// The sorted keys of each person's views. The shared ones are under the empty text.
+    var viewsByPerson = Table<TextKey, [String]>()
     /// How many tokens are sessions.
     private(set) var sessionCount = 0
     /// The number of principals per role, indexed by the role's raw value.
@@ -112,6 +115,7 @@ package struct SystemState: Sendable, Equatable {
         case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = record
         case .notificationMark(let mark): markTable[TextKey(mark.principal.rawValue)] = mark
         case .token(let token): storeToken(token)
+        case .view(let view): setView(view, isPresent: true)
         case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = notice
         case .night(let night): storeNight(night)
         case .result(let result): results.insert(result)
@@ -132,6 +136,7 @@ package struct SystemState: Sendable, Equatable {
         case .presence(let record): presenceTable[TextKey(record.principal.rawValue)] = nil
         case .notificationMark(let mark): markTable[TextKey(mark.principal.rawValue)] = nil
         case .token(let token): eraseToken(token)
+        case .view(let view): setView(view, isPresent: false)
         case .notice(let notice): noticeTable[TextKey(notice.principal.rawValue)] = nil
         case .night(let night): nights.removeAll { $0.number == night.number }
         case .result(let result): results.remove(result.digest)

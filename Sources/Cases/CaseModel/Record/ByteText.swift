@@ -3,7 +3,7 @@
 
 extension String {
     /// True if the string is empty or contains only ASCII white space.
-    var isBlank: Bool {
+    package var isBlank: Bool {
         utf8.allSatisfy { $0 == 0x20 || (0x09...0x0D).contains($0) }
     }
 }

@@ -87,7 +87,8 @@ extension CaseClient.Directory {
         try await put(DirectoryMethods.putQueue, condition, options) { $0.queue = queue }
     }
 
-    /// Adds or replaces a saved reply. An empty text removes it. Supervisors may also call this.
+    /// Adds or replaces a saved reply or macro. Without text and steps, it is removed. Supervisors
+    /// may also call this.
     @discardableResult
     public func put(
         _ reply: SavedReply,

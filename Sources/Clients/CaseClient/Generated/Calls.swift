@@ -176,6 +176,45 @@ extension CaseClient {
             try await client.command(DirectoryMethods.removeQueue, .with { $0.name = name }, options).directoryVersion
         }
 
+        /// Adds, replaces or renames a saved view. Staff keep their own views, and supervisors also the
+        /// shared ones. Views need cluster version 5.
+        /// - Parameters:
+        ///   - view: The complete view. Required.
+        ///   - onlyNew: If true, the request fails when a view has that name.
+        ///   - replaces: The view's present name, to change or rename a view that must exist. The new name must be free.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func put(
+            _ view: SavedView,
+            onlyNew: Bool = false,
+            replacing replaces: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(DirectoryMethods.putView, .with { $0.view = view; $0.onlyNew = onlyNew; $0.replaces = replaces }, options)
+        }
+
+        /// Removes a saved view.
+        /// - Parameters:
+        ///   - name: The view's name. Required.
+        ///   - shared: True for a shared view, false for one of the caller's own.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func removeView(
+            _ name: String,
+            shared: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(DirectoryMethods.removeView, .with { $0.name = name; $0.shared = shared }, options)
+        }
+
+        /// Lists the caller's own views and the shared ones. Staff only.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The caller's own views, then the shared ones, each sorted by name. At most 20 and 30.
+        public func views(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [SavedView] {
+            try await client.read(DirectoryMethods.listViews, .init(), options).views
+        }
+
         /// Removes a widget, which ends the tokens of its visitors. Their cases stay.
         /// - Parameters:
         ///   - name: A principal's, team's or queue's name, or a token's id. Required.

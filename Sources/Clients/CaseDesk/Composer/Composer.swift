@@ -37,7 +37,8 @@ struct Composer: Component {
         let tools = EditingTools(
             t: t,
             replies: opened.replies,
-            agent: session.me.title
+            agent: session.me.title,
+            queues: mayReply ? content.allQueues : nil
         )
         // Tab leads from the text straight to "Send", so the tools come last in the markup.
         return """
@@ -45,7 +46,7 @@ struct Composer: Component {
             novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))\(article)
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
-            \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(tools.panels)
+            \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(mayReply ? MacroField(t: t, replies: opened.replies).html : nil)\(tools.panels)
             <footer><span id="ways" data-customer="\(record.requester.name)" data-reply="\(toCustomer)" data-note="\(toTeam)" \
             data-news="\(t("A new message has arrived while you were writing."))">\(mayReply ? sendButtons : nil)\
             <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\

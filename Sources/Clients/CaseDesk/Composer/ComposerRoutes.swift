@@ -59,6 +59,10 @@ extension DeskRoutes {
         var status = HTTPResponse.Status.badRequest
         if reply.isValid, !isCheck {
             do {
+                guard reply.steps.isEmpty else {
+                    let rest = try await desk.run(reply, on: CaseID(checking: caseID))
+                    return .redirect(to: view.path + rest)
+                }
                 // A solution collides with the same changes as any other reply.
                 let name = reply.step == .note ? "note" : "comment"
                 try await desk.execute(

@@ -10,13 +10,21 @@ struct EditingTools {
     /// The name for `{agent}` in saved replies. The script fills in the customer's, which can change
     /// while the form is open.
     let agent: String
+    /// The queues, for the words of a macro's steps. Nil if the form can't run steps; it then offers
+    /// no macros.
+    var queues: [Queue]?
 
     /// The parts that appear around the text while they have something to show.
     var panels: HTML {
-        let options = replies.enumerated().map { index, reply -> HTML in
+        let options = replies.enumerated().filter { $1.steps.isEmpty || queues != nil }.map {
+            index,
+            reply -> HTML in
             let text = reply.text.replacing("{agent}", with: agent)
+            let steps = reply.steps.all.map {
+                MacroField.token($0, t.label(of: $0, among: queues ?? []))
+            }
             return """
-                <li role="option" id="saved-\(index)" data-text="\(text)" translate="no"><b>\(reply.name)</b></li>
+                <li role="option" id="saved-\(index)" data-text="\(text)" data-steps="\(steps.joined(separator: " "))" translate="no"><b>\(reply.name)</b></li>
                 """
         }
         let list: HTML =

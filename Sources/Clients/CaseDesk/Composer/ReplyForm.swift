@@ -25,19 +25,26 @@ struct ReplyForm: Sendable {
     /// True if others changed the case while the agent wrote, so that nothing was sent.
     private(set) var collides = false
     private var copies: CopyFields?
+    /// The steps of the macros that the user has chosen. A note has none.
+    private(set) var steps = MacroSteps()
 
     init(_ t: Language, _ values: FormValues) {
         form = Form(t, values)
         // A text marked as a note is saved as a note, regardless of the button pressed.
         step = values["kind"] == "note" ? .note : Step(rawValue: values["step"]) ?? .send
-        _ = form.required("text")
+        if step != .note {
+            let chosen = MacroField.steps(in: values)
+            if chosen == nil { form.reject("", t("This reply has too many steps. Remove some.")) }
+            steps = chosen ?? steps
+        }
+        if steps.isEmpty || stepsToRun.status == .pending { _ = form.required("text") }
         if step != .note { copies = CopyFields(&form, besides: Recipients.chosen(in: values)) }
     }
 
     var isValid: Bool { form.isValid && !collides }
 
     var operation: CaseOperation {
-        let (values, text) = (form.values, form.values["text"])
+        let text = form.values["text"]
         let operation: CaseOperation =
             switch step {
             case .send: .comment(text)
@@ -46,6 +53,21 @@ struct ReplyForm: Sendable {
             case .wait: .requestInfo(text)
             case .note: .note(text)
             }
+        return completing(operation)
+    }
+
+    var hasText: Bool { !form["text"].isEmpty }
+
+    /// The steps, with the status that the pressed button asks for.
+    var stepsToRun: MacroSteps {
+        var steps = steps
+        steps.status = [.resolve: .resolved, .wait: .pending][step] ?? steps.status
+        return steps
+    }
+
+    /// Adds the attachments and recipients to the action that carries the text.
+    func completing(_ operation: CaseOperation) -> CaseOperation {
+        let values = form.values
         guard let copies else { return operation.attaching(values.files) }
         return operation.attaching(values.files).inCopy(values, adding: copies.cc)
             .inBlindCopy(to: copies.bcc).using(ArticleFields.use(in: values))
@@ -63,6 +85,14 @@ struct ReplyForm: Sendable {
         collides = opened.entries.contains(where: collisionCheck(by: writer).contains)
         if !collides, !opened.record.actions.contains(step.action) {
             form.reject("", form.t.words(for: .wrongStatus))
+        }
+        if stepsToRun.status == .resolved, !hasText, !opened.record.messageIsOptional,
+            opened.record.status != .resolved
+        {
+            form.reject(
+                "text",
+                form.t("Write a reply to the customer before you resolve this case.")
+            )
         }
     }
 

@@ -4,6 +4,7 @@ import { make } from "../Components/strip.js";
 import { composer, isBegun } from "../Frame/drafts.js";
 import { filesOf } from "../Frame/files.js";
 import { chatOf, say } from "../Frame/regions.js";
+import { addSteps, labelsOf } from "./macros.js";
 
 const previewMilliseconds = 250;
 // The number of characters of a saved reply that its line in the list has.
@@ -66,7 +67,7 @@ function openReplies(field, start) {
   if (!search.list.querySelector("ul")) return;
   field.setAttribute("aria-controls", "saved-list");
   for (const option of search.list.querySelectorAll("li")) {
-    option.replaceChildren(option.firstChild, make("small", { className: "cut" }, textOf(option).slice(0, excerptMax)));
+    option.replaceChildren(option.firstChild, make("small", { className: "cut" }, [...labelsOf(option.dataset.steps), textOf(option)].filter(Boolean).join(" · ").slice(0, excerptMax)));
   }
   filterReplies();
 }
@@ -78,7 +79,11 @@ function filterReplies() {
   // A slash before a space, or before words that no reply has, is ordinary text.
   if (field.selectionEnd < start || isSlash && !typed || /^\s|\n/.test(words)) return closeReplies();
   const isNamed = option => option.firstChild.textContent.toLowerCase().includes(words);
-  for (const option of list.querySelectorAll("li")) option.hidden = !isNamed(option) && !option.dataset.text.toLowerCase().includes(words);
+  // A macro's steps go with a reply, so a note is offered none.
+  const isNote = field.form.elements.kind?.value === "note";
+  for (const option of list.querySelectorAll("li")) {
+    option.hidden = isNote && option.dataset.steps !== "" || !isNamed(option) && !option.dataset.text.toLowerCase().includes(words);
+  }
   if (!options().length) return closeReplies();
   select(field, options().find(isNamed) ?? options()[0]);
 }
@@ -86,8 +91,22 @@ function filterReplies() {
 function useReply(option) {
   const { field, start } = search;
   closeReplies();
-  insert(field, textOf(option), start, Math.max(start, field.selectionEnd));
+  put(option, field, start);
 }
+
+// Replaces the text from `start` to the cursor with a saved reply, and adds its steps.
+function put(option, field, start) {
+  insert(field, textOf(option), start, Math.max(start, field.selectionEnd));
+  if (option.dataset.steps) addSteps(field.form, option.dataset.steps);
+}
+
+// The palette's command for a macro.
+document.addEventListener("click", ({ target: { dataset: { macro } } }) => {
+  if (!macro) return;
+  const { text } = composer().elements;
+  composer().querySelector("#as-reply").click();
+  put(document.getElementById(macro), text, text.selectionEnd);
+});
 
 // Returns true if the open list has used the key.
 function steer({ key, ctrlKey, metaKey, shiftKey }) {

@@ -13,6 +13,7 @@ import { collect, gates, isAccepted, isSilence, isWriting, refused, untilAnswere
 import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";
 import { nextCase } from "../Inbox/list.js";
+import { wordsFor } from "./macros.js";
 
 // Browsers let at most 64 KiB of requests outlive a page.
 const keepAliveBytesMax = 60_000;
@@ -81,7 +82,7 @@ function showPendingLine(text) {
 // Takes the form's text out of it, and sends it when the time for undo is over.
 function hold(form, button, { delay, ...words }) {
   const sent = collect(form, button), choice = Promise.withResolvers(), { case: id } = form.dataset;
-  const message = messageOf(sent, words, choice.resolve), earlier = waitFor(message.target);
+  const message = messageOf(sent, { ...words, ...wordsFor(sent) }, choice.resolve), earlier = waitFor(message.target);
   for (const other of held) other.choose("send");
   held.add(message);
   // "Send and keep open" says that there is more to do here.
@@ -172,6 +173,7 @@ async function deliver(message) {
   const result = await untilAnswered(() => post(message), () => { wasSilent = true; });
   if (wasSilent) say();
   if (!isAccepted(result)) return giveBack(message, result);
+  document.dispatchEvent(new CustomEvent("form:accepted", { detail: result.page }));
   await discard(message);
   if (formNamed(message.target)?.inert) visit(result.answer.url);
   else if (opened(result.page).case && opened(result.page).case === opened(document).case) await whileUnderWay(async () => show(result.page));

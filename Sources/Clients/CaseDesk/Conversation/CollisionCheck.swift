@@ -67,6 +67,20 @@ extension Desk {
         on caseID: CaseID,
         _ form: FormValues
     ) async throws {
+        _ = try await checkingCollisions(named: name, on: caseID, form) {
+            version,
+            options throws(CaseClientError) in
+            try await client.cases.execute(action, on: caseID, expecting: version, options: options)
+        }
+    }
+
+    /// Does the same for any `attempt`, which gets the version to expect and its key.
+    func checkingCollisions<Outcome>(
+        named name: String,
+        on caseID: CaseID,
+        _ form: FormValues,
+        _ attempt: (UInt64?, CaseCallOptions) async throws(CaseClientError) -> Outcome
+    ) async throws -> Outcome {
         let collision = CollisionCheck(form, for: name, by: session.me.name)
         // An internal note cannot conflict with other replies, so skip the version check.
         var version = name == "note" ? nil : UInt64(form["version"])
@@ -74,13 +88,7 @@ extension Desk {
         var changes = 0
         while true {
             do throws(CaseClientError) {
-                try await client.cases.execute(
-                    action,
-                    on: caseID,
-                    expecting: version,
-                    options: CaseCallOptions(idempotencyKey: key, token: session.token)
-                )
-                return
+                return try await attempt(version, .init(idempotencyKey: key, token: session.token))
             } catch {
                 guard error.kind == .staleVersion, let now = error.currentVersion,
                     changes < Self.changesMax

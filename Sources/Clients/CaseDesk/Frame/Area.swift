@@ -26,6 +26,7 @@ struct Area: Sendable {
         .setup,
         .signIn,
         .suggestions,
+        .views,
     ]
 
     /// The folders whose styles and scripts every page loads.

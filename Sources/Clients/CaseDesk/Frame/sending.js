@@ -99,6 +99,7 @@ const isHere = page => {
 };
 
 function accepted({ form, body, text, texts, chosen, files, opensNext }, { answer, page }) {
+  document.dispatchEvent(new CustomEvent("form:accepted", { detail: page }));
   drop(chosen, files);
   markErrors(form);
   const field = form.contains(document.activeElement) && document.activeElement.name;

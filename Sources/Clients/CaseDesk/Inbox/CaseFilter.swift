@@ -4,7 +4,7 @@ import CaseClient
 /// the sidebar all follow from it, so every filter is live.
 struct CaseFilter: Hashable, Sendable {
     /// The statuses of cases that are not resolved yet.
-    static let live: [CaseStatus] = [.new, .escalated, .assigned, .open, .parked, .pending]
+    static let live: [CaseStatus] = SavedView.defaultStatuses
 
     /// The conditions and the order. People are named, never "me".
     var query = ListRequest()
@@ -94,6 +94,9 @@ extension DeskView {
         case .queue(let name): (query.queue, query.statuses) = (name, CaseFilter.live)
         case .find(let words): (query.words, query.order) = (words, .liveFirst)
         case .customer(let name): (query.requester, query.order) = (name, .liveFirst)
+        case .saved:
+            query = (saved ?? SavedView()).list
+            if query.owner == "me" { query.owner = user }
         }
         for (choice, value) in choices {
             switch choice {

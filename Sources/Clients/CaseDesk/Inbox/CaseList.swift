@@ -49,7 +49,7 @@ struct CaseList: Component {
             \(filter.isSearch ? "data-search " : "")data-first="\(first)" data-last="\(last)" \
             data-now="\(Int64(session.now.timeIntervalSince1970 * 1_000))"><header><h2 class="cut">\(title)</h2>\
             <button type="button" id="arrived" data-words="\(t("\("{}") new"))" hidden></button>\(controls)</header>\
-            \(controls.chosen)\(reassignment)<ul>\((groups + rows).sorted { $0.rank < $1.rank }.map(\.html))</ul>\
+            \(controls.chosen)\(ViewLinks(session: session, content: content))\(reassignment)<ul>\((groups + rows).sorted { $0.rank < $1.rank }.map(\.html))</ul>\
             <p class="soft">\(nothing)</p><div id="reach" role="status">\(reach)\(more)</div>\
             <div class="stock"><button type="button" data-step="1" data-key="J">\(t("Next case"))</button>\
             <button type="button" data-step="-1" data-key="K">\(t("Previous case"))</button></div></section>
@@ -77,6 +77,11 @@ struct CaseList: Component {
     }
 
     private var nothing: String {
+        if let queue = view.saved?.queue, !queue.isEmpty,
+            !content.allQueues.contains(where: { $0.name == queue })
+        {
+            return t("The queue of this view has been removed.")
+        }
         if !content.nextPage.isEmpty { return t("Nothing found so far.") }
         if !view.narrowings.isEmpty { return t("No cases match these filters.") }
         return filter.isSearch ? t("No cases found.") : t("No cases.")

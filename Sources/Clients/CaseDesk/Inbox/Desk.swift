@@ -93,6 +93,11 @@ struct Desk: Sendable {
         whole: Bool = false,
         onlyCase: Bool = false
     ) async throws -> Content {
+        var view = view
+        if view.savedName != nil, !onlyCase {
+            // A view may be deleted while somebody works in it. Their case must stay open.
+            view = view.resolved(among: try await client.directory.views(options: options)) ?? .mine
+        }
         let query = DeskRequest.with {
             if !onlyCase {
                 $0.lists = lists(of: view, from: cursor)
@@ -105,7 +110,7 @@ struct Desk: Sendable {
             $0.entries = whole ? Self.entriesMax : Self.entriesShown
             $0.customersCases = Self.othersShown + 1
         }
-        let page = try await client.cases.desk(query, options: options)
+        let page = try await read(query, of: view)
         let list = page.lists.first ?? ListResponse()
         var opened = page.opened.map { self.opened($0, in: page) }
         if let record = page.opened {
@@ -123,6 +128,18 @@ struct Desk: Sendable {
             reach: list.reach,
             opened: opened
         )
+    }
+
+    /// A saved view outlives its queue, and then has no cases.
+    private func read(_ query: DeskRequest, of view: DeskView) async throws -> DeskResponse {
+        do throws(CaseClientError) {
+            return try await client.cases.desk(query, options: options)
+        } catch {
+            guard view.saved != nil, error.field == "queue" else { throw error }
+        }
+        var query = query
+        query.lists = []
+        return try await client.cases.desk(query, options: options)
     }
 
     private func lists(of view: DeskView, from cursor: String) -> [ListRequest] {

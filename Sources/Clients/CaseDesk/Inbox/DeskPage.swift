@@ -40,7 +40,7 @@ struct DeskPage {
                 ).html
             } ?? empty
         let result =
-            profileResult?.html
+            profileResult?.html ?? MacroRefusals(t, done: done, content: content)?.html
             ?? StepResult(t: t, content: content, client: client, done: done).html
         let desk: HTML =
             #"<div class="desk">\#(result)\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#

@@ -31,6 +31,8 @@ struct DeskView: Hashable, Sendable {
         case find(String)
         /// All cases of one customer.
         case customer(String)
+        /// A saved view: one of the user's own, or a shared one.
+        case saved(String, isShared: Bool)
     }
 
     /// A way to narrow or sort a list. The raw value names it in URLs and forms.
@@ -58,7 +60,24 @@ struct DeskView: Hashable, Sendable {
     let kind: Kind
     private(set) var choices: [Choice: String] = [:]
 
+    /// The filter of a saved view. An address has only its name: see `resolved(among:)`.
+    private(set) var saved: SavedView?
+
     init(_ kind: Kind) { self.kind = kind }
+
+    init(_ view: SavedView) { (kind, saved) = (.saved(view.name, isShared: view.shared), view) }
+
+    var savedName: (name: String, isShared: Bool)? {
+        if case .saved(let name, let isShared) = kind { (name, isShared) } else { nil }
+    }
+
+    /// Returns the list with its saved view's filter, or nil if the user has no such view.
+    func resolved(among views: [SavedView]) -> DeskView? {
+        guard savedName != nil else { return self }
+        var view = views.lazy.map { DeskView($0) }.first { $0.kind == kind }
+        view?.choices = choices
+        return view
+    }
 
     static let mine = DeskView(.mine)
     static let unassigned = DeskView(.unassigned)
@@ -82,7 +101,8 @@ struct DeskView: Hashable, Sendable {
         case .trash: []
         case .due, .alerts: CaseFilter.live
         case .mine, .owner: [.assigned, .open, .parked, .pending, .resolved, .closed]
-        case .all, .queue, .find, .customer: CaseFilter.live + [.resolved, .closed, .archived]
+        case .all, .queue, .find, .customer, .saved:
+            CaseFilter.live + [.resolved, .closed, .archived]
         }
     }
 
@@ -92,7 +112,7 @@ struct DeskView: Hashable, Sendable {
         case (.status, .trash), (.queue, .queue): false
         case (.assignee, .mine), (.assignee, .owner), (.assignee, .resolved): false
         case (.assignee, .unassigned): false
-        case (.sort, .due), (.sort, .find), (.sort, .customer): false
+        case (.sort, .due), (.sort, .find), (.sort, .customer), (.sort, .saved): false
         default: true
         }
     }
@@ -157,6 +177,8 @@ struct DeskView: Hashable, Sendable {
         case "owner": .owner(name)
         case "find": .find(name)
         case "customer": .customer(name)
+        case "view": .saved(name, isShared: false)
+        case "shared": .saved(name, isShared: true)
         default: nil
         }
     }
@@ -169,6 +191,8 @@ struct DeskView: Hashable, Sendable {
             case .owner(let name): "owner.\(Self.encoded(name))"
             case .find(let words): "find.\(Self.encoded(words))"
             case .customer(let name): "customer.\(Self.encoded(name))"
+            case .saved(let name, let isShared):
+                "\(isShared ? "shared" : "view").\(Self.encoded(name))"
             default: Self.names[kind] ?? ""
             }
         return Choice.allCases.reduce(name) { address, choice in

@@ -51,6 +51,11 @@ extension DeskRoutes {
             whole: request.uri.queryParameters["all"] != nil,
             onlyCase: caseID != nil && query["only"] == "case"
         )
+        guard content.view.kind == view.kind else {
+            return .redirect(
+                to: content.view.path + (caseID.map { "/\(DeskView.encoded($0))" } ?? "")
+            )
+        }
         var page = DeskPage(session: session, content: content, client: client)
         page.done = query["done"]
         return html(page.html)

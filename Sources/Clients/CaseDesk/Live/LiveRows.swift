@@ -120,10 +120,11 @@ struct LiveView: Sendable {
     /// The most lists that one stream keeps up to date. Further tabs rely on the page's refresh.
     static let countMax = 16
 
+    let view: DeskView
     let address: String
     let filter: CaseFilter
 
     init(_ view: DeskView, for me: Principal) {
-        (address, filter) = (view.address, view.filter(for: me.name))
+        (self.view, address, filter) = (view, view.address, view.filter(for: me.name))
     }
 }

@@ -86,6 +86,7 @@ struct LiveUpdates: Sendable {
         var hasMissed = cursor.isEmpty
         var events: [WatchEvent] = []
         var problems: [Problem]?
+        var saved = LiveSavedViews(self.client, session)
         do {
             while let event = try await changes.next() {
                 if let hint = event.hint {
@@ -101,6 +102,7 @@ struct LiveUpdates: Sendable {
                 }
                 cursors.note(event.resumeToken)
                 try await rings.begin()
+                let views = try await saved.resolve(views, for: events)
                 var text = try await render(events, views, &rings, session)
                 if let event = rings.event() { text.writeImmutableBuffer(event.bytes) }
                 // Only the heartbeats of agents and supervisors carry the problems.
@@ -111,8 +113,11 @@ struct LiveUpdates: Sendable {
                 }
                 if hasMissed { text.writeImmutableBuffer(ServerEvent("page").bytes) }
                 text.writeImmutableBuffer(ServerEvent(cursor: event.resumeToken).bytes)
-                (events, hasMissed) = ([], false)
                 try await writer.write(text)
+                // The rows must not wait for these counts.
+                let counts = try await saved.counts(after: events)
+                if counts.readableBytes > 0 { try await writer.write(counts) }
+                (events, hasMissed) = ([], false)
                 if rings.holdsChat != holdsChat { return event.resumeToken }
             }
         } catch let error as CaseClientError where error.code == .outOfRange {

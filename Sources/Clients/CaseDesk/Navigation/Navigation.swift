@@ -72,7 +72,14 @@ struct Navigation {
             link(DeskView($0.kind), t.title(of: $0.kind), $0.icon, key: $0.key)
         }
         let queues = sidebar.queues.map { link(.queue($0.name), $0.title) }
-        return queues.isEmpty ? "\(fixed)" : "\(fixed)<h2>\(t("Queues"))</h2>\(queues)"
+        func saved(shared: Bool) -> [HTML] {
+            sidebar.views.filter { $0.shared == shared }.map { link(DeskView($0), $0.name) }
+        }
+        let groups = [
+            (t("My views"), saved(shared: false)), (t("Shared views"), saved(shared: true)),
+            (t("Queues"), queues),
+        ]
+        return "\(fixed)\(groups.filter { !$1.isEmpty }.map { "<h2>\($0)</h2>\($1)" as HTML })"
     }
 
     private var pages: HTML {
@@ -168,7 +175,9 @@ extension Language {
         case .alerts: self("Supervisor alerts")
         case .mentions: self("Mentions")
         case .trash: self("Trash")
-        case .queue(let name), .owner(let name), .find(let name), .customer(let name): name
+        case .queue(let name), .owner(let name), .find(let name), .customer(let name),
+            .saved(let name, _):
+            name
         }
     }
 }

@@ -13,6 +13,10 @@ struct Sidebar: Sendable {
     var counts: [DeskView: UInt64] = [:]
     /// True if some queue has an SLA.
     var hasSLA = false
+    /// The user's own saved views, then the shared ones.
+    var views: [SavedView] = []
+    /// False while the cluster is below version 5.
+    var savesViews = false
 
     /// The views that show a count, apart from the queues.
     static func counted(for me: Principal) -> [DeskView] {
@@ -32,6 +36,7 @@ struct Sidebar: Sendable {
     /// Adds the sidebar's counts to the request for a page.
     static func ask(in request: inout DeskRequest, for me: Principal) {
         request.counts = counted(for: me).flatMap { parts(of: $0, for: me) }.map(\.countQuery)
+        request.views = true
         request.perQueue = DeskView.queue("").filter(for: me.name).countQuery
     }
 
@@ -46,6 +51,8 @@ struct Sidebar: Sendable {
             }
         }
         for line in page.waiting { counts[.queue(line.queue)] = line.count }
+        (views, savesViews) = (page.views.map(\.view), page.savesViews)
+        for counted in page.views { counts[DeskView(counted.view)] = counted.count }
         let all = page.queues?.queues ?? []
         queues = all.filter { counts[.queue($0.name)] != nil }
         hasSLA = all.contains { !$0.serviceLevels.isEmpty }

@@ -28,7 +28,7 @@ struct SearchPage {
                 t("Search"),
                 """
                 <main class="page search"><h1 class="unseen">\(t("Search"))</h1>\(field)\
-                <div class="filters">\(SearchAddress.Choice.allCases.map(menu))<small class="push" role="status">\(count)</small></div>\
+                <div class="filters">\(SearchAddress.Choice.allCases.map(menu))\(saving)<small class="push" role="status">\(count)</small></div>\
                 <div class="results"><div>\(warnings)\(customers)<ol class="hits" id="hits">\(found.hits.map(row))</ol><div id="reach">\(end)</div></div>\
                 <aside aria-label="\(t("Search tips"))">\(tips)</aside></div>\
                 <div class="stock"><button type="button" data-hit="1" data-key="J">\(t("Next case"))</button>\
@@ -48,6 +48,14 @@ struct SearchPage {
     }
 
     // MARK: Filters
+
+    private var saving: HTML? {
+        guard session.sidebar.savesViews, !address.words.isEmpty || !address.chosen.isEmpty else {
+            return nil
+        }
+        let path = ViewForm.path(saving: address.asSaved(plainWords: found.words))
+        return #"<a class="link" href="\#(path)" data-command>\#(t("Save as view"))</a>"#
+    }
 
     private func menu(_ choice: SearchAddress.Choice) -> HTML {
         let (options, chosen) = (options(for: choice), address.choices[choice] ?? "")

@@ -53,7 +53,10 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .hours: t("SLA targets and reminders count only the time in which a queue is open.")
         case .slas: t("Set how soon customers get a response. Only business hours count.")
         case .fields: t("Agents fill these in beside each conversation. Customers never see them.")
-        case .replies: t("Agents insert these texts into their replies.")
+        case .replies:
+            t(
+                "Agents insert these texts into their replies. One with steps is a macro, and also changes the case."
+            )
         case .mailboxes:
             t(
                 "Each new email becomes a case, and then moves to the folder “Cases”. Nothing is deleted."

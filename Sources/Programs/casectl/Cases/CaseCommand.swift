@@ -23,6 +23,6 @@ struct CaseCommand: AsyncParsableCommand {
                     RawCommand.self, AttachmentCommand.self, ReadMentionCommand.self,
                 ]
             )
-        ] + verbs
+        ] + verbs + [CommandGroup(name: "Macro", subcommands: [MacroVerb.self])]
     )
 }

@@ -109,6 +109,14 @@ struct ListCommand: SessionCommand {
     )
     var find: String = ""
 
+    @Option(
+        help: .init(
+            "The cases of this saved view. Other options replace its filters.",
+            valueName: "name"
+        )
+    )
+    var view: String?
+
     @Option(help: "Only with this tag.")
     var tag: String = ""
 
@@ -151,6 +159,17 @@ struct ListCommand: SessionCommand {
         case work
         case queue
         case due
+
+        var value: ListOrder {
+            switch self {
+            case .newest: .createdDescending
+            case .oldest: .created
+            case .updated: .changedDescending
+            case .work: .work
+            case .queue: .queue
+            case .due: .due
+            }
+        }
     }
 
     func validate() throws {
@@ -166,16 +185,7 @@ struct ListCommand: SessionCommand {
         query.words = find
         query.mayBeOver = mayBeOver
         query.pageSize = all ? 500 : UInt32(min(limit, 500))
-        query.order =
-            switch order {
-            case nil: nil
-            case .newest: .createdDescending
-            case .oldest: .created
-            case .updated: .changedDescending
-            case .work: .work
-            case .queue: .queue
-            case .due: .due
-            }
+        query.order = order?.value
         return query
     }
 
@@ -189,6 +199,7 @@ struct ListCommand: SessionCommand {
         var left = all ? Int.max : limit
         var reach: ListReach?
         var query = query
+        if let view { query.fill(from: try await session.view(named: view)) }
         repeat {
             let (page, age) = try await staleness.read { limit in
                 try await session.client.cases.listStale(query, ageMax: limit)

@@ -5,13 +5,16 @@ import CaseClient
 struct SavedReplyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "saved-reply",
-        abstract: "Manage saved replies, which staff can choose from at the desk.",
+        abstract: "Manage saved replies and macros, which staff can choose from at the desk.",
         discussion: """
             {customer} and {agent} in a text are replaced by their names. Needs a supervisor's or \
             an admin's token.
 
             EXAMPLES
               casectl saved-reply set Restart "Hello {customer}! Please restart it."
+              casectl saved-reply set Refunded "It is on its way." --add-tag refund --status resolved
+              casectl saved-reply set "To billing" --priority high --queue billing
+              casectl case macro ID Refunded
             """,
         subcommands: [Set.self, List.self, Remove.self, RestoreEntry<Self>.self]
     )
@@ -19,27 +22,52 @@ struct SavedReplyCommand: AsyncParsableCommand {
     struct Set: AsyncParsableCommand, TextCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Add a saved reply, or change its text."
+            abstract: "Add or change a saved reply. With steps, it is a macro.",
+            discussion:
+                "The text and the steps that you leave out stay. An empty value removes one."
         )
 
-        static let textHelp = "The reply's text."
-        static let isTextRequired = true
+        static let textHelp = "The reply's text. A macro needs none, unless it sets pending."
+        static let isTextRequired = false
 
         @OptionGroup var target: NameOptions
         @OptionGroup var text: TextOptions<Self>
 
+        @Option(help: .init("Add this tag. Repeatable.", valueName: "tag"))
+        var addTag: [String] = []
+
+        @Option(help: .init("Remove this tag. Repeatable.", valueName: "tag"))
+        var removeTag: [String] = []
+
+        @Option(help: "Set this priority.")
+        var priority: String?
+
+        @Option(help: "Transfer the case to this queue.")
+        var queue: String?
+
+        @Option(help: "Set the case to pending or resolved. Not with --queue.")
+        var status: String?
+
         func run() async throws {
-            let text = try text.read()
-            guard !text.isEmpty else {
-                throw ValidationError("the text is empty: use saved-reply remove")
-            }
+            let given = text.isGiven ? try text.read() : nil
             try await target.change("is a saved reply") { session, name in
-                let reply = SavedReply.with {
-                    $0.name = name
-                    $0.text = text
+                let known = try await session.client.directory.replies().first { $0.name == name }
+                var reply = known ?? .with { $0.name = name }
+                reply.text = given ?? reply.text
+                try change(&reply.steps)
+                guard !reply.text.isEmpty || !reply.steps.isEmpty else {
+                    throw ValidationError("give a text or a step, or use saved-reply remove")
                 }
                 return try await session.client.directory.put(reply, options: session.call)
             }
+        }
+
+        private func change(_ steps: inout MacroSteps) throws {
+            if !addTag.isEmpty { steps.addTags = addTag.given }
+            if !removeTag.isEmpty { steps.removeTags = removeTag.given }
+            if let priority { steps.priority = try Priority.parse(orEmpty: priority) }
+            if let queue { steps.queue = queue }
+            if let status { steps.status = try CaseStatus.parse(orEmpty: status) }
         }
     }
 
@@ -52,10 +80,16 @@ struct SavedReplyCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            try session.show(
-                try await session.client.directory.replies(),
-                columns: ["name", "text"]
-            )
+            let replies = try await session.client.directory.replies()
+            var table = Table("NAME", "STEPS", "TEXT")
+            for reply in replies {
+                table.add(
+                    reply.name,
+                    reply.steps.all.map(\.text).joined(separator: ", "),
+                    reply.text
+                )
+            }
+            try session.show(rows: replies.map(\.json), table)
         }
     }
 

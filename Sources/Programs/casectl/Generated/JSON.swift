@@ -733,7 +733,29 @@ extension SavedReply: JSONConvertible {
     var json: JSONValue {
         [
             "name": name,
-            "text": text
+            "text": text,
+            "add_tags": steps.addTags,
+            "remove_tags": steps.removeTags,
+            "priority": steps.priority.label,
+            "queue": JSONValue.optional(steps.queue),
+            "status": steps.status.label
+        ]
+    }
+}
+
+extension SavedView: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "shared": shared,
+            "statuses": statuses.label,
+            "priority": priority.label,
+            "queue": JSONValue.optional(queue),
+            "owner": JSONValue.optional(owner),
+            "tag": JSONValue.optional(tag),
+            "channel": channel.label,
+            "words": JSONValue.optional(words),
+            "order": order.label
         ]
     }
 }

@@ -18,6 +18,8 @@ struct TextOptions<Command: TextCommand>: ParsableArguments {
     /// The text as it was typed, which may be `-`.
     var given: String { argument ?? option ?? "" }
 
+    var isGiven: Bool { argument != nil || option != nil }
+
     func validate() throws {
         guard argument == nil || option == nil else {
             throw ValidationError("the text is given twice: put a text of several words in quotes")
@@ -26,7 +28,7 @@ struct TextOptions<Command: TextCommand>: ParsableArguments {
     }
 
     func require() throws {
-        guard argument != nil || option != nil else {
+        guard isGiven else {
             throw ValidationError(
                 "the text is missing: give it as the last argument, or - for standard input"
             )

@@ -32,6 +32,9 @@ extension ProtoEnumeration {
         }
         return value
     }
+
+    /// An empty text clears a value.
+    static func parse(orEmpty text: String) throws -> Self? { text.isEmpty ? nil : try parse(text) }
 }
 
 extension Language {

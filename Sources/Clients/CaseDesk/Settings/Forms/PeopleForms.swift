@@ -84,38 +84,6 @@ extension SettingsData {
         )
     }
 
-    func editor(of reply: SavedReply?) -> Editor<SavedReply> {
-        let properties: [Property<SavedReply>] = [
-            Property(
-                "name",
-                t("Name"),
-                TextControl(isRequired: true),
-                \.name,
-                hint: t("Agents find it by typing / and this name in a reply.")
-            ),
-            Property(
-                "text",
-                t("Text"),
-                TextControl(
-                    kind: .paragraphs,
-                    bytesMax: SystemLimits.replyBytesMax,
-                    isRequired: true
-                ),
-                \.text,
-                hint: t(
-                    "\("{customer}") becomes the customer's name, \("{first_name}") their first name, and \("{agent}") the agent's name."
-                )
-            ),
-        ]
-        return Editor(
-            subject: reply ?? SavedReply(),
-            entry: SettingsEntry.reply,
-            isNew: reply == nil,
-            groups: [.init(properties: properties)],
-            finish: { $1.rejectDuplicate($0.name, was: reply?.name, among: replies.map(\.name)) }
-        )
-    }
-
     private var principalName: Property<Principal> {
         .displayName(t, read: { $0.title }, write: { $0.displayName = $1 })
     }

@@ -104,6 +104,11 @@ struct AuditLabels {
             "widget": labels(data.editor(of: Widget())),
             "field": labels(data.editor(of: CustomField.with { $0.kind = .choice })),
             "reply": labels(data.editor(of: SavedReply())),
+            "view": plain([
+                "name": t("Name"), "statuses": t("Status"), "priority": t("Priority"),
+                "queue": t("Queue"), "owner": t("Assignee"), "tag": t("Tag"),
+                "channel": t("Channel"), "words": t("Words"), "order": t("Sort"),
+            ]),
             "article": plain([
                 "display_name": t("Title"), "language": t("Language"), "version": t("Version"),
                 "question_count": t("Example questions"),

@@ -31,6 +31,12 @@ struct AuditSentence {
                 removed: t.markup("\(who) removed the saved reply \(what)."),
                 changed: t.markup("\(who) changed the saved reply \(what).")
             )
+        case "view":
+            choose(
+                added: t.markup("\(who) added the shared view \(what)."),
+                removed: t.markup("\(who) deleted the shared view \(what)."),
+                changed: t.markup("\(who) changed the shared view \(what).")
+            )
         case "article":
             choose(
                 added: t.markup("\(who) added the article \(what)."),

@@ -195,6 +195,9 @@ extension SettingsData {
         if name == defaultQueue?.name {
             return t("This is the default queue. Choose another one under General first.")
         }
+        if let macro = replies.first(where: { $0.steps.queue == name }) {
+            return t("The macro “\(macro.name)” transfers cases to this queue. Change it first.")
+        }
         if let widget = widgets.first(where: { $0.queue == name }) {
             return t(
                 "The chat and web form “\(widget.name)” use this queue. Give them another queue first."

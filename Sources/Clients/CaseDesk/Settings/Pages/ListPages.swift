@@ -128,12 +128,13 @@ extension SettingsData {
 
     private var replyTable: Table {
         table(
-            [t("Name"), t("Text")],
+            [t("Name"), t("Text"), t("Steps")],
             replies.map { reply in
                 let cut = reply.text.count > Self.excerptLength ? "…" : ""
                 return [
                     link(reply.name, .replies, reply.name),
                     SettingsPage.name(reply.text.prefix(Self.excerptLength) + cut),
+                    "\(String(items: reply.steps.all.map { t.label(of: $0, among: queues) }))",
                 ]
             },
             empty: t("There are no saved replies yet.")

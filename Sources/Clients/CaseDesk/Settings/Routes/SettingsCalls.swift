@@ -37,7 +37,7 @@ struct SettingsCalls: Sendable {
             let staff = try await directory.principals(options: options)
             data.staff = sorted(staff.filter { $0.role != .requester }, by: \.title)
         }
-        if isNeeded(by: .replies, .audit) {
+        if isNeeded(by: .replies, .queues, .audit) {
             data.replies = sorted(try await directory.replies(options: options), by: \.name)
         }
         if isNeeded(by: .fields, .audit) {

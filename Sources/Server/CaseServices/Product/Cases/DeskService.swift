@@ -13,6 +13,8 @@ struct DeskService: Sendable {
     /// The maximum number of queues whose cases are counted. It is below the per-request limit
     /// `ListService.countsMax`, because the page also shows counts that are not per queue.
     private static let queuesMax = 40
+    /// The maximum number of saved views whose cases are counted, because every page counts them.
+    private static let countedViewsMax = 12
 
     private typealias Reply = MessageReply<DeskResponse>
 
@@ -33,7 +35,8 @@ struct DeskService: Sendable {
                         ($0.counts, $0.waiting, $0.viewers) = (
                             page.counts, page.waiting, page.viewers
                         )
-                        $0.opened = page.opened
+                        ($0.opened, $0.views) = (page.opened, page.views)
+                        $0.savesViews = page.savesViews
                     }
                 )
             } catch let error as WireError {
@@ -69,7 +72,9 @@ struct DeskService: Sendable {
         async let first = list(request.lists.first, reply)
         async let second = list(request.lists.dropFirst().first, reply)
         async let counts = count(request, in: queues, reply)
+        async let views = views(request.views ? state.views(for: actor.id) : [], actor, reply)
         var page = try await open(request, by: actor, reply)
+        (page.views, page.savesViews) = (try await views, state.clusterVersion >= 5)
         page.lists = try await first + second
         page.counts = Array(try await counts.prefix(request.counts.count))
         page.waiting = zip(queues, try await counts.dropFirst(request.counts.count)).map { pair in
@@ -110,6 +115,27 @@ struct DeskService: Sendable {
             return list
         }
         return try await reply.part(lists.count, .with { $0.lists = request.counts + each }).counts
+    }
+
+    /// Counts the first views that can be counted. One whose queue was removed gets no count,
+    /// because its query would fail the whole page.
+    private func views(
+        _ views: [SavedView],
+        _ actor: Actor,
+        _ reply: Reply
+    ) async throws -> [CountedView] {
+        let state = context.system.machine.state
+        var result = views.map { view in CountedView.with { $0.view = view } }
+        let counted = views.indices.filter { index in
+            let queue = views[index].queue
+            return views[index].isCountable && (queue.isEmpty || state.queue(QueueID(queue)) != nil)
+        }.prefix(Self.countedViewsMax)
+        guard !counted.isEmpty else { return result }
+        let request = CountRequest.with { $0.lists = counted.map { views[$0].list } }
+        for (index, count) in zip(counted, try await reply.part(lists.count, request).counts) {
+            result[index].count = count
+        }
+        return result
     }
 
     /// Reads the selected case, its latest history entries, its current viewers and its customer's

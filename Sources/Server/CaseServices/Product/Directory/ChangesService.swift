@@ -202,6 +202,9 @@ extension SystemRecord {
                 "automatic": article.isAutomatic ? "true" : "",
                 "question_count": article.questions.isEmpty ? "" : "\(article.questions.count)",
             ].filter { !$0.value.isEmpty }
+        case .view(let record): record.view.values
+        case .reply(let reply):
+            reply.message(under: .first).values.merging(reply.steps?.values ?? [:]) { $1 }
         default: (item as? any PublishedItem)?.message(under: .first).values ?? [:]
         }
     }
@@ -217,6 +220,7 @@ extension ProtoMessage {
             case let list as [CaseChannel]: list.map(\.label).joined(separator: ", ")
             case let list as [NamedValue]:
                 list.map { "\($0.name)=\($0.value)" }.joined(separator: ", ")
+            case let list as [CaseStatus]: list.map(\.label).joined(separator: ", ")
             case let flag as Bool: flag ? "true" : ""
             case let number as any BinaryInteger: "\(number)" == "0" ? "" : "\(number)"
             case let text as String: text

@@ -49,7 +49,7 @@ extension Principal {
 
 extension CannedReply: PublishedItem {
     func message(under version: ClusterVersion) -> SavedReply {
-        .with { ($0.name, $0.text) = (name, text) }
+        .with { ($0.name, $0.text, $0.steps) = (name, text, steps ?? MacroSteps()) }
     }
 }
 

@@ -28,8 +28,11 @@ struct DirectoryService: Sendable {
         }
         remove(&router, DirectoryMethods.removeTeam) { .removeTeam(TeamID($0)) }
         put(&router, DirectoryMethods.putReply, "reply", \.reply) {
-            .putReply(CannedReply(name: $0.name, text: $0.text))
+            .putReply(
+                CannedReply(name: $0.name, text: $0.text, steps: $0.steps.isEmpty ? nil : $0.steps)
+            )
         }
+        registerViews(in: &router)
         put(&router, DirectoryMethods.putField, "field", \.field) {
             .putField(CustomFieldRecord($0))
         }

@@ -1,0 +1,202 @@
+// Written by Protocol/generate from casecluster/v1/views.proto. Do not edit.
+
+import Primitives
+
+/// A named filter of the case list. It lists only cases that its reader may see.
+public struct SavedView: Hashable, Sendable, ProtoMessage {
+    /// At most 256 bytes. Unique among the shared views, or among one person's own. Required.
+    public var name: String
+    /// True if all staff have the view; only supervisors change it. Otherwise it is the caller's own,
+    /// and no other person can read it.
+    public var shared: Bool
+    /// The statuses to match, except deleted. Empty selects those before resolved.
+    public var statuses: [CaseStatus]
+    /// Matches only cases with this priority.
+    public var priority: Priority?
+    /// Matches only cases in this queue.
+    public var queue: String
+    /// Matches only cases with this owner. "me" means whoever reads the view.
+    public var owner: String
+    /// Matches only cases with this tag.
+    public var tag: String
+    /// Matches only cases whose first contact arrived through this channel.
+    public var channel: CaseChannel?
+    /// Words in the title or the customer's details, as in `ListRequest.words`.
+    public var words: String
+    /// Any order but that of a queue. Defaults to the order of work.
+    public var order: ListOrder?
+
+    public init(
+        name: String = "",
+        shared: Bool = false,
+        statuses: [CaseStatus] = [],
+        priority: Priority? = nil,
+        queue: String = "",
+        owner: String = "",
+        tag: String = "",
+        channel: CaseChannel? = nil,
+        words: String = "",
+        order: ListOrder? = nil
+    ) {
+        self.name = name
+        self.shared = shared
+        self.statuses = statuses
+        self.priority = priority
+        self.queue = queue
+        self.owner = owner
+        self.tag = tag
+        self.channel = channel
+        self.words = words
+        self.order = order
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(10, self.order)
+        writer.plain(9, self.words)
+        writer.optional(8, self.channel)
+        writer.plain(7, self.tag)
+        writer.plain(6, self.owner)
+        writer.plain(5, self.queue)
+        writer.optional(4, self.priority)
+        writer.repeated(3, self.statuses)
+        writer.plain(2, self.shared)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.shared = try reader.plain(2)
+        self.statuses = try reader.repeated(3)
+        self.priority = try reader.optional(4)
+        self.queue = try reader.plain(5)
+        self.owner = try reader.plain(6)
+        self.tag = try reader.plain(7)
+        self.channel = try reader.optional(8)
+        self.words = try reader.plain(9)
+        self.order = try reader.optional(10)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.shared == right.shared else { return false }
+        guard left.statuses == right.statuses else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.queue.hasSameBytes(as: right.queue) else { return false }
+        guard left.owner.hasSameBytes(as: right.owner) else { return false }
+        guard left.tag.hasSameBytes(as: right.tag) else { return false }
+        guard left.channel == right.channel else { return false }
+        guard left.words.hasSameBytes(as: right.words) else { return false }
+        guard left.order == right.order else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "shared", 3: "statuses", 4: "priority", 5: "queue", 6: "owner", 7: "tag", 8: "channel", 9: "words", 10: "order"] }
+}
+
+/// Adds or replaces a view.
+public struct PutViewRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The complete view. Required.
+    public var view: SavedView = .init()
+    /// If true, the request fails when a view has that name.
+    public var onlyNew: Bool = false
+    /// The view's present name, to change or rename a view that must exist. The new name must be free.
+    public var replaces: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.replaces)
+        writer.plain(3, self.onlyNew)
+        writer.unlessEmpty(2, self.view)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        if let value: SavedView = try reader.optional(2) { self.view = value }
+        self.onlyNew = try reader.plain(3)
+        self.replaces = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "view", 3: "only_new", 4: "replaces"] }
+}
+
+/// Removes a view.
+public struct RemoveViewRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The view's name. Required.
+    public var name: String = ""
+    /// True for a shared view, false for one of the caller's own.
+    public var shared: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.shared)
+        writer.plain(2, self.name)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.name = try reader.plain(2)
+        self.shared = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "shared"] }
+}
+
+/// A request for the caller's views.
+public struct ListViewsRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The views that the caller has.
+public struct ListViewsResponse: Hashable, Sendable, CallMessage {
+    /// The caller's own views, then the shared ones, each sorted by name. At most 20 and 30.
+    public var views: [SavedView] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.views)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.views = try reader.allKnown(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "views"] }
+}
+
+/// A view in the sidebar of the agents' web UI.
+public struct CountedView: Hashable, Sendable, CallMessage {
+    /// The view.
+    public var view: SavedView = .init()
+    /// The number of its cases that the caller may see. Only the first 12 views without words, a tag
+    /// or archived cases are counted.
+    public var count: UInt64?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(2, self.count)
+        writer.unlessEmpty(1, self.view)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: SavedView = try reader.optional(1) { self.view = value }
+        self.count = try reader.optional(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "view", 2: "count"] }
+}

@@ -1,0 +1,121 @@
+import CaseAPI
+import CaseModel
+import Primitives
+
+extension ViewRecord: DirectoryItem {
+    /// Views leave the directory's version alone, or an agent's would disturb an admin's edit.
+    package static let kind = DirectoryKind(
+        subject: .view,
+        nameField: "view.name",
+        plural: "views",
+        countMax: SystemLimits.viewsMax,
+        editors: [.supervisor],
+        isVersioned: false
+    )
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.viewTable }
+    package var record: SystemRecord { .view(self) }
+
+    /// A line break stands in no person's id and no view's name, so the keys can't collide.
+    package var name: String { person.map { "\($0.rawValue)\n\(view.name)" } ?? view.name }
+
+    package mutating func validate(in state: SystemState) throws(SystemRefusal) {
+        guard !view.name.isBlank else { throw .invalid(field: "view.name", reason: "is empty") }
+        try IDText.checkTitle(view.name, field: "view.name")
+        try IDText.checkTitle(view.words, field: "view.words")
+        try Validation.size(view.tag.utf8, max: CaseLimits.nameBytesMax, field: "view.tag")
+        guard !view.statuses.contains(.deleted) else {
+            throw .invalid(field: "view.statuses", reason: "can't include the trash")
+        }
+        guard view.order != .queue else {
+            throw .invalid(field: "view.order", reason: "can't be that of a queue")
+        }
+        guard view.queue.isEmpty || state.queue(QueueID(view.queue)) != nil else {
+            throw .notFound(field: "view.queue", id: view.queue)
+        }
+        let owner = PrincipalID(view.owner)
+        guard ["", "me"].contains(view.owner) || state.hasKnown(owner) || owner == .assistant else {
+            throw .notFound(field: "view.owner", id: view.owner)
+        }
+        let statuses = view.list.statuses
+        view.statuses = CaseStatus.allCases.filter(statuses.contains)
+        (view.shared, view.order) = (person == nil, view.order ?? .work)
+    }
+
+    /// Supervisors keep the shared views, and each staff member their own.
+    func isEditable(by entry: DirectoryEntry) -> Bool {
+        guard let person else { return Self.kind.editors.contains(entry.role) }
+        return entry.role.hasViews && TextKey(person.rawValue) == TextKey(entry.name)
+    }
+
+    fileprivate func named(_ name: String) -> ViewRecord {
+        ViewRecord(person: person, view: SavedView(name: name))
+    }
+}
+
+extension Role {
+    /// True for the roles that have lists of cases at the desk.
+    package var hasViews: Bool { isStaff || self == .reviewer }
+}
+
+extension SystemState {
+    /// Returns a person's own views, then the shared ones, each sorted by name.
+    package func views(for person: PrincipalID) -> [SavedView] {
+        (views(of: person) + views(of: nil)).map(\.view)
+    }
+
+    /// Returns a person's own views, or the shared ones for nil.
+    func views(of person: PrincipalID?) -> [ViewRecord] {
+        viewsByPerson[TextKey(person?.rawValue ?? "")]?.compactMap { viewTable[TextKey($0)] } ?? []
+    }
+
+    /// Returns no name, because the result is remembered, and a person's own view is private.
+    mutating func put(_ new: ViewRecord, replacing oldName: String) throws(SystemRefusal) -> String
+    {
+        var new = new
+        try new.validate(in: self)
+        let known = item(ViewRecord.self, named: new.name)
+        let old = oldName.isEmpty ? known : try existing(new.named(oldName))
+        guard known == nil || known == old else {
+            throw .exists(field: "view.name", id: new.view.name)
+        }
+        if let old {
+            erase(old.record)
+        } else {
+            let limit = new.person == nil ? SystemLimits.sharedViewsMax : SystemLimits.ownViewsMax
+            try Validation.count(views(of: new.person).count + 1, max: limit, field: "views")
+            try checkCapacity(for: new)
+        }
+        store(new.record)
+        return ""
+    }
+
+    mutating func remove(_ view: ViewRecord) throws(SystemRefusal) -> String {
+        erase(try existing(view).record)
+        return ""
+    }
+
+    private func existing(_ wanted: ViewRecord) throws(SystemRefusal) -> ViewRecord {
+        // A shared name with a line break would be the key of somebody's own view.
+        try IDText.checkTitle(wanted.view.name, field: "view.name")
+        guard let found = item(ViewRecord.self, named: wanted.name) else {
+            throw .notFound(field: "view.name", id: wanted.view.name)
+        }
+        return found
+    }
+
+    /// Returns a shared view's row for the audit log. A renamed one is found under its former name
+    /// before the command, and under its new name afterwards.
+    func auditedRow(of view: ViewRecord, replacing oldName: String) -> AuditedRow? {
+        guard view.person == nil else { return nil }
+        let found = viewTable[TextKey(view.name)] ?? viewTable[TextKey(oldName)]
+        return AuditedRow(subject: .view, name: view.name, record: found?.record)
+    }
+
+    mutating func setView(_ view: ViewRecord, isPresent: Bool) {
+        setRow(of: view, isPresent: isPresent)
+        let person = TextKey(view.person?.rawValue ?? "")
+        let others = (viewsByPerson[person] ?? []).filter { !$0.hasSameBytes(as: view.name) }
+        let names = isPresent ? (others + [view.name]).sortedOnce : others
+        viewsByPerson[person] = names.isEmpty ? nil : names
+    }
+}
