@@ -136,6 +136,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var merge: CaseMerge?
         internal var mergeSources: [MergeSource]
         internal var assistance: Assistance?
+        internal var milestones: [Milestone]
         internal var mentions: [MentionRecord]
 
         internal init(
@@ -220,6 +221,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             merge: CaseMerge? = nil,
             mergeSources: [MergeSource] = [],
             assistance: Assistance? = nil,
+            milestones: [Milestone] = [],
             mentions: [MentionRecord] = []
         ) {
             self.id = id
@@ -303,11 +305,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.merge = merge
             self.mergeSources = mergeSources
             self.assistance = assistance
+            self.milestones = milestones
             self.mentions = mentions
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(240, self.mentions)
+            writer.repeated(191, self.milestones)
             writer.optional(190, self.assistance)
             writer.plain(171, self.hasAIAnswer)
             writer.optional(170, self.assistant)
@@ -473,6 +477,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assistant = try reader.optional(170)
             self.hasAIAnswer = try reader.plain(171)
             self.assistance = try reader.optional(190)
+            self.milestones = try reader.repeated(191)
             self.mentions = try reader.repeated(240)
         }
 
@@ -558,6 +563,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.merge == right.merge else { return false }
             guard left.mergeSources == right.mergeSources else { return false }
             guard left.assistance == right.assistance else { return false }
+            guard left.milestones == right.milestones else { return false }
             guard left.mentions == right.mentions else { return false }
             return true
         }
@@ -582,8 +588,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if self.merge != nil { needed = max(needed, 5) }
             if !self.mergeSources.isEmpty { needed = max(needed, 5) }
             if self.assistance != nil { needed = max(needed, 5) }
+            if !self.milestones.isEmpty { needed = max(needed, 5) }
             if !self.mentions.isEmpty { needed = max(needed, 5) }
-            for item in self.mentions { needed = max(needed, item.versionNeeded) }
             return needed
         }
     }
@@ -1019,6 +1025,12 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.assistance }
         _modify { Box.makeUnique(&box); yield &box.value.assistance }
     }
+    /// The facts by which the statistics count the case, at most one of each kind. Empty if the case
+    /// began below cluster version 5, is a sample, or is erased.
+    package var milestones: [Milestone] {
+        get { box.value.milestones }
+        _modify { Box.makeUnique(&box); yield &box.value.milestones }
+    }
     /// The unread @mentions, oldest first: one for each person, at most `CaseLimits.mentionsMax`.
     package var mentions: [MentionRecord] {
         get { box.value.mentions }
@@ -1107,9 +1119,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         merge: CaseMerge? = nil,
         mergeSources: [MergeSource] = [],
         assistance: Assistance? = nil,
+        milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1159,26 +1172,20 @@ package struct MentionRecord: Hashable, Sendable, ProtoMessage {
     /// The number of the note's history entry.
     package var entry: UInt64
     package var at: Timestamp
-    /// The facts by which the statistics count the case, at most one of each kind. Empty if the case
-    /// began below cluster version 5, is a sample, or is erased.
-    package var milestones: [Milestone]
 
     package init(
         name: PrincipalID,
         by: PrincipalID,
         entry: UInt64 = 0,
-        at: Timestamp,
-        milestones: [Milestone] = []
+        at: Timestamp
     ) {
         self.name = name
         self.by = by
         self.entry = entry
         self.at = at
-        self.milestones = milestones
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(270, self.milestones)
         writer.plain(4, self.at)
         writer.plain(3, self.entry)
         writer.plain(2, self.by)
@@ -1190,13 +1197,6 @@ package struct MentionRecord: Hashable, Sendable, ProtoMessage {
         self.by = try reader.plain(2)
         self.entry = try reader.plain(3)
         self.at = try reader.plain(4)
-        self.milestones = try reader.repeated(270)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.milestones.isEmpty { needed = max(needed, 5) }
-        return needed
     }
 }
 

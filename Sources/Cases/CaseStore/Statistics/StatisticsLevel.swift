@@ -61,7 +61,7 @@ struct StatisticsLevel: Hashable {
     }
 
     /// Returns the fewest rows that add up to `quarters`, as levels and ranges of their keys.
-    /// - Parameter summedUntil: the first quarter that no sum includes.
+    /// `summedUntil` is the first quarter that no sum includes.
     static func cover(
         _ quarters: Range<Int64>,
         _ dimensions: StatisticsDimensions,

@@ -29,7 +29,7 @@ enum ShardQuestion {
         17: ListMails.self,
         18: ReadDispatch.self,
         19: ReadStatistics.self,
-        270: ReadReport.self,
+        193: ReadReport.self,
         20: GetFile.self,
         21: ReadSecretKeys.self,
         22: CountHeld.self,
@@ -68,7 +68,7 @@ extension ReadOutboundMessage { static let fieldNumber: UInt64 = 16 }
 extension ListMails { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
 extension ReadStatistics { static let fieldNumber: UInt64 = 19 }
-extension ReadReport { static let fieldNumber: UInt64 = 270 }
+extension ReadReport { static let fieldNumber: UInt64 = 193 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
