@@ -207,6 +207,15 @@ struct RandomValues {
         record.links = list { $0.link() }
         record.escalation = maybe { $0.escalation() }
         record.assistance = maybe { $0.assistance() }
+        let mention = maybe {
+            MentionRecord(
+                name: PrincipalID($0.text()),
+                by: PrincipalID($0.text()),
+                entry: 3,
+                at: .zero
+            )
+        }
+        record.mentions = mention.map { [$0] } ?? []
         record.assignedFrom = maybe { $0.status() }
         record.declinedBy = maybe { $0.principal() }
         record.queuedAt = time()

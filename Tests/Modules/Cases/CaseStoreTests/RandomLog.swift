@@ -115,6 +115,13 @@ struct RandomLog {
     private mutating func draw() -> ShardCommand {
         if hasChats || hasMerges, naive.version < .newest { return .raiseVersion(.newest) }
         if hasChats, chance(of: 35) { return drawChat() }
+        if let record = naive.cases.last(where: { !$0.mentions.isEmpty }), chance(of: 2) {
+            return .readMention(
+                record.id,
+                by: pick(record.mentions).name,
+                through: record.entryCount
+            )
+        }
         if chance(of: 6), !sent.isEmpty { return pick(sent) }
         switch Int.random(in: 0..<100, using: &random) {
         case 0..<14: return onCase(drawCreation())
@@ -176,7 +183,9 @@ struct RandomLog {
             }
         }
         let version: UInt64? = chance(of: 10) ? record.version &- (chance(of: 50) ? 1 : 0) : nil
-        return command(actor, action, on: record.id, version: version)
+        var drawn = command(actor, action, on: record.id, version: version)
+        if action.name == .note, naive.version >= 5 { drawn.named = [People.bo, People.sven] }
+        return drawn
     }
 
     private mutating func drawCaseAction() -> CaseAction {

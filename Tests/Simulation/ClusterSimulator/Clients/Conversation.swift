@@ -120,6 +120,7 @@ enum Conversation {
         if action.name == .comment, world.clusterVersion >= 5 {
             command.setsPending = world.chance(50)
         }
+        if action.name == .note, world.clusterVersion >= 5 { command.named = [agent] }
         if world.chance(15) { command.expectedVersion = UInt64(world.draw(1...12)) }
         return command
     }

@@ -1,0 +1,86 @@
+"""Staff who are offline get emails. The nodes' clocks jump, so that minutes pass at once."""
+
+import signal
+
+import pytest
+
+from cluster import CASENODE, until
+from mailsystem import letter, text
+
+
+@pytest.mark.parametrize("nodes", [pytest.param([1], marks=pytest.mark.long), pytest.param([1, 2, 3], marks=pytest.mark.release)], ids=["one", "three"])
+def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster, relay, nodes):
+    shift, ahead, running = cluster.work / "shift", 0, list(nodes)
+
+    def let_pass(seconds):
+        nonlocal ahead
+        ahead += seconds
+        shift.with_suffix(".new").write_text(f"+{ahead}\n")
+        shift.with_suffix(".new").replace(shift)
+
+    def start(*which):
+        clock = [*cluster.shifted(), "env", "-u", "FAKETIME", f"FAKETIME_TIMESTAMP_FILE={shift}", "FAKETIME_NO_CACHE=1"]
+        members = ["--initial-members", cluster.members()] if len(nodes) > 1 else []
+        cluster.start(which, "--shards", "2", *members, program=[*clock, *CASENODE])
+
+    def ctl(who, *words, **options):
+        return cluster.ctl(who, *words, nodes=running, **options)
+
+    def submit(mail):
+        return ctl("sam", "intake", "mail", "-", text=mail.as_string())[0]
+
+    def await_mails(count, step=16):
+        """Lets time pass until so many emails have come, and returns their recipients."""
+        until(f"{count} emails", lambda: len(relay.mails) >= count or let_pass(step) or not ctl("admin", "cluster", "status"))
+        return [name for name, _ in relay.mails]
+
+    let_pass(0)
+    start(*nodes)
+    until("the admin's token", lambda: any(cluster.work.glob("data-*/admin.token")))
+    ctl("admin", "queue", "set", "default", "--address", "help@example.com")
+    ctl("admin", "settings", "set", "mail-relay", relay.url)
+    ctl("admin", "settings", "set", "desk-address", "https://desk.example.com")
+    for name, role in ("eva", "agent"), ("quiet", "agent"), ("sam", "supervisor"), ("zed", "agent"):
+        ctl("admin", "agent", "add", name, "--role", role, "--email", f"{name}@kund.example")
+        ctl("admin", "token", "issue", name, "--to", f"{name}.token")
+    ctl("eva", "agent", "notifications", "on")
+    ctl("admin", "agent", "notifications", "on", "--name", "zed", "--language", "sv")
+    first = letter("Answered", "Secret words")
+    answered, assigned, mentioned, read, taken = (submit(mail)["id"] for mail in [first, *(letter(title, "Secret words") for title in ("Assigned", "Mentioned", "Read", "Taken"))])
+    for case in answered, taken:
+        ctl("eva", "case", "take", case)
+    for name in "eva", "quiet", "zed":
+        ctl(name, "agent", "presence", "offline")
+
+    ctl("sam", "case", "note", read, "@eva Secret words")
+    ctl("eva", "case", "read-mention", read)
+    submit(letter("Re: Answered", "Secret words", answers=first))
+    ctl("sam", "case", "reassign", assigned, "--to", "eva")
+    let_pass(31)
+    assert await_mails(1) == ["eva"]
+    mail = relay.mails[0][1]
+    assert mail["Auto-Submitted"] != "no" and "AutoReply" in mail["X-Auto-Response-Suppress"]
+    assert "The customer replied: Answered" in text(mail) and f"https://desk.example.com/desk/mine/{assigned}" in text(mail)
+    assert text(mail).count("/desk/") == 2 and "Secret" not in mail.as_string()
+
+    # Zed's email shows that the coordinator has seen the mention, and has held Eva's back.
+    ctl("sam", "case", "note", mentioned, "@eva @quiet @zed Secret words")
+    let_pass(31)
+    assert await_mails(2) == ["eva", "zed"]
+    assert relay.mails[1][1]["Subject"].startswith("Du har nämnts: Mentioned")
+
+    away = letter("Out of office", "Back on Monday", sender="eva")
+    away["Auto-Submitted"] = "auto-replied"
+    replies = [letter("Thanks", "On it", sender="private", answers=mail), letter(f"Re: {mail['Subject']}", "On it", sender="eva"), away]
+    assert [submit(reply)["outcome"] for reply in replies] == ["refused"] * 3
+
+    coordinator = next(node for node in nodes if "became coordinator" in cluster.log(node))
+    cluster.stop(coordinator, signal.SIGKILL)
+    running.remove(coordinator) if len(nodes) > 1 else start(coordinator)
+    assert await_mails(3, step=120) == ["eva", "zed", "eva"]
+    mail = relay.mails[2][1]
+    assert mail["Subject"].startswith("You were mentioned: Mentioned") and text(mail).count("/desk/") == 1
+
+    ctl("sam", "case", "note", taken, "@zed")
+    assert await_mails(4, step=120) == ["eva", "zed", "eva", "zed"]
+    assert text(relay.mails[3][1]).count("/desk/") == 1

@@ -1,0 +1,43 @@
+import CaseDirectory
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+/// Tests the switch for email notifications, and the interval between two emails.
+@Suite struct NotificationTests {
+    private let anna = PrincipalID("anna")
+    private var cluster = TestCluster.founded()
+
+    init() {
+        cluster.must(.raiseClusterVersion(.newest))
+        var entry = DirectoryEntry.agent("anna")
+        entry.email = "anna@example.com"
+        cluster.must(.putPrincipal(entry), .putPrincipal(.agent("bo")))
+    }
+
+    private func turn(_ isOn: Bool, _ name: String = "anna") -> SystemCommand {
+        .setEmailNotifications(PrincipalID(name), isOn: isOn, language: "")
+    }
+
+    @Test mutating func onlyThePersonAndAdminsTurnTheSwitchAndItNeedsAnAddress() {
+        #expect(
+            cluster.apply(turn(true), by: PrincipalID("bo")).refusal == .forbidden(role: .agent)
+        )
+        #expect(cluster.apply(turn(true, "bo"), by: PrincipalID("bo")).refusal != nil)
+        #expect(cluster.apply(turn(true), by: anna).refusal == nil)
+        #expect(cluster.state.notificationRecipients.map(\.mark.through) == [cluster.now])
+        #expect(cluster.apply(turn(false), by: TestCluster.admin).refusal == nil)
+        #expect(cluster.state.notificationRecipients.isEmpty)
+    }
+
+    @Test mutating func intervalSurvivesAReloadAndTheSwitch() throws {
+        cluster.must(turn(true), .beginNotification(anna), turn(false), turn(true))
+        #expect(try cluster.reloaded() == cluster.state)
+        cluster.advance(.seconds(599))
+        #expect(cluster.apply(.beginNotification(anna)).refusal != nil)
+        cluster.advance(.seconds(1))
+        cluster.must(.beginNotification(anna), .removePrincipal(anna))
+        #expect(cluster.apply(.markNotified(anna, through: cluster.now)).refusal != nil)
+    }
+}
