@@ -18,7 +18,7 @@ KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread mentions? entry_count
-        first_response_at deliveries draft actions is_sample visitor call call_count needs_call_back""",
+        first_response_at deliveries draft actions is_sample spam visitor call call_count needs_call_back""",
     "Case.outline": "id is_outline title requester created_at closed_at",
     "Mention": "name by entry at",
     "Requester": "principal? name? address? phone?",
@@ -42,7 +42,9 @@ KEYS = {
     "ArticleUse": "article offered suggested lead_thousandths scoring",
     "ArticleReference": "id title? version?",
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",
-    "Receipt": "id=case_id version status owner? at key=idempotency_key? not_mentioned?",
+    "Receipt": "id=case_id version status owner? at key=idempotency_key? not_mentioned? blocked_sender? unblocked_sender?",
+    "Spam": "reason source?",
+    "BlockedSender": "name blocked_at blocked_by case_id?",
     "WatchEvent": "token=resume_token id=case_id version at action? status? owner? actor? gone",
     "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings satisfied promised in_time waiting open pending
         first_answers=first_answer.count first_answer_average_ms=first_answer.average_ms first_answer_median_ms=first_answer.median_ms

@@ -37,6 +37,7 @@ extension OpenLinkRequest: KeyedRequest {}
 extension SignInRequest: KeyedRequest {}
 extension SignOutRequest: KeyedRequest {}
 extension NameRequest: KeyedRequest {}
+extension BlockedSenderRequest: KeyedRequest {}
 extension RestoreRequest: KeyedRequest {}
 extension PutViewRequest: KeyedRequest {}
 extension RemoveViewRequest: KeyedRequest {}
@@ -57,6 +58,7 @@ extension ListTeamsResponse: DirectoryPage {}
 extension ListQueuesResponse: DirectoryPage {}
 extension ListRepliesResponse: DirectoryPage {}
 extension ListTokensResponse: DirectoryPage {}
+extension ListBlockedSendersResponse: DirectoryPage {}
 extension ListWidgetsResponse: DirectoryPage {}
 extension ListFieldsResponse: DirectoryPage {}
 

@@ -59,6 +59,8 @@ package enum SystemLimits {
     /// The number of directory and settings changes kept in the audit chain. It allows ten per day
     /// for five years.
     package static let changesKept = 20_000
+    /// The maximum number of blocked senders. Every node keeps them in memory.
+    package static let blockedSendersMax = 5_000
     /// The maximum number of mailboxes. The same limit applies to OAuth providers. The coordinator
     /// needs one thread and one connection per mailbox.
     package static let mailboxesMax = 50

@@ -54,7 +54,8 @@ struct Casectl: AsyncParsableCommand {
                 subcommands: [
                     AgentCommand.self, RequesterCommand.self, TeamCommand.self, QueueCommand.self,
                     FieldCommand.self, WidgetCommand.self, SavedReplyCommand.self, ViewCommand.self,
-                    TriggerCommand.self, ArticleCommand.self, AssistantCommand.self,
+                    TriggerCommand.self, SenderCommand.self, ArticleCommand.self,
+                    AssistantCommand.self,
                     TokenCommand.self,
                     SettingsCommand.self,
                     AuditCommand.self,

@@ -259,9 +259,16 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
         /// may delete any case.
         case delete(ReasonAction)
+        /// Move a case to the trash as spam, and block its sender.
+        ///
+        /// No statistics count the case. A sender is not blocked if the address may be forged, was only
+        /// typed into a form or chat, or belongs to the company or to a registered customer. `restore`
+        /// undoes both steps; you may do that yourself for ten minutes.
+        case markSpam(EmptyAction)
         /// As a supervisor, restore a case from the trash.
         ///
-        /// If its owner has left meanwhile, the case waits in its queue.
+        /// If its owner has left meanwhile, the case waits in its queue. Restoring spam unblocks its
+        /// sender's address or number, but not a domain.
         case restore(EmptyAction)
         /// As a supervisor, permanently erase a case's contents and customer data.
         ///
@@ -359,6 +366,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .close(let value): writer.put(25, value)
             case .withdraw(let value): writer.put(42, value)
             case .delete(let value): writer.put(29, value)
+            case .markSpam(let value): writer.put(39, value)
             case .restore(let value): writer.put(40, value)
             case .erase(let value): writer.put(41, value)
             case .redact(let value): writer.put(57, value)
@@ -421,6 +429,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 25: self.action = .close(try reader.take())
             case 42: self.action = .withdraw(try reader.take())
             case 29: self.action = .delete(try reader.take())
+            case 39: self.action = .markSpam(try reader.take())
             case 40: self.action = .restore(try reader.take())
             case 41: self.action = .erase(try reader.take())
             case 57: self.action = .redact(try reader.take())
@@ -435,7 +444,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 51: self.action = .review(try reader.take())
             default: break
             }
-            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 57, 58, 59])
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 57, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
             self.articles = try reader.known(190)
@@ -524,7 +533,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {

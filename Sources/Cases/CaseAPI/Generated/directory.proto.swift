@@ -1487,6 +1487,91 @@ public struct ListFieldsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "fields", 2: "more", 3: "directory_version"] }
 }
 
+/// A sender whose new cases begin in the trash.
+public struct BlockedSender: Hashable, Sendable, CallMessage {
+    /// An email address with its plus addresses, a domain with its subdomains, or a phone number in
+    /// E.164.
+    public var name: String = ""
+    /// The time of the block.
+    package var blockedAtMs: Int64 = 0
+    /// The name of the person who blocked the sender.
+    public var blockedBy: String = ""
+    /// The case that was marked as spam. Empty if the sender was blocked by hand.
+    package var caseIDText: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.caseIDText)
+        writer.plain(3, self.blockedBy)
+        writer.plain(2, self.blockedAtMs)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.blockedAtMs = try reader.plain(2)
+        self.blockedBy = try reader.plain(3)
+        self.caseIDText = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "blocked_at", 3: "blocked_by", 4: "case_id"] }
+
+    /// The case that was marked as spam. Empty if the sender was blocked by hand.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
+}
+
+/// Blocks or unblocks a sender.
+public struct BlockedSenderRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// An email address, a domain such as `example.com`, or a phone number. Required.
+    public var sender: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.sender)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.sender = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "sender"] }
+}
+
+/// A page of blocked senders.
+public struct ListBlockedSendersResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var senders: [BlockedSender] = []
+    /// True if more pages follow.
+    public var more: Bool = false
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.more)
+        writer.repeated(1, self.senders)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.senders = try reader.repeated(1)
+        self.more = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "senders", 2: "more", 3: "directory_version"] }
+}
+
 /// A request for a widget's new signing key.
 public struct NewSigningKeyRequest: Hashable, Sendable, CallMessage {
     /// The widget's name. Required.
@@ -2018,6 +2103,9 @@ package enum DirectoryMethods {
     package static let putField = ProtocolMethod<PutFieldRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutField")
     package static let removeField = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveField")
     package static let listFields = ProtocolMethod<ListDirectoryRequest, ListFieldsResponse>(path: "/casecluster.v1.Directory/ListFields")
+    package static let blockSender = ProtocolMethod<BlockedSenderRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/BlockSender")
+    package static let unblockSender = ProtocolMethod<BlockedSenderRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/UnblockSender")
+    package static let listBlockedSenders = ProtocolMethod<ListDirectoryRequest, ListBlockedSendersResponse>(path: "/casecluster.v1.Directory/ListBlockedSenders")
     package static let board = ProtocolMethod<BoardRequest, BoardResponse>(path: "/casecluster.v1.Directory/Board")
     package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
     package static let signIn = ProtocolMethod<SignInRequest, SignInResponse>(path: "/casecluster.v1.Directory/SignIn")

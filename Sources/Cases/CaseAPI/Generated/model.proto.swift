@@ -221,6 +221,26 @@ public enum LinkKind: UInt8, ProtoEnumeration {
     }
 }
 
+/// The reason why a case is in the trash as spam.
+public enum SpamReason: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// A trigger matched the new case.
+    case trigger = 1
+    /// The new case came from a blocked sender.
+    case blockedSender = 2
+    /// An agent or supervisor marked the case.
+    case marked = 3
+
+    public var label: String {
+        switch self {
+        case .trigger: "trigger"
+        case .blockedSender: "blocked-sender"
+        case .marked: "marked"
+        }
+    }
+}
+
 /// The reason why a case went from an AI agent to people.
 public enum HandOverReason: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
@@ -591,6 +611,41 @@ public struct Visitor: Hashable, Sendable, ProtoMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "signed_as", 3: "awaits_title"] }
+}
+
+/// Marks a case in the trash as spam. No statistics count such a case. Restoring it removes the mark.
+public struct Spam: Hashable, Sendable, ProtoMessage {
+    /// The reason.
+    public var reason: SpamReason
+    /// The trigger's name, the blocked address, domain or number, or the name of the person who marked
+    /// the case. Empty once the case is erased.
+    public var source: String
+
+    public init(
+        reason: SpamReason,
+        source: String = ""
+    ) {
+        self.reason = reason
+        self.source = source
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.source)
+        writer.plain(1, self.reason)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.reason = try reader.plain(1)
+        self.source = try reader.plain(2)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.reason == right.reason else { return false }
+        guard left.source.hasSameBytes(as: right.source) else { return false }
+        return true
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "reason", 2: "source"] }
 }
 
 /// A link to another case.
@@ -1001,6 +1056,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var stage: WorkStage?
         internal var ownerName: String = ""
         internal var isSample: Bool = false
+        internal var spam: Spam?
         internal var visitor: Visitor?
         internal var chat: LiveChat?
         internal var call: PhoneCall?
@@ -1019,6 +1075,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.optional(105, self.call)
             writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
+            writer.optional(81, self.spam)
             writer.plain(80, self.isSample)
             writer.plain(71, self.ownerName)
             writer.optional(70, self.stage)
@@ -1124,6 +1181,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.stage = try reader.known(70)
             self.ownerName = try reader.plain(71)
             self.isSample = try reader.plain(80)
+            self.spam = try reader.known(81)
             self.visitor = try reader.optional(90)
             self.chat = try reader.optional(95)
             self.call = try reader.optional(105)
@@ -1418,6 +1476,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.isSample }
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
     }
+    /// Set while the case is in the trash as spam. Staff only.
+    public var spam: Spam? {
+        get { box.value.spam }
+        _modify { Box.makeUnique(&box); yield &box.value.spam }
+    }
     /// Set if the case began in a widget: in its chat if the channel is chat, else in its web form.
     public var visitor: Visitor? {
         get { box.value.visitor }
@@ -1469,7 +1532,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -2085,11 +2148,18 @@ public struct Receipt: Hashable, Sendable, CallMessage {
     public var idempotencyKey: String = ""
     /// The people whom a note names with @, but who may not read the case. They were not notified.
     public var notMentioned: [String] = []
+    /// After `mark_spam` or `restore`: the address, domain or number that now blocks the case's customer.
+    /// Empty if they are not blocked.
+    public var blockedSender: String = ""
+    /// After `restore`: the address or number that was unblocked, or empty.
+    public var unblockedSender: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(240, self.notMentioned)
+        writer.plain(8, self.unblockedSender)
+        writer.plain(7, self.blockedSender)
         writer.plain(6, self.idempotencyKey)
         writer.plain(5, self.atMs)
         writer.plain(4, self.owner)
@@ -2105,10 +2175,12 @@ public struct Receipt: Hashable, Sendable, CallMessage {
         self.owner = try reader.plain(4)
         self.atMs = try reader.plain(5)
         self.idempotencyKey = try reader.plain(6)
+        self.blockedSender = try reader.plain(7)
+        self.unblockedSender = try reader.plain(8)
         self.notMentioned = try reader.repeated(240)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender"] }
 
     /// The case.
     public var caseID: CaseID {

@@ -189,6 +189,7 @@ extension SystemState {
         case .removeArticle(let name): try removeArticle(named: name)
         case .putTrigger(let trigger): try place(trigger)
         case .removeTrigger(let name): try removeTrigger(named: name)
+        case .blockSender(let sender): try block(sender, by: actor)
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()
         case .reportBackup(let problem): try report(problem)

@@ -27,6 +27,7 @@ extension SystemState {
         store(.queue(WorkQueue(id: QueueID(Self.defaultID), team: TeamID(Self.defaultID))))
         store(.principal(DirectoryEntry(id: founding.admin, role: .admin)))
         store(.token(accessToken(token, role: .admin)))
+        if identity.version >= 5 { store(Trigger.spamFilter.record) }
         meta.directoryVersion += 1
         meta.mapVersion += 1
         assert(shardMap.count == Int(founding.shardCount))
@@ -262,6 +263,10 @@ extension SystemState {
         }
         for member in activeMembers where member.versionKnown < version {
             throw .versionUnknown(to: member.id, known: member.versionKnown)
+        }
+        if identity.version < 5, version >= 5 {
+            store(Trigger.spamFilter.record)
+            meta.directoryVersion += 1
         }
         if version > identity.version {
             identity.version = version

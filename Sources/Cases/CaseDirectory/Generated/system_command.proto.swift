@@ -220,6 +220,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Adds, replaces or moves a trigger. The positions of all stay consecutive.
     case putTrigger(Trigger)
     case removeTrigger(String)
+    /// Blocks a sender. The time and a caller's name are filled in when it is applied.
+    case blockSender(BlockedSenderRecord)
+    case unblockSender(String)
     case putField(CustomFieldRecord)
     case removeField(String)
     /// Adds, replaces or renames a saved view.
@@ -289,6 +292,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .removeWidget: 91
         case .putTrigger: 110
         case .removeTrigger: 111
+        case .blockSender: 120
+        case .unblockSender: 121
         case .putField: 150
         case .removeField: 151
         case .putView: 140
@@ -457,6 +462,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(110, value110)
         case .removeTrigger(let value111):
             writer.put(111, value111)
+        case .blockSender(let value120):
+            writer.put(120, value120)
+        case .unblockSender(let value121):
+            writer.put(121, value121)
         case .putField(let value150):
             writer.put(150, value150)
         case .removeField(let value151):
@@ -646,6 +655,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .putTrigger(try reader.take())
         case 111:
             self = .removeTrigger(try reader.take())
+        case 120:
+            self = .blockSender(try reader.take())
+        case 121:
+            self = .unblockSender(try reader.take())
         case 150:
             self = .putField(try reader.take())
         case 151:
@@ -730,6 +743,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
         case (.putTrigger(let left110), .putTrigger(let right110)): return left110 == right110
         case (.removeTrigger(let left111), .removeTrigger(let right111)): return left111.hasSameBytes(as: right111)
+        case (.blockSender(let left120), .blockSender(let right120)): return left120 == right120
+        case (.unblockSender(let left121), .unblockSender(let right121)): return left121.hasSameBytes(as: right121)
         case (.putField(let left150), .putField(let right150)): return left150 == right150
         case (.removeField(let left151), .removeField(let right151)): return left151.hasSameBytes(as: right151)
         case (.putView(let left1, let left2), .putView(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
@@ -844,6 +859,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putTrigger(_):
             needed = 5
         case .removeTrigger(_):
+            needed = 5
+        case .blockSender(_):
+            needed = 5
+        case .unblockSender(_):
             needed = 5
         case .putField(_):
             needed = 5

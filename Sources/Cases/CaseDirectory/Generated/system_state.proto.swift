@@ -29,6 +29,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case backup(BackupRecord)
     case restoration(Restoration)
     case widget(WidgetRecord)
+    case blockedSender(BlockedSenderRecord)
     case field(CustomFieldRecord)
     case view(ViewRecord)
     case trigger(Trigger)
@@ -61,6 +62,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .backup: 19
         case .restoration: 20
         case .widget: 21
+        case .blockedSender: 30
         case .field: 22
         case .view: 40
         case .trigger: 110
@@ -114,6 +116,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(20, value20)
         case .widget(let value21):
             writer.put(21, value21)
+        case .blockedSender(let value30):
+            writer.put(30, value30)
         case .field(let value22):
             writer.put(22, value22)
         case .view(let value40):
@@ -173,6 +177,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .restoration(try reader.take())
         case 21:
             self = .widget(try reader.take())
+        case 30:
+            self = .blockedSender(try reader.take())
         case 22:
             self = .field(try reader.take())
         case 40:
@@ -234,6 +240,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .restoration(_):
             needed = 4
         case .widget(_):
+            needed = 5
+        case .blockedSender(_):
             needed = 5
         case .field(_):
             needed = 5
@@ -1429,6 +1437,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case backup = 19
         case restoration = 20
         case widget = 21
+        case blockedSender = 30
         case field = 22
         case view = 40
         case trigger = 110
@@ -1448,6 +1457,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .backup: "backup"
             case .restoration: "restoration"
             case .widget: "widget"
+            case .blockedSender: "blocked-sender"
             case .field: "field"
             case .view: "view"
             case .trigger: "trigger"
@@ -1462,6 +1472,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .backup: 4
             case .restoration: 4
             case .widget: 5
+            case .blockedSender: 5
             case .field: 5
             case .view: 5
             case .trigger: 5
@@ -1564,6 +1575,49 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         var needed = ClusterVersion.first
         needed = max(needed, self.subject.versionNeeded)
         return needed
+    }
+}
+
+/// A sender whose new cases begin in the trash. See `v1.BlockedSender`.
+package struct BlockedSenderRecord: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var blockedAt: Timestamp
+    package var blockedBy: PrincipalID
+    /// The case that was marked as spam. Nil if the sender was blocked by hand.
+    package var caseID: CaseID?
+
+    package init(
+        name: String = "",
+        blockedAt: Timestamp = .zero,
+        blockedBy: PrincipalID = PrincipalID(""),
+        caseID: CaseID? = nil
+    ) {
+        self.name = name
+        self.blockedAt = blockedAt
+        self.blockedBy = blockedBy
+        self.caseID = caseID
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.caseID)
+        writer.plain(3, self.blockedBy)
+        writer.plain(2, self.blockedAt)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.blockedAt = try reader.plain(2)
+        self.blockedBy = try reader.plain(3)
+        self.caseID = try reader.optional(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.blockedAt == right.blockedAt else { return false }
+        guard left.blockedBy == right.blockedBy else { return false }
+        guard left.caseID == right.caseID else { return false }
+        return true
     }
 }
 

@@ -35,7 +35,7 @@ package struct DirectoryKind: Sendable {
     /// The field that a refusal names if an item is missing or in use.
     let nameField: String
     /// The field that a refusal names if there would be more than `countMax` items.
-    let plural: String
+    package let plural: String
     let countMax: Int
     /// The roles that may put and remove items. `.admin` includes staff with the admin permission.
     var editors: [Role] = [.admin]
@@ -64,6 +64,8 @@ enum DirectoryEdit {
         case .removeWidget(let name): self = .remove(WidgetRecord.self, name)
         case .putTrigger(let trigger): self = .put(trigger)
         case .removeTrigger(let name): self = .remove(Trigger.self, name)
+        case .blockSender(let sender): self = .put(sender)
+        case .unblockSender(let name): self = .remove(BlockedSenderRecord.self, name)
         case .putField(let field): self = .put(field)
         case .removeField(let name): self = .remove(CustomFieldRecord.self, name)
         case .putArticle(let article): self = .put(article)
@@ -92,6 +94,7 @@ extension SystemRecord {
         case .reply(let reply): reply
         case .widget(let widget): widget
         case .trigger(let trigger): trigger
+        case .blockedSender(let sender): sender
         case .field(let field): field
         case .view(let view): view
         case .article(let article): article

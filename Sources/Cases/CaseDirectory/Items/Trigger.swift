@@ -14,6 +14,15 @@ extension Trigger: DirectoryItem {
     package var record: SystemRecord { .trigger(self) }
 
     package static let countMax = 200
+    /// The one trigger that a cluster has when it reaches version 5. SpamAssassin sets this header, and
+    /// other filters imitate it.
+    static let spamFilter = Trigger(
+        name: "Spam filter",
+        position: 1,
+        header: "X-Spam-Flag",
+        headerValue: "YES",
+        trash: true
+    )
     /// The number of items in one condition.
     static let alternativesMax = 100
     static let phraseBytesMax = 100

@@ -150,6 +150,7 @@ extension SystemState {
         switch record {
         case .principal(let entry): entry.role == .requester
         case .token(let token): token.role == .requester
+        case .blockedSender(let sender): !sender.isDomain
         default: false
         }
     }

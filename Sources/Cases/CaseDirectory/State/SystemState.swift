@@ -37,6 +37,7 @@ package struct SystemState: Sendable, Equatable {
     var viewTable = Table<TextKey, ViewRecord>()
     var widgetTable = Table<TextKey, WidgetRecord>()
     var triggerTable = Table<TextKey, Trigger>()
+    var blockedTable = Table<TextKey, BlockedSenderRecord>()
     var fieldTable = Table<TextKey, CustomFieldRecord>()
     var articleTable = Table<TextKey, ArticleRecord>()
     var results = ResultMemory()

@@ -31,13 +31,22 @@ package struct TriggerOutcome: Equatable, Sendable {
 
 extension NewCase {
     /// Lets the matching triggers act, in order. The first to set a value wins, and tags add up as
-    /// far as a case has room. The case keeps its own fields and the values in `chosen`.
+    /// far as a case has room. The case keeps its own fields and the values in `chosen`. It becomes
+    /// spam if a trigger says so, or its sender is blocked.
     package mutating func apply(
         _ triggers: [Trigger],
         keeping chosen: ChosenValues,
         _ state: SystemState
     ) -> TriggerOutcome {
         var outcome = TriggerOutcome()
+        // A follow-up goes on with a conversation, which is never spam.
+        if !chosen.contains(.notSpam), !isSample, !links.contains(where: { $0.kind == .followUpOf })
+        {
+            outcome.trashedBy = triggers.first(where: \.trash)?.name
+            spam =
+                state.block(of: requester).map { Spam(reason: .blockedSender, source: $0.name) }
+                ?? outcome.trashedBy.map { Spam(reason: .trigger, source: $0) }
+        }
         guard !triggers.isEmpty else { return outcome }
         triggerRun = TriggerRun(
             names: triggers.map(\.name),
@@ -60,10 +69,6 @@ extension NewCase {
                 if !fields.contains(where: { $0.name == field.name }) { fields.append(field) }
             }
             outcome.acknowledgement = outcome.acknowledgement ?? trigger.acknowledgement(in: state)
-        }
-        // A follow-up goes on with a conversation, which is never spam.
-        if !chosen.contains(.notSpam), !links.contains(where: { $0.kind == .followUpOf }) {
-            outcome.trashedBy = triggers.first(where: \.trash)?.name
         }
         return outcome
     }

@@ -127,6 +127,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isTitleInternal: Bool
         internal var hasChatEnded: Bool
         internal var isSample: Bool
+        internal var spam: Spam?
         internal var visitor: Visitor?
         internal var chat: LiveChatRecord?
         internal var ringsUntil: Timestamp?
@@ -212,6 +213,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isTitleInternal: Bool = false,
             hasChatEnded: Bool = false,
             isSample: Bool = false,
+            spam: Spam? = nil,
             visitor: Visitor? = nil,
             chat: LiveChatRecord? = nil,
             ringsUntil: Timestamp? = nil,
@@ -296,6 +298,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isTitleInternal = isTitleInternal
             self.hasChatEnded = hasChatEnded
             self.isSample = isSample
+            self.spam = spam
             self.visitor = visitor
             self.chat = chat
             self.ringsUntil = ringsUntil
@@ -321,6 +324,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(100, self.ringsUntil)
             writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
+            writer.optional(81, self.spam)
             writer.plain(80, self.isSample)
             writer.plain(71, self.hasChatEnded)
             writer.plain(70, self.isTitleInternal)
@@ -468,6 +472,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isTitleInternal = try reader.plain(70)
             self.hasChatEnded = try reader.plain(71)
             self.isSample = try reader.plain(80)
+            self.spam = try reader.optional(81)
             self.visitor = try reader.optional(90)
             self.chat = try reader.optional(95)
             self.ringsUntil = try reader.optional(100)
@@ -554,6 +559,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isTitleInternal == right.isTitleInternal else { return false }
             guard left.hasChatEnded == right.hasChatEnded else { return false }
             guard left.isSample == right.isSample else { return false }
+            guard left.spam == right.spam else { return false }
             guard left.visitor == right.visitor else { return false }
             guard left.chat == right.chat else { return false }
             guard left.ringsUntil == right.ringsUntil else { return false }
@@ -579,6 +585,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
             if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
+            if self.spam != nil { needed = max(needed, 5) }
             if self.visitor != nil { needed = max(needed, 5) }
             if self.chat != nil { needed = max(needed, 5) }
             if self.ringsUntil != nil { needed = max(needed, 5) }
@@ -978,6 +985,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isSample }
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
     }
+    /// Set while the case is in the trash as spam, and after such a case is erased.
+    package var spam: Spam? {
+        get { box.value.spam }
+        _modify { Box.makeUnique(&box); yield &box.value.spam }
+    }
     /// Set if the case began in a widget's chat or web form.
     package var visitor: Visitor? {
         get { box.value.visitor }
@@ -1110,6 +1122,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isTitleInternal: Bool = false,
         hasChatEnded: Bool = false,
         isSample: Bool = false,
+        spam: Spam? = nil,
         visitor: Visitor? = nil,
         chat: LiveChatRecord? = nil,
         ringsUntil: Timestamp? = nil,
@@ -1122,7 +1135,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -60,6 +60,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case review = 51
     case forward = 52
     case emailReplies = 53
+    case markSpam = 60
     case reportCall = 105
     case merge = 140
     case undoMerge = 141
@@ -122,6 +123,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .review: "review"
         case .forward: "forward"
         case .emailReplies: "email-replies"
+        case .markSpam: "mark-spam"
         case .reportCall: "report-call"
         case .merge: "merge"
         case .undoMerge: "undo-merge"
@@ -138,6 +140,7 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .review: 2
         case .forward: 3
         case .emailReplies: 5
+        case .markSpam: 5
         case .reportCall: 5
         case .merge: 5
         case .undoMerge: 5
@@ -646,6 +649,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case release(note: String)
     /// Moves the case to the bin.
     case delete(reason: String)
+    /// Moves the case to the trash as spam.
+    case markSpam
     /// Restores the case from the bin to its previous state.
     case restore
     /// Permanently erases the content of the case.
@@ -736,6 +741,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .reassign: 23
         case .release: 24
         case .delete: 25
+        case .markSpam: 60
         case .restore: 37
         case .erase: 38
         case .withdraw: 39
@@ -885,6 +891,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(25, since: end)
+        case .markSpam:
+            let end = writer.count
+            writer.nest(60, since: end)
         case .restore:
             let end = writer.count
             writer.nest(37, since: end)
@@ -1114,6 +1123,11 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .delete(reason: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
+        case 60:
+            let outer = try reader.enter()
+            self = .markSpam
+            try reader.leave(outer)
+            try reader.advance()
         case 37:
             let outer = try reader.enter()
             self = .restore
@@ -1335,6 +1349,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             break
         case .delete(_):
             break
+        case .markSpam:
+            needed = 5
         case .restore:
             break
         case .erase(_):
@@ -1546,6 +1562,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var senders: [Sender]
         internal var sendsMessage: Bool
         internal var isSample: Bool
+        internal var spam: Spam?
         internal var visitor: Visitor?
         internal var chatWidget: String
         internal var call: CallReport?
@@ -1569,6 +1586,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             senders: [Sender] = [],
             sendsMessage: Bool = false,
             isSample: Bool = false,
+            spam: Spam? = nil,
             visitor: Visitor? = nil,
             chatWidget: String = "",
             call: CallReport? = nil,
@@ -1591,6 +1609,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.senders = senders
             self.sendsMessage = sendsMessage
             self.isSample = isSample
+            self.spam = spam
             self.visitor = visitor
             self.chatWidget = chatWidget
             self.call = call
@@ -1604,6 +1623,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(105, self.call)
             writer.plain(95, self.chatWidget)
             writer.optional(90, self.visitor)
+            writer.optional(81, self.spam)
             writer.plain(80, self.isSample)
             writer.plain(15, self.sendsMessage)
             writer.repeated(14, self.senders)
@@ -1639,6 +1659,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.senders = try reader.repeated(14)
             self.sendsMessage = try reader.plain(15)
             self.isSample = try reader.plain(80)
+            self.spam = try reader.optional(81)
             self.visitor = try reader.optional(90)
             self.chatWidget = try reader.plain(95)
             self.call = try reader.optional(105)
@@ -1663,6 +1684,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.senders == right.senders else { return false }
             guard left.sendsMessage == right.sendsMessage else { return false }
             guard left.isSample == right.isSample else { return false }
+            guard left.spam == right.spam else { return false }
             guard left.visitor == right.visitor else { return false }
             guard left.chatWidget.hasSameBytes(as: right.chatWidget) else { return false }
             guard left.call == right.call else { return false }
@@ -1678,6 +1700,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if !self.senders.isEmpty { needed = max(needed, 2) }
             if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
             if !self.isSample.isProtoDefault { needed = max(needed, 5) }
+            if self.spam != nil { needed = max(needed, 5) }
             if self.visitor != nil { needed = max(needed, 5) }
             if !self.chatWidget.isProtoDefault { needed = max(needed, 5) }
             if self.call != nil { needed = max(needed, 5) }
@@ -1768,6 +1791,12 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isSample }
         _modify { Box.makeUnique(&box); yield &box.value.isSample }
     }
+    /// If set, the case begins in the trash, without an acknowledgement or an AI agent. Ignored if the
+    /// case has an owner from its start, or staff send its first message.
+    package var spam: Spam? {
+        get { box.value.spam }
+        _modify { Box.makeUnique(&box); yield &box.value.spam }
+    }
     /// See `CaseRecord.visitor`. Only the service for visitors sets it.
     package var visitor: Visitor? {
         get { box.value.visitor }
@@ -1811,13 +1840,14 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         senders: [Sender] = [],
         sendsMessage: Bool = false,
         isSample: Bool = false,
+        spam: Spam? = nil,
         visitor: Visitor? = nil,
         chatWidget: String = "",
         call: CallReport? = nil,
         triggerRun: TriggerRun? = nil,
         assistantLimit: TimeSpan? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -44,7 +44,13 @@ package enum CaseMachine {
             if case .create(let new) = command.action {
                 guard record == nil else { throw .alreadyDone(action: command.action.name) }
                 guard let newID else { throw .missing(field: "id") }
-                let events = try create(new, command, id: newID, at: at, facts: facts)
+                let events = try create(
+                    new.settlingSpam(),
+                    command,
+                    id: newID,
+                    at: at,
+                    facts: facts
+                )
                 try check(events, facts)
                 try command.checkBlindCopies(of: events)
                 return .success(try command.attachingFiles(to: events))
@@ -120,10 +126,11 @@ package enum CaseMachine {
                 .applying(events, by: actor, action: action, at: at)
             var report = command
             (report.target, report.action) = (id, .reportCall(call))
-            return events + (try decide(record, report, at: at, facts: facts, newID: id).get())
+            let reported = try decide(record, report, at: at, facts: facts, newID: id).get()
+            return events + reported + new.spamEvents
         }
         guard row.effects.contains(.takes), case .status(let status) = row.to else {
-            return events + new.assistantEvents
+            return events + new.assistantEvents + new.spamEvents
         }
         events.append(.ownerChanged(from: nil, to: command.actor.id, role: role))
         // An email that starts a case waits for the customer, as any reply does.
@@ -222,7 +229,9 @@ package enum CaseMachine {
         let record = context.record
         let actor = context.command.actor
         let action = context.command.action.name
-        guard maySee(actor, record) else { throw invisibility(of: actor, to: record, action) }
+        guard maySee(actor, record) || context.undoesSpam else {
+            throw invisibility(of: actor, to: record, action)
+        }
         let possible = Relationship.possible(for: actor)
         let rows = rows[Int(action.rawValue)]
         let version = context.facts.version

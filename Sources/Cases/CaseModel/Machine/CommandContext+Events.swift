@@ -170,7 +170,7 @@ extension CommandContext {
         case .create, .assign, .accept, .decline, .assignToMe, .takeBack, .park,
             .waitForExternal, .resume, .reopen,
             .transferToQueue, .transferToAgent, .reassign, .delete, .closeByTimer, .archive,
-            .restore, .withdraw, .thanks:
+            .markSpam, .restore, .withdraw, .thanks:
             return []
         }
     }

@@ -110,6 +110,8 @@ struct CommandContext {
             guard record.needsHelpSince != nil else { throw .alreadyDone(action: .helped) }
         case .notErased:
             guard !record.isErased else { throw .alreadyDone(action: .erase) }
+        case .undoesSpam:
+            guard undoesSpam else { throw .notFound }
         case .trashTimeOver:
             try demand(record.eraseAt, by: at)
         case .targetIsLinked:

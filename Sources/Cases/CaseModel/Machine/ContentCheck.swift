@@ -131,6 +131,7 @@ enum ContentCheck {
             throw .invalid(field: "links", reason: "nothing follows a case that is new")
         }
         try size(new.acknowledgement, "acknowledgement", CaseLimits.textBytesMax)
+        try size(new.spam?.source ?? "", "spam", CaseLimits.titleBytesMax)
         var checked = new
         // Drop the text of the automatic acknowledgement here, because it is stored as a separate
         // history entry.

@@ -34,7 +34,8 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     /// An intake channel that delivers a third party's reply to one of our mails on the case.
     package static let correspondent = Relationship(rawValue: 1 << 10)
 
-    /// The person who recently moved the case to its queue and can still undo the move.
+    /// The person who recently moved the case to its queue, or marked it as spam, and can still undo
+    /// that.
     package static let mover = Relationship(rawValue: 1 << 12)
     /// A reviewer of the case's team.
     package static let reviewer = Relationship(rawValue: 1 << 13)
@@ -72,11 +73,11 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Relationship
     {
         let owns = record.owner == actor.id
-        let mover: Relationship = record.moved?.by == actor.id ? .mover : []
+        let mover: Relationship = (record.spamMarker ?? record.moved?.by) == actor.id ? .mover : []
         switch actor.role {
         case .requester: return possible(for: actor)
         case .agent:
-            if owns { return [.teamAgent, .owner] }
+            if owns { return record.spamMarker == nil ? [.teamAgent, .owner] : mover }
             return isOfTeam(actor, in: record, doing: action)
                 ? mover.union(.teamAgent) : mover
         case .supervisor: return owns ? [.supervisor, .owner] : mover.union(.supervisor)

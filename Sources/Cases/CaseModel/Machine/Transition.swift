@@ -153,6 +153,8 @@ package struct Transition: Hashable, Sendable {
         case hasOpenAlert
         /// The action includes no closing notes. Only staff may write such notes.
         case noNotes
+        /// The actor marked the case as spam less than `CaseLimits.takeBackTime` ago.
+        case undoesSpam
         /// The case has not been erased.
         case notErased
         /// The case has been in the recycle bin for at least `CaseLimits.trashTime`.

@@ -86,6 +86,7 @@ extension CaseRecord {
                 waitsSince = waitsSince ?? at
             }
             enter(to, from: from, by: action, at: at)
+            trackSpam(after: action, by: actor, at: at)
             backSince = actor.role == .system && to == .open ? at : nil
         case .ownerChanged(_, let to, let role):
             // Record the previous owner's role, so that a case returned by an AI agent goes to a
@@ -312,6 +313,7 @@ extension CaseRecord {
         links = new.links
         alsoFor = new.alsoFor
         isSample = new.isSample
+        spam = new.spam
         visitor = new.visitor
         assistant = new.assistantLimit.map { AssistantTurn(limit: $0) }
     }
@@ -324,7 +326,7 @@ extension CaseRecord {
         by action: ActionName,
         at: Timestamp
     ) {
-        if action == .delete {
+        if to == .deleted, action != .erase {
             // Keep all other fields, so that the case can be restored.
             deletion = Deletion(from: from, at: at)
             status = to
@@ -450,6 +452,7 @@ extension CaseRecord {
         copies = []
         isUnread = false
         deletion = nil
+        spam?.source = ""
         answeredSolution = nil
         alerts = []
         moved = nil

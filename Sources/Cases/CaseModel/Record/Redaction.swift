@@ -22,7 +22,9 @@ extension CaseEvent {
         case .created(let new):
             return .created(new.redactedForRequester())
         case .statusChanged(let from, let to, let action, _):
-            return .statusChanged(from: from, to: to, action: action, reason: "")
+            // The customer of a restored case need not learn that it was taken for spam.
+            let shown = action == .markSpam ? .delete : action
+            return .statusChanged(from: from, to: to, action: shown, reason: "")
         case .commentAdded(let message, let byThirdParty):
             return byThirdParty
                 ? nil

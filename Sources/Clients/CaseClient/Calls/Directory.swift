@@ -125,6 +125,13 @@ extension CaseClient.Directory {
         try await pages(DirectoryMethods.listFields, \.fields, \.name, options).byPosition
     }
 
+    /// All blocked senders, sorted by name. For supervisors and admins.
+    public func blockedSenders(
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> [BlockedSender] {
+        try await pages(DirectoryMethods.listBlockedSenders, \.senders, \.name, options)
+    }
+
     /// All widgets, sorted by name.
     public func widgets(
         options: CaseCallOptions = CaseCallOptions()

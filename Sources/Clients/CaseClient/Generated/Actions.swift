@@ -212,9 +212,17 @@ extension CaseOperation {
         }))
     }
 
+    /// Move a case to the trash as spam, and block its sender.
+    ///
+    /// No statistics count the case. A sender is not blocked if the address may be forged, was only
+    /// typed into a form or chat, or belongs to the company or to a registered customer. `restore`
+    /// undoes both steps; you may do that yourself for ten minutes.
+    public static let markSpam = CaseOperation(.markSpam(.init()))
+
     /// As a supervisor, restore a case from the trash.
     ///
-    /// If its owner has left meanwhile, the case waits in its queue.
+    /// If its owner has left meanwhile, the case waits in its queue. Restoring spam unblocks its
+    /// sender's address or number, but not a domain.
     public static let restore = CaseOperation(.restore(.init()))
 
     /// As a supervisor, permanently erase a case's contents and customer data.
@@ -361,6 +369,8 @@ extension CaseOperation {
             self = .withdraw
         case "delete":
             self = .delete(reason: value("reason"))
+        case "mark-spam":
+            self = .markSpam
         case "restore":
             self = .restore
         case "erase":

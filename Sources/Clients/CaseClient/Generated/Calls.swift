@@ -255,6 +255,33 @@ extension CaseClient {
             try await client.command(DirectoryMethods.removeField, .with { $0.name = name }, options).directoryVersion
         }
 
+        /// Blocks a sender, so that their new cases begin in the trash. For supervisors and admins. Blocked
+        /// senders need cluster version 5.
+        /// - Parameters:
+        ///   - sender: An email address, a domain such as `example.com`, or a phone number. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func blockSender(
+            _ sender: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.blockSender, .with { $0.sender = sender }, options).directoryVersion
+        }
+
+        /// Unblocks a sender. Their cases stay in the trash. For supervisors and admins.
+        /// - Parameters:
+        ///   - sender: An email address, a domain such as `example.com`, or a phone number. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func unblockSender(
+            _ sender: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.unblockSender, .with { $0.sender = sender }, options).directoryVersion
+        }
+
         /// Returns each agent's case load and the waiting cases. All staff and admins may call this.
         /// - Parameters:
         ///   - options: The deadline and token of this call.

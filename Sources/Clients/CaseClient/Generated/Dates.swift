@@ -254,6 +254,14 @@ extension Widget {
     }
 }
 
+extension BlockedSender {
+    /// The time of the block.
+    public var blockedAt: Date {
+        get { Date(milliseconds: blockedAtMs) }
+        set { blockedAtMs = newValue.milliseconds }
+    }
+}
+
 extension BoardLine {
     /// The time at which the first of these cases began waiting.
     public var oldestAt: Date? {

@@ -61,13 +61,14 @@ extension Desk {
     /// If the user need not see the conflicting change, this method retries. Each retry needs a new
     /// idempotency key, because the cluster remembers the refusal for the old key. The new key is
     /// derived deterministically, so a form submitted twice still takes effect once.
+    @discardableResult
     func execute(
         _ action: CaseOperation,
         named name: String,
         on caseID: CaseID,
         _ form: FormValues
-    ) async throws {
-        _ = try await checkingCollisions(named: name, on: caseID, form) {
+    ) async throws -> Receipt {
+        try await checkingCollisions(named: name, on: caseID, form) {
             version,
             options throws(CaseClientError) in
             try await client.cases.execute(action, on: caseID, expecting: version, options: options)

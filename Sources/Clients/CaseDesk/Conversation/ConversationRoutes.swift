@@ -39,7 +39,7 @@ extension DeskRoutes {
                 return Response(status: .notFound)
             }
             let id = try CaseID(checking: caseID)
-            try await desk.execute(action, named: name, on: id, form)
+            let receipt = try await desk.execute(action, named: name, on: id, form)
             if name == "mark-sender",
                 let merge = try await desk.updateProfile(afterMarking: form, on: id)
             {
@@ -48,11 +48,13 @@ extension DeskRoutes {
             // These steps can take the case out of the user's sight.
             let mayHide = [
                 "transfer-to-queue", "transfer-to-agent", "escalate", "decline", "delete",
+                "mark-spam",
             ]
             var isGone = name == "erase"
             if mayHide.contains(name) { isGone = try await desk.actions(on: id) == nil }
             let path = "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")"
-            return .redirect(to: path + StepResult.query(after: name))
+            let query = SpamStep(name, receipt)?.query ?? StepResult.query(after: name)
+            return .redirect(to: path + query)
         } catch let error as CaseClientError {
             // Treat an update that changes nothing as successful.
             if name == "update", error.field == "update" {

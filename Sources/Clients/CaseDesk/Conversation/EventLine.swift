@@ -107,6 +107,11 @@ struct EventLine {
         case .withdraw: t.markup("Withdrawn by \(actor)")
         case .merge: t.markup("Merged by \(actor)")
         case .delete: t.markup("Moved to Trash by \(actor)")
+        case .markSpam:
+            entry.isByStaff
+                ? t.markup("Marked as spam by \(actor)")
+                : log.record.spam.map { "\(t.words(for: $0, name: log.name))" }
+                    ?? t.markup("Moved to Trash as spam")
         case .restore: t.markup("Restored by \(actor)")
         default: nil
         }

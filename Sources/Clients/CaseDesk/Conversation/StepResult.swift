@@ -23,6 +23,7 @@ struct StepResult: Component {
     }
 
     var html: HTML {
+        if let step = SpamStep(done: done) { return step.strip(t, content.view, client).html }
         guard let (text, opposite) = outcome else { return .nothing }
         if done == "merge" { return Strip(text: "\(text)", button: undoOfMerge).html }
         var words: HTML = "\(text)"

@@ -7,7 +7,8 @@ enum Icon: String, CaseIterable {
     // Case states, each with a distinct shape
     case new, escalated, open, waiting, parked, solved, bin
     // Actions
-    case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts, merge
+    case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts, merge,
+        block
     // Writing
     case bold, list, link
     // Navigation
@@ -62,6 +63,7 @@ enum Icon: String, CaseIterable {
                 "M8 2.5a4 4 0 0 0-4 4c0 3.5-1.5 4.5-1.5 5h11c0-.5-1.5-1.5-1.5-5a4 4 0 0 0-4-4zM6.8 13.6h2.4"
             )
         case .bin: line("M3 4.5h10M6 4.5V3h4v1.5M4.3 4.5l.6 9h6.2l.6-9M6.8 7v4M9.2 7v4")
+        case .block: ring(5.5) + line("M4.1 4.1l7.8 7.8")
         case .search: line("M7 12A5 5 0 1 0 7 2a5 5 0 0 0 0 10zM10.7 10.7 14 14")
         case .plus: line("M8 3v10M3 8h10")
         case .down: line("M4.5 6.5 8 10l3.5-3.5")

@@ -24,6 +24,7 @@ extension ActionButton {
         ActionButton(action: "review", label: Phrase("Review"), icon: .eye, key: "", fields: [.mark, .remarks], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "close", label: Phrase("Close case"), icon: .solved, key: "", fields: [.note], isNext: false, opensNextCase: true, actsAtOnce: false),
         ActionButton(action: "restore", label: Phrase("Restore"), icon: .undo, key: "", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
+        ActionButton(action: "mark-spam", label: Phrase("Spam"), icon: .block, key: "!", fields: [], isNext: false, opensNextCase: true, actsAtOnce: false),
         ActionButton(action: "delete", label: Phrase("Move to Trash"), icon: .bin, key: "", fields: [.reason], isNext: false, opensNextCase: true, actsAtOnce: true),
         ActionButton(action: "erase", label: Phrase("Erase permanently"), icon: .bin, key: "", fields: [.reason, .sure], isNext: false, opensNextCase: true, actsAtOnce: false)
     ]

@@ -42,7 +42,9 @@ struct CaseRow {
         let hasBounced = isBack && last.from != PrincipalID.assistant.rawValue
         let bounced: HTML = #"<span class="late">\#(t("Not delivered"))</span> · "#
         let text: HTML =
-            if record.lastMessage == nil, record.call?.hasVoicemail == true {
+            if let spam = record.spam {
+                "\(t.words(for: spam, name: t.staffName)) · \(t.customer(of: record))"
+            } else if record.lastMessage == nil, record.call?.hasVoicemail == true {
                 "\(t("Missed call with voicemail"))"
             } else if record.lastMessage == nil {
                 "\(t.customer(of: record))"

@@ -59,7 +59,7 @@ struct EmptyPane: Component {
             return state(.at, t("No unread mentions"), text)
         case .due: return state(.solved, t("No SLA target is running"), "")
         case .trash:
-            let text = t("Deleted cases can be restored from here until they are erased.")
+            let text = t("Deleted cases and spam can be restored from here for 30 days.")
             return state(.bin, t("Trash is empty"), text)
         case .find, .customer:
             return state(

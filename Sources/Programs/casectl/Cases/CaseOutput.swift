@@ -11,6 +11,8 @@ extension Session {
             + "owner \(owner)\n"
             + receipt.notMentioned.map { "\($0) may not read this case, and was not notified\n" }
             .joined()
+            + (receipt.unblockedSender.isEmpty ? "" : "unblocked \(receipt.unblockedSender)\n")
+            + (receipt.blockedSender.isEmpty ? "" : "\(receipt.blockedSender) is blocked\n")
         try show(receipt.json, printable(line, keepLines: true))
     }
 
@@ -20,6 +22,7 @@ extension Session {
         lines.add("id", record.idText)
         lines.add("title", record.title)
         lines.add("status", label(record.statusIfKnown))
+        if let spam = record.spam { lines.add("spam", "\(spam.reason.label) \(spam.source)") }
         lines.add("version", "\(record.version)")
         lines.add("owner", record.owner)
         lines.add("mentions", record.mentions.map(\.name).joined(separator: ", "))

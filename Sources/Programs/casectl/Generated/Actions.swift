@@ -8,7 +8,7 @@ extension CaseCommand {
         CommandGroup(name: "Write", subcommands: [CommentVerb.self, AnswerWithoutTakingVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
         CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, ThanksVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
-        CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
+        CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, MarkSpamVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
         CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, MergeVerb.self, UndoMergeVerb.self, ReviewVerb.self])
     ]
     static let formerNames = [
@@ -38,6 +38,7 @@ extension CaseCommand {
         "case reopen --reason": "--text",
         "case close --notes": "--text",
         "case delete --reason": "--text",
+        "case mark-spam": "spam",
         "case erase --reason": "--text",
         "case add-tag": "tag",
         "case tag --tag": "--text",
@@ -461,11 +462,23 @@ extension DeleteVerb: TextCommand {
     static let isTextRequired = false
 }
 
+struct MarkSpamVerb: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "spam",
+        abstract: "Move a case to the trash as spam, and block its sender.",
+        discussion: "No statistics count the case. A sender is not blocked if the address may be forged, was only typed into a form or chat, or belongs to the company or to a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes."
+    )
+    @OptionGroup var target: VerbOptions
+    func action() throws -> CaseOperation {
+        .markSpam
+    }
+}
+
 struct RestoreVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "restore",
         abstract: "As a supervisor, restore a case from the trash.",
-        discussion: "If its owner has left meanwhile, the case waits in its queue."
+        discussion: "If its owner has left meanwhile, the case waits in its queue. Restoring spam unblocks its sender's address or number, but not a domain."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {

@@ -48,6 +48,7 @@ extension Case {
             "draft": draft,
             "actions": actions,
             "is_sample": isSample,
+            "spam": spam,
             "visitor": visitor,
             "call": call,
             "call_count": callCount,
@@ -328,7 +329,29 @@ extension Receipt: JSONConvertible {
             "owner": JSONValue.optional(owner),
             "at": Times.json(atMs),
             "key": JSONValue.optional(idempotencyKey),
-            "not_mentioned": JSONValue.optional(notMentioned)
+            "not_mentioned": JSONValue.optional(notMentioned),
+            "blocked_sender": JSONValue.optional(blockedSender),
+            "unblocked_sender": JSONValue.optional(unblockedSender)
+        ]
+    }
+}
+
+extension Spam: JSONConvertible {
+    var json: JSONValue {
+        [
+            "reason": reason.label,
+            "source": JSONValue.optional(source)
+        ]
+    }
+}
+
+extension BlockedSender: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "blocked_at": Times.json(blockedAtMs),
+            "blocked_by": blockedBy,
+            "case_id": JSONValue.optional(caseIDText)
         ]
     }
 }

@@ -38,6 +38,7 @@ extension ExecuteRequest {
         case .close(let body): try .close(notes: Check.length(body.text, "close.text", bytesMax: CaseLimits.textBytesMax))
         case .withdraw: .withdraw
         case .delete(let body): try .delete(reason: Check.length(body.reason, "delete.reason", bytesMax: CaseLimits.textBytesMax))
+        case .markSpam: .markSpam
         case .restore: .restore
         case .erase(let body): try .erase(reason: Check.length(body.reason, "erase.reason", bytesMax: CaseLimits.textBytesMax))
         case .redact(let body): .redact(entry: body.entry, attachment: body.attachment)

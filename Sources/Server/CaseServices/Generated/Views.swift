@@ -40,6 +40,7 @@ extension Case {
         self.senders = value.senders
         self.review = value.review
         self.isSample = value.isSample
+        self.spam = value.spam
         self.visitor = value.visitor
         if let item = value.chat { self.chat = .init(item) }
         for item in value.mentions { self.mentions.append(.init(item)) }

@@ -193,6 +193,7 @@ enum Fixture {
         case .reassign: return .reassign(freeAgent, reason: "knows lamps")
         case .release: return .release(note: "has left")
         case .delete: return .delete(reason: byStaff ? "asked for" : "")
+        case .markSpam: return .markSpam
         case .restore: return .restore
         case .redact: return .redact(entry: 1, attachment: 0)
         case .erase: return .erase(reason: byStaff ? "asked for" : "")

@@ -343,6 +343,7 @@ struct RandomValues {
         case .transferToAgent: .transferToAgent(agentFacts(), reason: text())
         case .reassign: .reassign(agentFacts(), reason: text())
         case .release: .release(note: text())
+        case .markSpam: .markSpam
         case .delete: .delete(reason: text())
         case .redact: .redact(entry: number(), attachment: limit())
         case .erase: .erase(reason: text())

@@ -209,6 +209,7 @@ struct RandomLog {
             .proposeSolution(note: "n", message: ""), .thanks, .thanks, .markRead,
             .rejectSolution(reason: "no"), .reopen(reason: "r"), .close(notes: "done"),
             .close(notes: "done"), chance(of: 50) ? .delete(reason: "spam") : .accept, .restore,
+            chance(of: 30) ? .markSpam : .accept,
             // Erase rarely, because an erased case accepts no more commands.
             chance(of: 20) ? .erase(reason: "spam") : .resume, .addTag("vip"), .removeTag("vip"),
             .update(FieldUpdate(title: "title \(number)", priority: .urgent)),

@@ -175,6 +175,7 @@ import Testing
             (["transfer-agent", "--to", "a"], .transfer(toAgent: "a")),
             (["reassign", "--to", "a", "--reason", "r"], .reassign(to: "a", reason: "r")),
             (["delete", "--reason", "r"], .delete(reason: "r")), (["restore"], .restore),
+            (["spam"], .markSpam),
             (["erase", "--reason", "r", "--yes"], .erase(reason: "r")), (["withdraw"], .withdraw),
             (["thanks"], .thanks), (["mark-read"], .markRead),
             (

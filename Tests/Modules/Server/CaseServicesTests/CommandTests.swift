@@ -62,6 +62,7 @@ import Testing
             (.reassign(.with { $0.agent = "anna" }), .reassign(TestDirectory.anna, reason: "")),
             (.delete(.with { $0.reason = "r" }), .delete(reason: "r")),
             (.restore(.init()), .restore),
+            (.markSpam(.init()), .markSpam),
             (.erase(.with { $0.reason = "r" }), .erase(reason: "r")),
             (.withdraw(.init()), .withdraw),
             (.thanks(.init()), .thanks), (.markRead(.init()), .markRead),

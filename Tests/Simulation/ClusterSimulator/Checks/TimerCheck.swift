@@ -183,7 +183,7 @@ final class TimerCheck {
                 due[item.caseID] = until
                 silences[item.caseID] = nil
                 if until == nil { silences[item.caseID] = (since: item.at, isToRemind: false) }
-            case .delete:
+            case .delete, .markSpam:
                 let id = item.caseID
                 binned[id] = (status: item.before?.status, due: due[id], closedAt: closedAt[id])
             case .restore:
@@ -201,7 +201,7 @@ final class TimerCheck {
             settle(item)
             let expected: Timestamp? =
                 switch item.action {
-                case .delete: item.at + CaseLimits.trashTime
+                case .delete, .markSpam: item.at + CaseLimits.trashTime
                 case .erase: item.at + CaseLimits.erasureNoticeTime
                 default: [due[item.caseID], reminder(of: item)].compactMap(\.self).min()
                 }

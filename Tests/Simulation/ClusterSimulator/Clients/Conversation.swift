@@ -102,7 +102,9 @@ enum Conversation {
         case 94..<96: action = .resume
         case 96..<97:
             actor = supervisor
-            action = .delete(reason: "a mistake")
+            action =
+                world.clusterVersion >= 5 && world.chance(50)
+                ? .markSpam : .delete(reason: "a mistake")
         case 97..<98:
             actor = supervisor
             action = world.chance(50) ? .restore : .erase(reason: "asked for")

@@ -186,6 +186,15 @@ struct CasesService: Sendable {
         if [.delete, .erase].contains(command.action.name) {
             return context.remove(command, scope, in: shard, reply: answer)
         }
+        if [.markSpam, .restore].contains(command.action.name) {
+            return context.detached { (result: Result<Receipt, WireError>) in
+                reply.answer(result, metadata: context.guidance(shard)) { $0 }
+            } _: {
+                try await command.action.name == .markSpam
+                    ? context.markSpam(command, scope, in: shard)
+                    : context.restore(command, scope, in: shard)
+            }
+        }
         assignments.propose(command, scope: scope, to: shard) { result in
             guard case .failure(let error) = result, command.actor.role == .requester,
                 error.detail.kind == ErrorKind.wrongStatus.rawValue

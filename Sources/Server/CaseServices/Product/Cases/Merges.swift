@@ -186,9 +186,10 @@ extension ServiceContext {
         return try await query(ReadRecord(id), of: shard)
     }
 
-    private func detached(
-        _ reply: @escaping ReceiptReply,
-        _ body: @escaping @Sendable () async throws -> CaseReceipt
+    /// Runs `body` in a task, and replies with its result.
+    func detached<Answer: Sendable>(
+        _ reply: @escaping @Sendable (Result<Answer, WireError>) -> Void,
+        _ body: @escaping @Sendable () async throws -> Answer
     ) {
         Task {
             do {

@@ -42,6 +42,10 @@ extension CustomerService {
         guard report.remaining == 0 else { return report }
         // The report needs the identities, which a repeated call no longer has without the profile.
         try await addUnreached(of: known, to: &report, by: actor)
+        try await context.catchUpDirectory()
+        for entry in context.system.machine.state.blocks(ofIdentities: known.requesters) {
+            try await context.unblock(entry)
+        }
         for profile in known.hidden { try await forget(known, in: profile, by: actor) }
         if let profile = known.profile { try await eraseProfile(profile.id) }
         report.done = true

@@ -53,13 +53,11 @@ extension IntakeJob {
             senders: isFollowUp ? ended?.senders ?? [] : [],
             isSample: contact.isSample
         )
-        let outcome = await context.runTriggers(
-            on: &new,
-            saying: contact.text,
-            // A second queue's copy of an email exists to reach that queue.
-            keeping: isRoutedByAddress && sibling == nil ? [] : .queue
-        )
-        if customer == nil, outcome.trashedBy == nil {
+        // A second queue's copy of an email exists to reach that queue.
+        var chosen: ChosenValues = isRoutedByAddress && sibling == nil ? [] : .queue
+        if answersOurEmail { chosen.insert(.notSpam) }
+        let outcome = await context.runTriggers(on: &new, saying: contact.text, keeping: chosen)
+        if customer == nil, new.spam == nil {
             new.acknowledgement = await acknowledgement(of: new, outcome.acknowledgement)
         }
         return context.command(intakeActor, target: nil, action: .create(new))
@@ -76,6 +74,11 @@ extension IntakeJob {
         try await settle(receipt.id, linkedTo: old)
         let outcome: SubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
         return try await respond(receipt.id, outcome, duplicate: false)
+    }
+
+    /// True if the email names a Message-ID of ours with its signature, which only a recipient knows.
+    private var answersOurEmail: Bool {
+        contact.references.contains { SentMail(messageID: $0)?.isGenuine(secret: secret) == true }
     }
 
     /// The sender's Reply-To address, unless it equals the sender's address or belongs to the help

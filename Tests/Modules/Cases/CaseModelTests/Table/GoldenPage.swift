@@ -36,6 +36,7 @@ enum GoldenPage {
           propose-solution    A>resolved S>resolved
           thanks              A>resolved S>resolved
           delete              A>deleted S>deleted
+          mark-spam           A>deleted S>deleted
           erase               S>deleted
           redact              S=
           comment             R= A>open S>open IN= C=
@@ -72,6 +73,7 @@ enum GoldenPage {
           close               R>closed A>closed S>closed
           propose-solution    A>resolved S>resolved
           delete              S>deleted
+          mark-spam           A>deleted S>deleted
           erase               S>deleted
           redact              S=
           comment             R= A>open S>open IN= C=
@@ -111,6 +113,7 @@ enum GoldenPage {
           release             SYS>new
           close               R>closed O>closed B>closed S>closed
           delete              O>deleted B>deleted S>deleted
+          mark-spam           O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
           comment             R= O>open B>open S= IN= C=
@@ -152,6 +155,7 @@ enum GoldenPage {
           release             SYS>new
           close               R>closed O>closed B>closed S>closed
           delete              O>deleted B>deleted S>deleted
+          mark-spam           O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
           comment             R= O= B= S= IN= C=
@@ -384,6 +388,7 @@ enum GoldenPage {
           close               R>closed S>closed
           propose-solution    S>resolved
           comment             R= S>open IN= C=
+          mark-spam           S>deleted
           merge               S>closed
           receive-merge       S=
         """

@@ -394,7 +394,9 @@ private struct Life {
         let timers: [ActionName] =
             record?.status == .resolved ? [.closeByTimer] : [.resume, .archive, .serviceLevel]
         var name = values.pick(who == .system && values.flag() ? timers : names)
-        if [.close, .delete, .erase].contains(name), values.below(4) > 0 { name = .comment }
+        if [.close, .delete, .markSpam, .erase].contains(name), values.below(4) > 0 {
+            name = .comment
+        }
         if record?.status == .deleted { name = values.pick([.restore, .delivered, .erase]) }
         if record?.status == .resolved, values.below(16) == 0 { name = .reopen }
         let byStaff = Fixture.Who.staff.contains(who)

@@ -86,7 +86,7 @@ enum LifecyclePage {
     private static let people: [(Relationship, String)] = [
         (.requester, "customer"), (.link, "email link"), (.visitor, "chat visitor"),
         (.owner, "owner"), (.teamAgent, "agent"),
-        (.supervisor, "supervisor"), (.mover, "whoever transferred it"), (.reviewer, "reviewer"),
+        (.supervisor, "supervisor"), (.mover, "whoever moved it there"), (.reviewer, "reviewer"),
         (.aiAgent, "AI agent"), (.aiOwner, "AI agent that owns it"),
         (.aiSender, "AI agent that may send"), (.system, "system"), (.intake, "channel"),
         (.awaitedParty, "awaited third party"), (.correspondent, "anybody who answers our email"),
@@ -130,6 +130,7 @@ enum LifecyclePage {
         case .noAnswer: "No reply came"
         case .emailReplies: "Email unseen chat replies"
         case .callForHelp: "Alert supervisors"
+        case .markSpam: "Spam"
         case .helped: "Dismiss alert"
         case .serviceLevel: "SLA warning or breach"
         case .submitSurvey: "Rate (CSAT)"
@@ -199,6 +200,7 @@ enum LifecyclePage {
         case .notMerged: "Unless a merge closed it."
         case .once: "Once."
         case .notAlertedYet: "Once for each reason."
+        case .undoesSpam: "For ten minutes after Spam."
         case .notErased: "Unless it is erased."
         case .carriedBeforeVersion5: nil
         case .carriesMessage, .linkByStaff, .unread, .hasOpenAlert, .noNotes: nil

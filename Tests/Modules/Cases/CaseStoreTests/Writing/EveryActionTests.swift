@@ -138,6 +138,8 @@ import Testing
         #expect(try fixture.record(three).status == .deleted)
         _ = try run(People.boss, .restore, three)
         #expect(try fixture.record(three).status == .new)
+        _ = try run(anna, .markSpam, three)
+        #expect(try fixture.record(three).spam == Spam(reason: .marked, source: anna.id.rawValue))
         _ = try run(People.boss, .erase(reason: "asked for"), three)
         #expect(try fixture.record(three).isErased)
         let four = try run(People.kim, newCase("Withdrawn"), nil)

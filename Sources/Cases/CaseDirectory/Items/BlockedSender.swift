@@ -1,0 +1,136 @@
+import CaseModel
+import Primitives
+
+extension BlockedSenderRecord: DirectoryItem {
+    package static let kind = DirectoryKind(
+        subject: .blockedSender,
+        nameField: "sender",
+        plural: "blocked senders",
+        countMax: SystemLimits.blockedSendersMax,
+        editors: [.admin, .supervisor],
+        // Agents add senders all day, which must not make an admin's open form stale.
+        isVersioned: false
+    )
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.blockedTable }
+    package var record: SystemRecord { .blockedSender(self) }
+
+    package var isDomain: Bool { Self.isDomain(name) }
+
+    /// Returns the name under which an address, a domain or an international number is blocked. Nil
+    /// for any other text. `@example.com` and `*@example.com` mean the domain.
+    package static func name(for text: String) -> String? {
+        guard text.utf8.count <= CaseLimits.nameBytesMax else { return nil }
+        let prefix = ["@", "*@"].first { text.utf8.starts(with: $0.utf8) } ?? ""
+        let host = text.utf8.dropFirst(prefix.utf8.count).map {
+            (65...90).contains($0) ? $0 | 32 : $0
+        }
+        let domain = String(decoding: host, as: UTF8.self)
+        if isDomain(domain) { return domain }
+        guard prefix.isEmpty else { return nil }
+        return ContactURI.normalized(text).flatMap(name(ofContact:))
+    }
+
+    /// Returns the address or number in a `mailto:` or `tel:` URI.
+    static func name(ofContact uri: String) -> String? {
+        guard uri.utf8.starts(with: "tel:".utf8) else { return ContactURI.address(in: uri) }
+        return String(decoding: uri.utf8.dropFirst(4), as: UTF8.self)
+    }
+
+    /// True for two or more labels, of which the last begins with a letter, unlike a phone number's.
+    private static func isDomain(_ text: String) -> Bool {
+        let labels = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        func isLetter(_ byte: UInt8) -> Bool { (97...122).contains(byte) || byte >= 0x80 }
+        return labels.count >= 2 && labels.last?.first.map(isLetter) == true
+            && labels.allSatisfy { label in
+                !label.isEmpty
+                    && label.allSatisfy { isLetter($0) || (48...57).contains($0) || $0 == 45 }
+            }
+    }
+
+    /// Returns a host and the domains above it, such as `mail.example.com`, `example.com` and `com`.
+    static func domains(of host: String) -> [String] {
+        let labels = host.utf8.split(separator: UInt8(ascii: "."))
+        return labels.map { String(decoding: host.utf8[$0.startIndex...], as: UTF8.self) }
+    }
+
+    package func validate(in state: SystemState) throws(SystemRefusal) {
+        guard Self.name(for: name)?.hasSameBytes(as: name) == true else {
+            throw .invalid(
+                field: "sender",
+                reason: "takes an email address, a domain such as example.com, or a phone number"
+            )
+        }
+        let ownDomains = state.mailDomains.flatMap(Self.domains)
+        guard !state.isOwn(address: name), !ownDomains.contains(where: name.hasSameBytes) else {
+            throw .invalid(field: "sender", reason: "is your own address or domain")
+        }
+    }
+}
+
+extension SystemState {
+    /// Returns the entry that blocks a customer: their address with or without its plus tag, its
+    /// domain or one above it, or their phone number.
+    package func block(of requester: Requester) -> BlockedSenderRecord? {
+        guard blockedTable.count > 0 else { return nil }
+        var names =
+            ContactURI.phone(requester.phone).flatMap(BlockedSenderRecord.name(ofContact:)).map {
+                [$0]
+            } ?? []
+        if let uri = ContactURI.mail(requester.address), let address = ContactURI.address(in: uri) {
+            names.append(address)
+            if let plain = ContactURI.withoutTag(uri).flatMap(ContactURI.address) {
+                names.append(plain)
+            }
+            names += BlockedSenderRecord.domains(of: Self.host(of: address))
+        }
+        return names.lazy.compactMap { blockedTable[TextKey($0)] }.first
+    }
+
+    /// Returns the entries for these identities' own addresses and numbers, and none for a domain.
+    package func blocks(ofIdentities identities: [PrincipalID]) -> [BlockedSenderRecord] {
+        identities.flatMap { principal($0)?.contacts ?? [$0.rawValue] }
+            .compactMap(BlockedSenderRecord.name(ofContact:))
+            .compactMap { blockedTable[TextKey($0)] }
+    }
+
+    /// Returns the address or number that marking this case as spam blocks, if any.
+    ///
+    /// A spammer must not get somebody else blocked. Therefore this is nil for a forged From, for an
+    /// address that a visitor only typed, for a registered customer, and for colleagues, who may have
+    /// forwarded the spam.
+    package func senderToBlock(of record: CaseRecord) -> String? {
+        let identity = record.requester.principal.rawValue
+        guard !record.isForged, !record.isSample,
+            let name = BlockedSenderRecord.name(ofContact: identity)
+        else { return nil }
+        let domains = BlockedSenderRecord.domains(of: Self.host(of: name))
+        let isColleague =
+            isOwn(address: name) || staff(withEmail: name) != nil
+            || mailDomains.contains { domains.contains(where: $0.hasSameBytes) }
+        return isColleague ? nil : name
+    }
+
+    private static func host(of address: String) -> String {
+        String(decoding: address.utf8.drop { $0 != UInt8(ascii: "@") }.dropFirst(), as: UTF8.self)
+    }
+
+    /// Blocks a sender. At the limit, the oldest entry that came from a case makes room, because
+    /// spammers soon change their addresses. An entry that was made by hand always stays.
+    mutating func block(
+        _ sender: BlockedSenderRecord,
+        by actor: PrincipalID?
+    ) throws(SystemRefusal) -> String {
+        var sender = sender
+        (sender.blockedAt, sender.blockedBy) = (meta.now, actor ?? sender.blockedBy)
+        try sender.validate(in: self)
+        if let old = blockedTable[TextKey(sender.name)] {
+            if old.caseID == nil || sender.caseID != nil { return old.name }
+        } else if blockedTable.count >= SystemLimits.blockedSendersMax,
+            let oldest = blockedTable.sorted(where: { $0.caseID != nil })
+                .min(by: { $0.blockedAt < $1.blockedAt })
+        {
+            erase(oldest.record)
+        }
+        return try put(sender)
+    }
+}

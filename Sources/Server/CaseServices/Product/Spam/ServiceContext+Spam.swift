@@ -1,0 +1,92 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseRuntime
+import Primitives
+import ShardRuntime
+
+// A case is in a shard and its sender's block in the system group, so "Spam" and its undo take two
+// commands. The case's rules decide who may do either, and the node then changes the block in the
+// cluster's name. Both orders leave the sender unblocked after an interruption, and a retry under the
+// same key does the rest.
+extension ServiceContext {
+    /// Marks a case as spam, and then blocks its sender.
+    func markSpam(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws -> Receipt {
+        try await undoMerges(before: command, scope)
+        let marked = try await propose(.onCase(command, scope), to: shard).refusalAsError.get()
+        var receipt = Receipt(marked, key: scope.key)
+        do {
+            // A late retry finds the case restored, and must not block its sender again.
+            guard let record = try await query(ReadRecord(marked.id), of: shard), record.spam != nil
+            else { return receipt }
+            if let name = system.machine.state.senderToBlock(of: record) {
+                try await block(.init(name: name, blockedBy: command.actor.id, caseID: record.id))
+            }
+            try await catchUpDirectory()
+            receipt.blockedSender = system.machine.state.block(of: record.requester)?.name ?? ""
+            return receipt
+        } catch {
+            // The case is in the trash, so the error must not say that nothing happened.
+            throw WireError(ReplicaFailure.outcomeUnknown)
+        }
+    }
+
+    /// Restores a case. If it is spam, its sender is unblocked first, because a restored case no
+    /// longer says that it was spam.
+    func restore(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws -> Receipt {
+        var (unblocked, blocked) = ("", "")
+        if let id = command.target, let record = try await query(ReadRecord(id), of: shard),
+            record.spam != nil,
+            case .success = CaseMachine.decide(record, command, at: clock.now())
+        {
+            try await catchUpDirectory()
+            for entry in system.machine.state.blocks(ofIdentities: record.identities)
+            // An agent undoes only the block that their own step made.
+            where command.actor.role == .supervisor || entry.caseID == id {
+                try await unblock(entry)
+                unblocked = entry.name
+            }
+            try await catchUpDirectory()
+            blocked = system.machine.state.block(of: record.requester)?.name ?? ""
+        }
+        let restored = try await propose(.onCase(command, scope), to: shard).refusalAsError.get()
+        var receipt = Receipt(restored, key: scope.key)
+        (receipt.unblockedSender, receipt.blockedSender) = (unblocked, blocked)
+        return receipt
+    }
+
+    /// Removes an entry, unless another call has just done so.
+    func unblock(_ entry: BlockedSenderRecord) async throws {
+        do {
+            try await proposeSystem(.unblockSender(entry.name))
+        } catch let error as WireError {
+            guard error.detail.kind == ErrorKind.notFound.rawValue else { throw error }
+        }
+    }
+
+    /// Adds an entry. If the list is full of entries made by hand, the sender stays unblocked, which
+    /// the receipt shows.
+    private func block(_ entry: BlockedSenderRecord) async throws {
+        do {
+            try await proposeSystem(.blockSender(entry))
+        } catch let error as WireError {
+            guard error.detail.field == BlockedSenderRecord.kind.plural else { throw error }
+        }
+    }
+}
+
+extension CaseRecord {
+    /// The customer's own address and number, as URIs.
+    fileprivate var identities: [PrincipalID] {
+        [ContactURI.mail(requester.address), ContactURI.phone(requester.phone)]
+            .compactMap { $0.map { PrincipalID($0) } }
+    }
+}

@@ -1,0 +1,108 @@
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+@Suite struct BlockedSenderTests {
+    private static let caseID = CaseID(tick: 5_000_000, shard: ShardID(0), sequence: 1)
+    private var cluster = TestCluster.founded()
+
+    init() {
+        cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5))
+        cluster.must(.setSettings([NamedValue("mail-domains", "help.acme.example")]))
+    }
+
+    @Test func aTypedSenderHasOneSpelling() {
+        let names: KeyValuePairs<String, String?> = [
+            "Ann@Example.NET": "ann@example.net", "Example.NET": "example.net",
+            "@example.net": "example.net", "*@example.net": "example.net",
+            "+46 70 123 45 67": "+46701234567", "net": nil, "example..net": nil, "a b.net": nil,
+            "@": nil, "widget:shop": nil, "070.123.45": nil,
+        ]
+        for (text, name) in names {
+            #expect(BlockedSenderRecord.name(for: text) == name, "\(text)")
+        }
+    }
+
+    @Test mutating func aBlockCoversPlusAddressesAndSubdomainsAndNothingElse() throws {
+        for name in ["ann@example.org", "example.net", "+46701234567"] {
+            cluster.must(.blockSender(BlockedSenderRecord(name: name)))
+        }
+        let state = try cluster.reloaded()
+        func block(_ address: String, phone: String = "") -> String? {
+            state.block(of: Requester(principal: PrincipalID("x"), address: address, phone: phone))?
+                .name
+        }
+        #expect(block("Ann+news@example.org") == "ann@example.org")
+        #expect(block("bo@mail.EXAMPLE.net") == "example.net")
+        #expect(block("", phone: "+46701234567") == "+46701234567")
+        for other in [
+            "joann@example.org", "bo@myexample.net", "bo@example.net.org", "example.net@x.org", "",
+        ] {
+            #expect(block(other) == nil, "\(other)")
+        }
+    }
+
+    @Test(arguments: ["help.acme.example", "acme.example", "Ann@example.org", "nonsense"])
+    mutating func theOwnDomainAndMalformedNamesAreRefused(name: String) {
+        guard
+            case .invalid("sender", _)? = cluster.apply(
+                .blockSender(BlockedSenderRecord(name: name))
+            ).refusal
+        else {
+            Issue.record("\(name) was blocked")
+            return
+        }
+    }
+
+    @Test func spamBlocksNobodyWhoseAddressASpammerMayHaveBorrowed() {
+        func sender(_ principal: String, isForged: Bool = false) -> String? {
+            let requester = Requester(principal: PrincipalID(principal), address: "ann@example.org")
+            var record = CaseRecord(
+                id: Self.caseID,
+                requester: requester,
+                queue: QueueID("q"),
+                team: TeamID("t"),
+                at: .zero
+            )
+            record.isForged = isForged
+            return cluster.state.senderToBlock(of: record)
+        }
+        #expect(sender("mailto:ann@example.org") == "ann@example.org")
+        #expect(sender("tel:+46701234567") == "+46701234567")
+        #expect(sender("mailto:ann@example.org", isForged: true) == nil)
+        for other in [
+            "unverified:ann@example.org", "visitor:1", "ann", "mailto:boss@help.acme.example",
+        ] {
+            #expect(sender(other) == nil, "\(other)")
+        }
+    }
+
+    @Test mutating func atTheLimitTheOldestEntryFromACaseMakesRoom() {
+        var state = cluster.state
+        let count = SystemLimits.blockedSendersMax
+        for number in 0..<count {
+            // Only the last two came from cases, and the very last is the older one.
+            let entry = BlockedSenderRecord(
+                name: "s\(number)@example.net",
+                blockedAt: Timestamp(millisecondsSince1970: Int64(number == count - 1 ? 1 : 2)),
+                caseID: number >= count - 2 ? Self.caseID : nil
+            )
+            state.setRow(of: entry, isPresent: true)
+        }
+        func block(_ name: String) -> SystemRefusal? {
+            do {
+                _ = try state.block(BlockedSenderRecord(name: name), by: nil)
+                return nil
+            } catch { return error }
+        }
+        func has(_ number: Int) -> Bool {
+            state.item(BlockedSenderRecord.self, named: "s\(number)@example.net") != nil
+        }
+        #expect(block("a.example") == nil && !has(count - 1) && has(count - 2))
+        #expect(block("b.example") == nil && !has(count - 2))
+        #expect(block("c.example") == .tooMany(field: "blocked senders", limit: UInt32(count)))
+    }
+}
