@@ -7,6 +7,7 @@ struct Area: Sendable {
     static let all: [Area] = [
         .aiAgent,
         .articles,
+        .bulk,
         .completion,
         .composer,
         .conversation,

@@ -44,13 +44,18 @@ struct CaseList: Component {
         let first = content.isFirstPage ? "" : rows.map(\.rank).min() ?? "~"
         let last = content.nextPage.isEmpty ? "" : rows.map(\.rank).max() ?? "0"
         let controls = ListControls(t: t, content: content)
+        let bulk = BulkBar(
+            session: session,
+            path: view.path,
+            isTrash: filter.query.statuses == [.deleted]
+        )
         return """
             <section class="cases" id="cases" aria-label="\(t("Cases"))" data-commands="\(t("This list"))" data-view="\(view.address)" \
             \(filter.isSearch ? "data-search " : "")data-first="\(first)" data-last="\(last)" \
-            data-now="\(Int64(session.now.timeIntervalSince1970 * 1_000))"><header><h2 class="cut">\(title)</h2>\
+            data-now="\(Int64(session.now.timeIntervalSince1970 * 1_000))"><header>\(bulk.selectAll)<h2 class="cut">\(title)</h2>\
             <button type="button" id="arrived" data-words="\(t("\("{}") new"))" hidden></button>\(controls)</header>\
             \(controls.chosen)\(ViewLinks(session: session, content: content))\(reassignment)<ul>\((groups + rows).sorted { $0.rank < $1.rank }.map(\.html))</ul>\
-            <p class="soft">\(nothing)</p><div id="reach" role="status">\(reach)\(more)</div>\
+            <p class="soft">\(nothing)</p><div id="reach" role="status">\(reach)\(more)</div>\(bulk)\
             <div class="stock"><button type="button" data-step="1" data-key="J">\(t("Next case"))</button>\
             <button type="button" data-step="-1" data-key="K">\(t("Previous case"))</button></div></section>
             """

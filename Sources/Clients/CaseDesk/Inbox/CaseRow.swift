@@ -62,7 +62,7 @@ struct CaseRow {
             hasEnded
             ? Icon.solved.html(t.word(for: record.status)) : #"<span class="dot"></span>"#
         return """
-            <li \(attributes(rank)) class="\(isWaiting && isTurn ? "unread" : "")">\
+            <li \(attributes(rank)) class="\(isWaiting && isTurn ? "unread" : "")">\(BulkBar.checkbox(record, t))\
             <a href="\(view.path)/\(record.id)"\(mark)>\(state)<b class="cut">\(record.title)</b>\(due)\
             \(Icon.of(record.channel).html(t.word(for: record.channel)))<div><p class="cut">\(text)</p>\(marks)</div></a></li>
             """

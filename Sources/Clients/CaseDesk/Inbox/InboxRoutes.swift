@@ -6,7 +6,7 @@ import WebPages
 extension Area {
     /// The lists of cases, with the open case beside them.
     static let inbox = Area(
-        loads: ["Inbox", "Conversation", "Completion", "Composer", "Mentions", "Setup"],
+        loads: ["Inbox", "Conversation", "Completion", "Composer", "Mentions", "Setup", "Bulk"],
         routes: DeskRoutes.addInbox
     )
 }

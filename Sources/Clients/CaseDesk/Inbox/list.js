@@ -63,11 +63,12 @@ function dress(row, section) {
 }
 
 function put(row, old, section) {
-  const hadFocus = old.contains(document.activeElement);
+  const focused = old.contains(document.activeElement) && document.activeElement.localName;
+  for (const box of row.querySelectorAll("input")) box.checked = old.querySelector("input:checked") !== null;
   row.toggleAttribute("data-sending", "sending" in old.dataset);
   if (dress(row, section).outerHTML !== old.outerHTML) old.replaceWith(row);
   else row = old;
-  if (hadFocus) row.querySelector("a").focus();
+  if (focused) row.querySelector(focused)?.focus();
   if (!isHeld(section)) place(row, section);
 }
 
@@ -123,7 +124,7 @@ document.addEventListener("keydown", () => {
 function step(by, section) {
   if (!document.activeElement.closest("#cases ul")) showWaiting(section);
   const links = [...section.querySelectorAll("li:not(.gone) a[href], li a[aria-current]")];
-  const focused = links.indexOf(document.activeElement);
+  const focused = links.findIndex(link => link.parentElement.contains(document.activeElement));
   const now = focused >= 0 ? focused : links.findIndex(link => link.ariaCurrent);
   const link = links[Math.min(Math.max(now + by, 0), links.length - 1)];
   if (!location.pathname.split("/")[3]) link?.focus();

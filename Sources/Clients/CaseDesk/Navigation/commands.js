@@ -15,7 +15,7 @@ function labelOf(element) {
   return element.dataset.command || element.ariaLabel || copy.textContent.trim();
 }
 
-// Returns the commands that apply now. Those of the open case come first.
+// Returns the commands that apply now. Those of the selected cases come first, then those of the open case.
 export function commands() {
   const ofCase = document.querySelector("#palette")?.dataset.case ?? "";
   const found = [...document.querySelectorAll("[data-command], [data-key]")].filter(applies).map(element => ({
@@ -23,7 +23,7 @@ export function commands() {
     group: element.closest("[data-commands]")?.dataset.commands
       ?? (document.querySelector("#moves") ? ofCase : document.querySelector("h1")?.textContent ?? ""),
   })).filter(({ label, key }) => label || key);
-  const isNear = ({ element }) => Number(Boolean(element.closest("main, #about, #strips")));
+  const isNear = ({ element }) => element.closest("#bulk") ? 2 : Number(Boolean(element.closest("main, #about, #strips")));
   return found.sort((one, other) => isNear(other) - isNear(one));
 }
 

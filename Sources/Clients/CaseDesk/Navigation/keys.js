@@ -65,7 +65,7 @@ document.addEventListener("keydown", event => {
 // Keys that are pressed while a case or page loads, or while a form is sent, are held and played afterwards. Each
 // remembers the address at which it was pressed.
 let held = [], isPlaying = false;
-const isBusy = () => isLeaving || document.querySelector("main[aria-busy], :is(main, #about) [data-under-way]") !== null;
+const isBusy = () => isLeaving || document.querySelector("main[aria-busy], :is(main, #about) [data-under-way], #bulk[data-under-way]") !== null;
 
 addEventListener("keydown", event => {
   const { key, ctrlKey, metaKey, altKey, shiftKey } = event;

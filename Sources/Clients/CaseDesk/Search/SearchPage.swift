@@ -17,6 +17,7 @@ struct SearchPage {
     let isFirstPage: Bool
 
     private var t: Language { session.t }
+    private var bulk: BulkBar { BulkBar(session: session, path: address.path) }
 
     var html: HTML {
         Frame.page(
@@ -28,9 +29,9 @@ struct SearchPage {
                 t("Search"),
                 """
                 <main class="page search"><h1 class="unseen">\(t("Search"))</h1>\(field)\
-                <div class="filters">\(SearchAddress.Choice.allCases.map(menu))\(saving)<small class="push" role="status">\(count)</small></div>\
+                <div class="filters">\(found.hits.isEmpty ? nil : bulk.selectAll)\(SearchAddress.Choice.allCases.map(menu))\(saving)<small class="push" role="status">\(count)</small></div>\
                 <div class="results"><div>\(warnings)\(customers)<ol class="hits" id="hits">\(found.hits.map(row))</ol><div id="reach">\(end)</div></div>\
-                <aside aria-label="\(t("Search tips"))">\(tips)</aside></div>\
+                <aside aria-label="\(t("Search tips"))">\(tips)</aside></div>\(found.hits.isEmpty ? nil : bulk.html)\
                 <div class="stock"><button type="button" data-hit="1" data-key="J">\(t("Next case"))</button>\
                 <button type="button" data-hit="-1" data-key="K">\(t("Previous case"))</button></div></main>
                 """
@@ -123,7 +124,7 @@ struct SearchPage {
         let status =
             record.isMerged ? t("Merged", context: "status") : t.word(for: record.status)
         return """
-            <li><a href="\(path(to: hit))">\(Icon.of(record.channel).html(t.word(for: record.channel)))\
+            <li>\(BulkBar.checkbox(record, t))<a href="\(path(to: hit))">\(Icon.of(record.channel).html(t.word(for: record.channel)))\
             <b class="cut">\(Self.marked(hit.title))</b><span class="tag">\(status)</span>\
             \(Frame.time(record.createdAtMs, .short))\(passages)\(customer)</a></li>
             """

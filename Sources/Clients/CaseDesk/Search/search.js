@@ -2,7 +2,7 @@
 document.addEventListener("click", ({ target }) => {
   if (!target.dataset.hit) return;
   const links = [...document.querySelectorAll(".hits a")];
-  links[Math.max(links.indexOf(document.activeElement) + Number(target.dataset.hit), 0)]?.focus();
+  links[Math.max(links.findIndex(link => link.parentElement.contains(document.activeElement)) + Number(target.dataset.hit), 0)]?.focus();
 });
 
 // Only one filter menu is open at a time, and a click elsewhere closes it.

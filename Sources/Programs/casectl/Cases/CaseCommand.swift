@@ -23,6 +23,11 @@ struct CaseCommand: AsyncParsableCommand {
                     RawCommand.self, AttachmentCommand.self, ReadMentionCommand.self,
                 ]
             )
-        ] + verbs + [CommandGroup(name: "Macro", subcommands: [MacroVerb.self])]
+        ] + verbs + [
+            CommandGroup(
+                name: "Macros and bulk actions",
+                subcommands: [MacroVerb.self, BulkCommand.self]
+            )
+        ]
     )
 }

@@ -1,0 +1,78 @@
+import CaseClient
+import Translations
+import WebPages
+
+/// The progress and the result of a bulk action. Its form holds the cases that can be tried again.
+struct BulkResult: Component {
+    let t: Language
+    let bulk: BulkForm
+    /// Nil before the action runs: the script then fills the frame.
+    var outcomes: [BulkOutcome]?
+    /// The cases that failed, as far as they could be read.
+    var records: [CaseID: Case] = [:]
+
+    static func name(of id: CaseID, _ record: Case?, _ t: Language) -> HTML {
+        #"<b class="cut">\#(record?.title ?? "\(id)")</b><small class="cut">\#(record.map(t.customer) ?? "")</small>"#
+    }
+
+    var html: HTML {
+        let (total, failed) = (bulk.targets.count, (outcomes ?? []).filter { !$0.isDone })
+        let done = (outcomes?.count ?? 0) - failed.count
+        let waiting = outcomes == nil ? bulk.targets.map(BulkForm.hidden) : []
+        let mayRetry = failed.contains { $0.retry != nil }
+        func count(_ done: String) -> String { t("\(done) of \(total) done") }
+        return """
+            <form class="form" id="bulk-result" method="post" action="\(bulk.path)" data-plain>\(bulk.frame)\(bulk.values)\
+            \(Frame.hidden("step", "run"))<div id="bulk-waiting" hidden>\(waiting)</div>\
+            <div class="meter"><b role="status" data-words="\(count("{}"))">\(count("\(done)"))</b>\
+            <progress max="\(total)" value="\(done)" aria-labelledby="bulk-title"></progress>\
+            <p id="bulk-paused" hidden>\(t("Stopped before all cases were done. Continue to finish; nothing is done twice."))</p>\
+            <footer><button type="button" data-stop hidden>\(t("Stop"))</button>\
+            <button class="primary" data-continue hidden>\(t("Continue"))</button>\
+            <a class="button" href="\(bulk.back)" data-close>\(t("Back to the list"))</a></footer></div>\
+            <section id="bulk-failed"\(failed.isEmpty ? " hidden" : "")><h2>\(t("Not done"))</h2><ul class="listed">\(failed.map(row))</ul>\
+            <p><button data-retry\(mayRetry ? "" : " hidden")>\(t("Try again"))</button></p></section></form>
+            """
+    }
+
+    private func row(_ outcome: BulkOutcome) -> HTML {
+        let id = outcome.target.id
+        let view = bulk.back.hasPrefix("/desk/") ? bulk.back : DeskView.mine.path
+        let link: HTML? = records[id].map { _ in
+            #"<a class="button" href="\#(view)/\#(id)" target="_blank">\#(t("Open", context: "verb"))</a>"#
+        }
+        return """
+            <li data-case="\(id)">\(outcome.retry.map(BulkForm.hidden))\(Self.name(of: id, records[id], t))\
+            <p>\(reason(outcome))</p>\(link)</li>
+            """
+    }
+
+    private func reason(_ outcome: BulkOutcome) -> String {
+        guard let error = outcome.error else {
+            let steps = outcome.refusedSteps.map {
+                "\(t.label(of: $0.step)) – \(words(for: $0.error))"
+            }
+            return (steps + (isOneStep ? [] : [t("Any other steps were done.")])).joined(
+                separator: " "
+            )
+        }
+        return words(for: error)
+    }
+
+    private var isOneStep: Bool { bulk.form["text"].isEmpty && bulk.steps.all.count == 1 }
+
+    private func words(for error: CaseClientError) -> String {
+        if error.outcomeUnknown {
+            return t("The server did not confirm this one. Try again; nothing is done twice.")
+        }
+        return switch error.kind {
+        case .staleVersion: t("A message came after you selected it. Read it first.")
+        case .keyReused: t("This case was already handled with other details. Check it.")
+        case .missing where bulk.steps.status == .resolved:
+            t("The customer needs a reply before the case can be resolved.")
+        // An error without a kind did not come from a node.
+        case nil: t.words(for: .cancelled)
+        default: t.refusal(error)
+        }
+    }
+}

@@ -1,0 +1,106 @@
+import CaseClient
+import Hummingbird
+import WebPages
+
+extension Area {
+    /// One action on the selected cases of a list.
+    static let bulk = Area(loads: ["Bulk"], routes: DeskRoutes.addBulk)
+}
+
+// The field `step` names what a form asks for: nothing for the action's fields, `ask` for the
+// question before customers get a reply, and `run`. With the field `check`, `run` only validates,
+// and responds with the result's empty frame. The script then runs a few cases with each request.
+extension DeskRoutes {
+    /// The number of cases that are read at the same time for their titles.
+    private static let readsMax = 8
+
+    fileprivate func addBulk(to router: DeskRouter) {
+        form(router, "bulk/:action") { session, _, context, values in
+            guard session.ownsCases else { throw HTTPError(.forbidden) }
+            guard let kind = BulkKind(rawValue: try context.parameters.require("action")) else {
+                throw HTTPError(.notFound)
+            }
+            let bulk = try BulkForm(kind, values, session.t)
+            guard !bulk.targets.isEmpty else { return .redirect(to: bulk.back) }
+            return try await advance(bulk, session)
+        }
+    }
+
+    private func advance(_ given: BulkForm, _ session: Session) async throws -> Response {
+        var bulk = given
+        let (options, step) = (CaseCallOptions(token: session.token), bulk.form["step"])
+        if step == "run", let action = bulk.action() {
+            var result = BulkResult(t: session.t, bulk: bulk)
+            if bulk.form.values.given("check") == nil {
+                let outcomes = try await client.cases.bulk(
+                    action,
+                    on: bulk.targets,
+                    key: bulk.form["key"],
+                    options: options
+                )
+                result.outcomes = outcomes
+                result.records = await read(outcomes.filter { !$0.isDone }.map(\.target), options)
+            }
+            return html(page(bulk, session, result.html))
+        }
+        if bulk.form["key"].isEmpty { bulk.form.values["key"] = client.makeKey() }
+        var choices = BulkPage.Choices()
+        if bulk.kind.asksFirst {
+            choices.replies = try await client.directory.replies(options: options)
+        }
+        if bulk.kind == .assign {
+            choices.colleagues = try await client.directory.principals(options: options)
+        }
+        if bulk.kind == .transfer || bulk.kind == .macro {
+            choices.queues = try await client.directory.queues(options: options)
+        }
+        if step == "ask" { bulk.fill(from: choices.replies) }
+        let isAsked = step == "ask" && bulk.action() != nil
+        let records = await read(bulk.targets, options)
+        let shown = BulkPage(session: session, bulk: bulk, records: records, choices: choices)
+        return html(
+            page(bulk, session, isAsked ? shown.question : shown.fields),
+            status: bulk.form.isValid ? .ok : .badRequest
+        )
+    }
+
+    /// The page has no sidebar, whose counts would need every shard. The script shows its pane
+    /// beside the list.
+    private func page(_ bulk: BulkForm, _ session: Session, _ content: HTML) -> HTML {
+        let t = session.t
+        let title = bulk.kind.title(t, count: bulk.targets.count)
+        return Frame.page(
+            t,
+            in: .bulk,
+            title: title,
+            reader: session.me,
+            body: """
+                <body><main><div class="page narrow" id="bulk-pane"><header><h1 id="bulk-title" tabindex="-1">\(title)</h1>\
+                <a class="button icon bare" href="\(bulk.back)" aria-label="\(t("Close"))" data-close>\(Icon.close.html())</a></header>\
+                \(content)</div></main></body>
+                """
+        )
+    }
+
+    /// Reads cases for their titles and customers. A case that can't be read is shown by its ID, so
+    /// that one shard's failure does not hide the outcomes of the others.
+    private func read(_ targets: [BulkTarget], _ options: CaseCallOptions) async -> [CaseID: Case] {
+        var options = options
+        options.deadline = .seconds(2)
+        return await withTaskGroup(of: Case?.self) { [options] group in
+            var records: [CaseID: Case] = [:]
+            for (index, target) in targets.enumerated() {
+                if index >= Self.readsMax, let record = await group.next() ?? nil {
+                    records[record.id] = record
+                }
+                group.addTask {
+                    do { return try await client.cases.get(target.id, options: options) } catch {
+                        return nil
+                    }
+                }
+            }
+            for await case let record? in group { records[record.id] = record }
+            return records
+        }
+    }
+}

@@ -1,0 +1,134 @@
+import ArgumentParser
+import CaseClient
+import Foundation
+
+/// The options of `case bulk` that name its action.
+struct BulkChoice: ParsableArguments {
+    @Option(help: .init("Reply to each customer. Use - for standard input.", valueName: "text"))
+    var reply: String?
+
+    @Option(help: .init("Send this saved reply, or run this macro.", valueName: "name"))
+    var savedReply: String?
+
+    @Flag(help: "Leave the cases open after a reply, instead of setting them to pending.")
+    var keepOpen = false
+
+    @Flag(help: "Resolve the cases. A customer who has had no reply needs one.")
+    var resolve = false
+
+    @Option(help: .init("Add this tag. Repeatable.", valueName: "tag"))
+    var addTag: [String] = []
+
+    @Option(help: .init("Remove this tag. Repeatable.", valueName: "tag"))
+    var removeTag: [String] = []
+
+    @Option(help: "Set the priority: low, normal, high or urgent.", transform: Priority.parse)
+    var priority: Priority?
+
+    @Option(help: .init("Transfer the cases to this queue.", valueName: "name"))
+    var queue: String?
+
+    @Option(help: .init("Write an internal note. Use - for standard input.", valueName: "text"))
+    var note: String?
+
+    @Option(help: .init("Assign the cases to this agent, or to \"me\".", valueName: "agent"))
+    var assign: String?
+
+    @Option(help: .init("Close the cases, with these close notes.", valueName: "text"))
+    var close: String?
+
+    @Flag(help: "Move the cases to the trash, and block their senders.")
+    var spam = false
+
+    @Flag(help: "Move the cases to the trash.")
+    var delete = false
+
+    @Flag(help: "Restore the cases from the trash.")
+    var restore = false
+
+    private var hasSteps: Bool {
+        resolve || !addTag.isEmpty || !removeTag.isEmpty || priority != nil || queue != nil
+    }
+
+    func validate() throws {
+        let isMacro = reply != nil || savedReply != nil || hasSteps
+        let actions = [isMacro, note != nil, assign != nil, close != nil, spam, delete, restore]
+        guard actions.count(where: \.self) == 1 else {
+            throw ValidationError("give one action, such as --reply, --assign or --resolve")
+        }
+        guard reply == nil || savedReply == nil else {
+            throw ValidationError("--reply and --saved-reply exclude each other")
+        }
+        guard !keepOpen || (reply ?? savedReply) != nil && !resolve else {
+            throw ValidationError("--keep-open needs a reply, and excludes --resolve")
+        }
+        guard !resolve || queue == nil else {
+            throw ValidationError("--resolve and --queue exclude each other")
+        }
+    }
+
+    /// Returns the action, and whether it writes to customers.
+    func action(_ session: Session) async throws -> (BulkAction, isReply: Bool) {
+        if let note { return (.note(try Texts.read(note)), false) }
+        if let assign { return (assign == "me" ? .assignToMe : .assign(to: assign), false) }
+        if let close { return (.close(notes: try Texts.read(close)), false) }
+        if spam || delete || restore {
+            return (spam ? .markSpam : delete ? .delete : .restore, false)
+        }
+        var macro = SavedReply()
+        if let reply {
+            macro.text = try Texts.read(reply)
+            guard !macro.text.trimmed.isEmpty else { throw Failure(.badInput, "--reply is empty") }
+        }
+        if let savedReply {
+            let replies = try await session.client.directory.replies()
+            guard let found = replies.first(where: { $0.name == savedReply }) else {
+                throw Failure(
+                    .notFound,
+                    "there is no saved reply '\(savedReply)'",
+                    hints: ["see 'casectl saved-reply list'"]
+                )
+            }
+            macro = found
+        }
+        var steps = macro.steps
+        steps.addTags += addTag
+        steps.removeTags += removeTag
+        steps.priority = priority ?? steps.priority
+        steps.queue = queue ?? steps.queue
+        if resolve { steps.status = .resolved }
+        return (.macro(text: macro.text, steps: steps, keepOpen: keepOpen), !macro.text.isEmpty)
+    }
+}
+
+extension BulkTarget {
+    private struct Listed: Decodable {
+        let id: String
+        let version: UInt64?
+    }
+
+    /// Reads `ID`, `ID@VERSION`, or a line of `case list -o json`.
+    init(line: String) throws {
+        let bad = Failure(
+            .badInput,
+            "'\(line.prefix(40))' is not a case id, ID@VERSION or a case's JSON"
+        )
+        if line.hasPrefix("{") {
+            let listed: Listed
+            do { listed = try JSONDecoder().decode(Listed.self, from: Data(line.utf8)) } catch {
+                throw bad
+            }
+            self.init(try CaseID(checking: listed.id), version: listed.version)
+            return
+        }
+        let parts = line.utf8.split(
+            separator: UInt8(ascii: "@"),
+            maxSplits: 1,
+            omittingEmptySubsequences: false
+        )
+        .map { String(decoding: $0, as: UTF8.self) }
+        let version = parts.count == 2 ? UInt64(parts[1]) : nil
+        guard parts.count == 1 || version != nil else { throw bad }
+        self.init(try CaseID(checking: parts[0]), version: version)
+    }
+}

@@ -1,0 +1,108 @@
+"""Bulk actions, at the desk and in casectl."""
+
+import json
+import subprocess
+
+import pytest
+from playwright.sync_api import expect
+
+from cluster import until
+from mailsystem import text
+from stage import Screen
+
+
+@pytest.mark.long
+def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser, samples, outbox, pictures):
+    sam = node.ctl("token", "issue", "sam")[0]["secret"]
+    node.ctl("agent", "add", "door", "--role", "intake")
+    door = node.ctl("token", "issue", "door")[0]["secret"]
+    cases = {case["title"].split()[0]: case["id"] for case in node.ctl("case", "list", token=sam)}
+    broadband, invoice, address, contract = (cases[word] for word in ("Broadband", "Invoice", "Ny", "A"))
+    node.ctl("case", "take", contract, token=sam)
+    eva = Screen(browser, samples[0])
+    page = eva.page
+    page.goto(f"{node.address}/desk/queue.support")
+    boxes, pane = page.locator("#cases li input"), page.locator("#bulk-pane")
+
+    page.locator("#cases li > a").first.focus()
+    page.keyboard.press("x")
+    eva.see("1 selected", "#bulk")
+    boxes.nth(2).click(modifiers=["Shift"])
+    eva.see("3 selected", "#bulk")
+    page.locator("#select-all").check()
+
+    # Ticks outlast live updates. A new priority is no reason to hold a reply back, but a customer's message is.
+    node.ctl("case", "update", address, "--priority", "high", token=sam)
+    node.ctl("intake", "mail", "-", token=door,
+             given=f"From: kofi@example.com\nTo: support@example.com\nSubject: Re: [Case {invoice}]\nMessage-ID: <2@kofi>\n\nAnd a third time!")
+    eva.see("High", f"#case-{address}")
+    eva.see("And a third time!", f"#case-{invoice}")
+    eva.see("4 selected", "#bulk")
+    pictures(eva, "bulk-selected")
+
+    page.keyboard.press("r")
+    pane.get_by_label("Message").fill("Hello {first_name}, it works again.")
+    pane.get_by_label("After sending").select_option("resolved")
+    pictures(eva, "bulk-reply")
+    pane.get_by_role("button", name="Continue").click()
+    eva.see("Hello Ann, it works again.", "#bulk-pane")
+    pictures(eva, "bulk-question")
+
+    # The node does the work, and its first response is lost.
+    lost = []
+
+    def lose_the_first(route):
+        if lost or "check=" in route.request.post_data:
+            return route.continue_()
+        lost.append(route.fetch(headers=route.request.headers | {"Sec-Fetch-Site": "same-origin"}).status)
+        route.abort()
+    page.route("**/bulk/reply", lose_the_first)
+    pane.get_by_role("button", name="Send to 3 customers").click()
+    eva.see("2 of 4 done", "#bulk-pane")
+    assert lost == [200]
+    eva.see("A message came after you selected it", f"#bulk-failed [data-case='{invoice}']")
+    eva.see("Only the case's owner or a supervisor", f"#bulk-failed [data-case='{contract}']")
+    pictures(eva, "bulk-result")
+
+    node.ctl("case", "reassign", contract, "--to", "eva", token=sam)
+    pane.get_by_role("button", name="Try again").click()
+    eva.see("3 of 4 done", "#bulk-pane")
+    pane.get_by_role("link", name="Back to the list").click()
+    eva.see("1 selected", "#bulk")
+    expect(page.locator(f"#case-{invoice} input")).to_be_checked()
+
+    def replies(case):
+        return [entry["text"] for entry in node.ctl("case", "history", case, token=sam) if entry["kind"] == "comment" and entry["actor"] == "eva"]
+    assert [replies(case) for case in (broadband, contract, address, invoice)] == [
+        ["Hello Ann, it works again."], ["Hello Ann, it works again."], ["Hello Elin, it works again."], []]
+    until("three emails", lambda: sum("works again" in text(mail) for _, mail in outbox) == 3)
+
+    page.goto(f"{node.address}/find?q=status:resolved")
+    page.locator("#select-all").check()
+    page.keyboard.press("l")
+    pane.get_by_label("Add tags").fill("outage, night")
+    pane.get_by_role("button", name="Change the tags of 3 cases").click()
+    eva.see("3 of 3 done", "#bulk-pane")
+    assert {case["id"] for case in node.ctl("case", "list", "--tag", "night", token=sam)} == {broadband, contract, address}
+
+
+@pytest.mark.long
+def test_casectl_waits_for_the_rate_limit_repeats_nothing_and_names_what_failed(node, samples):
+    sam = node.ctl("token", "issue", "sam")[0]["secret"]
+    listed = node.ctl("case", "list", token=sam)
+    ids = [case["id"] for case in listed]
+
+    def bulk(*words):
+        done = subprocess.run(node.cluster.command(None, "case", "bulk", "-", *words, f"--token={sam}", nodes=[1]),
+                              input="\n".join(map(json.dumps, listed)), capture_output=True, text=True)
+        return done.returncode, [(line["id"], line["outcome"]) for line in map(json.loads, done.stdout.splitlines())], done.stderr
+
+    node.ctl("case", "close", ids[0], "Duplicate", token=sam)
+    node.ctl("settings", "set", "staff-rate", "10")
+    for _ in range(2):
+        status, outcomes, complaints = bulk("--note", "Same outage", "--key", "one")
+        assert (status, outcomes) == (2, [(ids[0], "refused"), *((case, "done") for case in ids[1:])])
+        assert f"{ids[0]}: " in complaints and "wrong-status" in complaints
+    node.ctl("settings", "set", "staff-rate", "2000")
+    assert [entry["text"] for entry in node.ctl("case", "history", ids[1], token=sam)].count("Same outage") == 1
+    assert bulk("--delete")[:2] == bulk("--restore")[:2] == (0, [(case, "done") for case in ids])
