@@ -18,7 +18,7 @@ KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread mentions? entry_count
-        first_response_at deliveries draft actions is_sample spam visitor call call_count needs_call_back""",
+        first_response_at deliveries draft scheduled_reply actions is_sample spam visitor call call_count needs_call_back""",
     "Case.outline": "id is_outline title requester created_at closed_at",
     "Mention": "name by entry at",
     "Requester": "principal? name? address? phone?",
@@ -34,6 +34,7 @@ KEYS = {
     "PhoneCall": "id is_outbound state started_at answered_at ended_at agent? answering_number? has_voicemail",
     "Passage": "entry? author? staff_only text=@plainText matches=@matches",
     "Draft": "text by at",
+    "ScheduledReply": "entry author send_at is_draft hold_reason? resolves keep_open message",
     "ModelText": "text next_step=@nextStepText unsupported=@unsupported sources parts",
     "TextPart": "text is_unsupported source?",
     "DraftSource": "number id title version",

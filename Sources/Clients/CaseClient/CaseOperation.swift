@@ -1,4 +1,5 @@
 import CaseAPI
+import FoundationEssentials
 
 /// An action on a case. The server decides whether the action is allowed for the case and the
 /// caller.
@@ -67,6 +68,21 @@ extension CaseOperation {
     /// Replies to the customer. With `keepOpen`, the case stays open instead of becoming pending.
     public static func comment(_ text: String, keepOpen: Bool) -> CaseOperation {
         var wire = comment(text).wire
+        wire.keepOpen = keepOpen
+        return CaseOperation(wire)
+    }
+
+    /// Replies to the customer at `time`, which must be in the future and at most 90 days away. With
+    /// `resolves` the reply resolves the case, and with `keepOpen` it leaves the case open. Files, Cc
+    /// and Bcc are added as to any reply. `Case.scheduledReply` tells whether it still waits.
+    public static func scheduleReply(
+        _ text: String,
+        at time: Date,
+        resolves: Bool = false,
+        keepOpen: Bool = false
+    ) -> CaseOperation {
+        let reply = ScheduleAction.with { ($0.text, $0.sendAt, $0.resolves) = (text, time, resolves) }
+        var wire = CaseOperation(.scheduleReply(reply)).wire
         wire.keepOpen = keepOpen
         return CaseOperation(wire)
     }

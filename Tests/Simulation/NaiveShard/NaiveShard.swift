@@ -62,6 +62,8 @@ struct NaiveShard {
     var deliveries: [Delivery] = []
     var automatic: [String: (hour: Int64, count: UInt32)] = [:]
     var refused: Set<String> = []
+    /// Each case's latest scheduled reply, with the salt of its command.
+    var scheduled: [CaseID: (message: ScheduledMessage, by: SaltedActor)] = [:]
     var version = ClusterVersion.first
 
     subscript(id: CaseID) -> CaseRecord? { positions[id].map { cases[$0] } }
@@ -230,6 +232,7 @@ struct NaiveShard {
                 case .call: .reportCall(CallReport(event: .timeout, at: asOf))
                 case .noReply, .assistant: .noAnswer
                 case .emailReplies: .emailReplies
+                case .sendReply: .sendScheduledReply(entry: 0)
                 case .decline: .decline(reason: "")
                 case .answer: .serviceLevel(.answer)
                 case .solution: .serviceLevel(.solution)
@@ -442,6 +445,17 @@ struct NaiveShard {
         return .claimed(caseID: nil)
     }
 
+    private mutating func sendScheduledReply(of record: CaseRecord, _ command: CaseCommand) -> ShardResult {
+        guard let (message, by) = scheduled[record.id] else { return .refused(.notFound) }
+        let reply = command.reply(scheduled: message, on: record, scheduler: by, incarnation: epoch.incarnation)
+        guard command.actor.role == .system else { return carryOut(reply) }
+        var hold = command
+        hold.action = .holdReply(gone.contains(by.id) ? .authorRemoved : .refused)
+        let result = carryOut(gone.contains(by.id) ? hold : reply)
+        if case .accepted = result { return result }
+        return carryOut(hold)
+    }
+
     private mutating func carryOut(_ command: CaseCommand) -> ShardResult {
         let position = command.target.flatMap { positions[$0] }
         let old = position.map { cases[$0] }
@@ -461,6 +475,14 @@ struct NaiveShard {
             && closed[step.record.queue].map { $0 > now } ?? false:
             return .refused(.queueClosed(step.record.queue))
         case .success(let step):
+            if command.action.name == .sendScheduledReply, let old {
+                return sendScheduledReply(of: old, command)
+            }
+            if case .replyScheduled(let message) = step.events.first {
+                let actor = command.actor
+                let by = SaltedActor(salt: command.salt, id: actor.id, origin: actor.origin)
+                scheduled[step.record.id] = (message, by)
+            }
             let followUp = command.followUp(of: step.record, service.queues).map { carryOut($0) }
             if case .refused(let refusal) = followUp { return .refused(refusal) }
             if let position {

@@ -176,6 +176,16 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// reply sets the case to pending, unless the queue or the reply says to keep it open. The email
         /// also goes to everyone on the customer's Cc list.
         case comment(TextAction)
+        /// Reply to the customer at a later time.
+        ///
+        /// You become the owner as with a reply now. The customer sees nothing until then. The reply
+        /// becomes a draft if the customer writes first, or if the case gets another owner or reply, or
+        /// ends. A case has one scheduled reply at a time. Needs cluster version 5.
+        case scheduleReply(ScheduleAction)
+        /// Send the scheduled reply now, as your own.
+        case sendScheduledReply(SendScheduledAction)
+        /// Cancel the scheduled reply; it stays on the case as a draft.
+        case cancelScheduledReply(CancelScheduledAction)
         /// As a supervisor, answer a waiting case and leave it in its queue.
         ///
         /// Withdrawn in cluster version 5.
@@ -338,6 +348,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             writer.repeated(60, self.bcc)
             switch self.action {
             case .comment(let value): writer.put(10, value)
+            case .scheduleReply(let value): writer.put(54, value)
+            case .sendScheduledReply(let value): writer.put(55, value)
+            case .cancelScheduledReply(let value): writer.put(56, value)
             case .answerWithoutTaking(let value): writer.put(45, value)
             case .note(let value): writer.put(11, value)
             case .draft(let value): writer.put(43, value)
@@ -401,6 +414,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             _ = try reader.reaches(10)
             switch reader.field {
             case 10: self.action = .comment(try reader.take())
+            case 54: self.action = .scheduleReply(try reader.take())
+            case 55: self.action = .sendScheduledReply(try reader.take())
+            case 56: self.action = .cancelScheduledReply(try reader.take())
             case 45: self.action = .answerWithoutTaking(try reader.take())
             case 11: self.action = .note(try reader.take())
             case 43: self.action = .draft(try reader.take())
@@ -444,7 +460,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 51: self.action = .review(try reader.take())
             default: break
             }
-            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 57, 58, 59])
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
             self.articles = try reader.known(190)
@@ -498,7 +514,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         get { box.value.onlyCopyTo }
         _modify { Box.makeUnique(&box); yield &box.value.onlyCopyTo }
     }
-    /// If true, a `comment` leaves the case open instead of setting it to pending.
+    /// If true, a `comment` or `schedule_reply` leaves the case open instead of setting it to pending.
     public var keepOpen: Bool {
         get { box.value.keepOpen }
         _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
@@ -533,7 +549,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {
@@ -551,6 +567,72 @@ public struct EmptyAction: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
     }
+}
+
+/// A reply to send later.
+public struct ScheduleAction: Hashable, Sendable, CallMessage {
+    /// The reply.
+    public var text: String = ""
+    /// The time at which the reply is sent: in the future, and at most 90 days from now. Required.
+    package var sendAtMs: Int64 = 0
+    /// If true, the reply resolves the case.
+    public var resolves: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.resolves)
+        writer.plain(2, self.sendAtMs)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.sendAtMs = try reader.plain(2)
+        self.resolves = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "send_at", 3: "resolves"] }
+}
+
+/// Identifies the scheduled reply to send.
+public struct SendScheduledAction: Hashable, Sendable, CallMessage {
+    /// Do it only if the scheduled reply has this number in the case's history.
+    public var entry: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.entry)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry"] }
+}
+
+/// Identifies the scheduled reply to cancel.
+public struct CancelScheduledAction: Hashable, Sendable, CallMessage {
+    /// Do it only if the scheduled reply has this number in the case's history.
+    public var entry: UInt64 = 0
+    /// Remove the reply or its draft from the case.
+    public var discard: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.discard)
+        writer.plain(1, self.entry)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.discard = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "discard"] }
 }
 
 /// Identifies the message or attachment to remove.

@@ -327,6 +327,50 @@ public enum SenderKind: UInt8, ProtoEnumeration {
     }
 }
 
+/// The reason why a scheduled reply became a draft.
+public enum HoldReason: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// A member of staff cancelled it.
+    case cancelled = 1
+    /// The customer or a third party wrote or called.
+    case newMessage = 2
+    /// The case got another owner, or returned to a queue.
+    case newOwner = 3
+    /// Staff sent another reply.
+    case otherReply = 4
+    /// The case got another customer or email address.
+    case newRecipient = 5
+    /// The case was closed or moved to the trash.
+    case caseEnded = 6
+    /// The case was merged with another one.
+    case merged = 7
+    /// Its author was removed from the directory.
+    case authorRemoved = 8
+    /// The rules refused the reply when it was due.
+    case refused = 9
+    /// A mailbox could not be read for three days, so the customer may have written.
+    case mailboxUnread = 10
+    /// The cluster was restored from a backup after the reply was due, so it may have been sent.
+    case restored = 11
+
+    public var label: String {
+        switch self {
+        case .cancelled: "cancelled"
+        case .newMessage: "new-message"
+        case .newOwner: "new-owner"
+        case .otherReply: "other-reply"
+        case .newRecipient: "new-recipient"
+        case .caseEnded: "case-ended"
+        case .merged: "merged"
+        case .authorRemoved: "author-removed"
+        case .refused: "refused"
+        case .mailboxUnread: "mailbox-unread"
+        case .restored: "restored"
+        }
+    }
+}
+
 /// Tells what has become of a reply in a live chat.
 public enum ReplyState: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
@@ -468,6 +512,10 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// A supervisor removed the entry with the number `from`, or its attachment at the position `to`.
     /// Staff only.
     case redaction = 145
+    /// A step of a scheduled reply, which `field` names. `scheduled` has the reply, and its time in
+    /// `to`. `held` has a `HoldReason` in `to`. `sent` and `discarded` end it. Staff only, and AI agents
+    /// get no content.
+    case scheduledReply = 150
 
     public var label: String {
         switch self {
@@ -484,6 +532,7 @@ public enum EntryKind: UInt8, ProtoEnumeration {
         case .draft: "draft"
         case .review: "review"
         case .redaction: "redaction"
+        case .scheduledReply: "scheduled-reply"
         }
     }
 }
@@ -1063,12 +1112,14 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var callCount: UInt32 = 0
         internal var needsCallBack: Bool = false
         internal var isMerged: Bool = false
+        internal var scheduledReply: ScheduledReply?
         internal var mentions: [Mention] = []
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(240, self.mentions)
+            writer.optional(150, self.scheduledReply)
             writer.plain(140, self.isMerged)
             writer.plain(107, self.needsCallBack)
             writer.plain(106, self.callCount)
@@ -1188,12 +1239,14 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.callCount = try reader.plain(106)
             self.needsCallBack = try reader.plain(107)
             self.isMerged = try reader.plain(140)
+            self.scheduledReply = try reader.optional(150)
             self.mentions = try reader.repeated(240)
         }
 
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
             if let item = self.escalation { needed = max(needed, item.versionNeeded) }
+            if let item = self.scheduledReply { needed = max(needed, item.versionNeeded) }
             return needed
         }
     }
@@ -1513,6 +1566,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.isMerged }
         _modify { Box.makeUnique(&box); yield &box.value.isMerged }
     }
+    /// The reply that waits for its time, or the draft that it has become. Staff only.
+    public var scheduledReply: ScheduledReply? {
+        get { box.value.scheduledReply }
+        _modify { Box.makeUnique(&box); yield &box.value.scheduledReply }
+    }
     /// The @mentions that have not been read yet, oldest first, one for each person. Reading one gives
     /// the case no new version. Staff only.
     public var mentions: [Mention] {
@@ -1532,7 +1590,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
     public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1576,6 +1634,59 @@ public struct Mention: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "by", 3: "entry", 4: "at"] }
+}
+
+/// A reply that is sent later. A case has at most one.
+public struct ScheduledReply: Hashable, Sendable, CallMessage {
+    /// The number of the history entry that holds the reply.
+    public var entry: UInt64 = 0
+    /// The principal who wrote the reply, and in whose name it is sent.
+    public var author: String = ""
+    /// The time at which the reply is sent, or would have been.
+    package var sendAtMs: Int64 = 0
+    /// True if the reply will not be sent by itself.
+    public var isDraft: Bool = false
+    /// The reason why the reply became a draft.
+    public var holdReason: HoldReason?
+    /// True if the reply resolves the case.
+    public var resolves: Bool = false
+    /// True if the reply leaves the case open instead of setting it to pending.
+    public var keepOpen: Bool = false
+    /// The text, the attachments, and the Cc and Bcc recipients. Returned only by Get, and not to AI
+    /// agents.
+    public var message: CaseEntry?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(8, self.message)
+        writer.plain(7, self.keepOpen)
+        writer.plain(6, self.resolves)
+        writer.optional(5, self.holdReason)
+        writer.plain(4, self.isDraft)
+        writer.plain(3, self.sendAtMs)
+        writer.plain(2, self.author)
+        writer.plain(1, self.entry)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.author = try reader.plain(2)
+        self.sendAtMs = try reader.plain(3)
+        self.isDraft = try reader.plain(4)
+        self.holdReason = try reader.known(5)
+        self.resolves = try reader.plain(6)
+        self.keepOpen = try reader.plain(7)
+        self.message = try reader.optional(8)
+    }
+
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if let item = self.message { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "send_at", 4: "is_draft", 5: "hold_reason", 6: "resolves", 7: "keep_open", 8: "message"] }
 }
 
 /// The state of a widget's chat.

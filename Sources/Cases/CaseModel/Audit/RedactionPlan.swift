@@ -51,6 +51,10 @@ package struct RedactionPlan: Sendable {
     private let title: String?
     /// The ID of the message's chat or call. Each raw record of it repeats the earlier lines.
     private let conversation: String?
+    /// The message and its files, which a scheduled reply has too if the message was sent from it.
+    private let text: String
+    private let removedFiles: [SHA256Digest]
+    private let scheduledEntry: UInt64?
     private let salt: [UInt8]
     private var raws: [SHA256Digest] = []
     /// Only for lookups, because its order is random.
@@ -77,6 +81,7 @@ package struct RedactionPlan: Sendable {
         var attachments = item.event.interaction?.attachments ?? []
         redaction = EntryRedaction(entry: entry, attachment: attachment)
         self.salt = salt
+        (self.text, scheduledEntry) = (text, record.schedule?.entry)
         conversation = item.event.interaction.flatMap {
             $0.isConversation && !$0.externalKey.isEmpty ? $0.externalKey : nil
         }
@@ -87,10 +92,12 @@ package struct RedactionPlan: Sendable {
             let file = attachments.remove(at: Int(attachment) - 1)
             guard !file.isRedacted else { throw .alreadyDone(action: .redact) }
             (files, title) = ([file.sha256], nil)
+            removedFiles = files
             keptFiles = item.rawDigest == nil ? [] : attachments.filter { !$0.isRedacted }
             return
         }
         (files, keptFiles) = (attachments.filter { !$0.isRedacted }.map(\.sha256), [])
+        removedFiles = files
         title = Self.title(from: item.event, text: text, in: row)
         redaction.clearsTitle = title?.hasSameBytes(as: record.title) == true
         redaction.clearsPreview = record.lastMessage?.at == row.head.at
@@ -119,6 +126,9 @@ package struct RedactionPlan: Sendable {
         new.forCustomer.items = old.forCustomer.items.map { rewritten($0, in: old) }
         new.forStaff.items = old.forStaff.items.map { rewritten($0, in: old) }
         for (before, item) in zip(old.items, new.items) {
+            if item.isRedacted, old.number(of: item) == scheduledEntry {
+                redaction.clearsSchedule = true
+            }
             if let raw = before.rawDigest, item.rawDigest == nil { raws.append(raw) }
             if let raw = item.rawDigest { keptRaws.insert(raw) }
             for file in item.event.interaction?.attachments ?? [] {
@@ -138,6 +148,21 @@ package struct RedactionPlan: Sendable {
         return row
     }
 
+    /// Removes the message or attachment from a scheduled reply that repeats it.
+    private func withoutScheduledCopy(_ old: ChangeContents.Item) -> ChangeContents.Item {
+        guard case .replyScheduled(let message) = old.event, !old.isRedacted else { return old }
+        var item = old
+        if redaction.attachment == 0, message.text.hasSameBytes(as: text) {
+            item.event = .replyScheduled(message.withoutText)
+            item.isRedacted = true
+        }
+        item.event = item.event.changingInteraction {
+            let attachments = $0?.attachments ?? []
+            $0?.attachments = attachments.map { removedFiles.contains($0.sha256) ? .redacted : $0 }
+        }
+        return item
+    }
+
     private func rewritten(_ old: ChangeContents.Item, in row: DecodedRow) -> ChangeContents.Item {
         var item = old
         if let title { item.event = item.event.without(title: title) }
@@ -146,7 +171,7 @@ package struct RedactionPlan: Sendable {
         {
             item.rawDigest = nil
         }
-        guard row.number(of: item) == redaction.entry else { return item }
+        guard row.number(of: item) == redaction.entry else { return withoutScheduledCopy(item) }
         item.rawDigest = nil
         guard redaction.attachment > 0 else {
             (item.event, item.isRedacted) = (item.event.withoutMessage, true)
@@ -160,6 +185,14 @@ package struct RedactionPlan: Sendable {
             $0?.info.removeAll { $0.name == "left-out" }
         }
         return item
+    }
+}
+
+extension ScheduledMessage {
+    fileprivate var withoutText: ScheduledMessage {
+        var message = self
+        (message.text, message.articles) = ("", nil)
+        return message
     }
 }
 
@@ -190,6 +223,7 @@ extension CaseEvent {
         case .commentAdded(let message, _): message.text
         case .noteAdded(let text, _), .drafted(let text), .interactionAttached(_, let text): text
         case .callChanged(let change): change.interaction.map { _ in "" }
+        case .replyScheduled(let message): message.text
         default: nil
         }
     }
@@ -213,6 +247,7 @@ extension CaseEvent {
             return .commentAdded(message, byThirdParty: byThirdParty)
         case .noteAdded(_, let interaction): return .noteAdded(text: "", interaction: interaction)
         case .drafted: return .drafted(text: "")
+        case .replyScheduled(let message): return .replyScheduled(message.withoutText)
         case .interactionAttached(let interaction, _):
             return .interactionAttached(interaction, text: "")
         default: return event
@@ -239,5 +274,6 @@ extension CaseRecord {
         if redaction.clearsPreview { lastMessage?.text = "" }
         if redaction.cancelsReply, undelivered > 0 { undelivered -= 1 }
         if redaction.attachment == 0, draftEntry == redaction.entry { draftEntry = 0 }
+        if redaction.clearsSchedule { schedule = nil }
     }
 }

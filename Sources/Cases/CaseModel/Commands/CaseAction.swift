@@ -18,7 +18,8 @@ extension CaseAction {
         switch self {
         case .comment(let message), .automaticReply(let message): [(.text, message.text)]
         case .note(let text), .release(let text): [(.note, text)]
-        case .draft(let text), .forward(_, let text, _), .answerWithoutTaking(let text):
+        case .draft(let text), .forward(_, let text, _), .answerWithoutTaking(let text),
+            .scheduleReply(let text, _, _):
             [(.text, text)]
         case .decline(let reason), .rejectSolution(let reason), .reopen(let reason),
             .delete(let reason), .erase(let reason), .park(let reason, _),

@@ -29,9 +29,9 @@ extension CaseRecord {
             && requester.principal.rawValue.utf8.starts(with: "visitor:".utf8)
     }
 
-    /// True while a reply has not reached the customer, by email or in the chat. The customer's
-    /// time to respond does not run meanwhile.
-    var isReplyUnderway: Bool { undelivered > 0 || chat?.emailAt != nil }
+    /// True while a reply has not reached the customer, by email or in the chat, or waits for its
+    /// time. The customer's time to respond does not run meanwhile.
+    var isReplyUnderway: Bool { undelivered > 0 || chat?.emailAt != nil || awaitsSendTime }
 
     /// Returns the case after its visitor has seen the entries up to `number`. This is no command,
     /// so the version stays. Returns nil unless a reply is newly seen.

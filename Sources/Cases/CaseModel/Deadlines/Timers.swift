@@ -32,6 +32,8 @@ package struct CaseTimer: Hashable, Sendable {
         case call = 13
         /// Escalates a case that the built-in AI agent has not answered.
         case assistant = 14
+        /// Sends a scheduled reply.
+        case sendReply = 15
 
         /// True if the due time depends on the queue's settings, which may change before the timer
         /// fires.
@@ -39,7 +41,7 @@ package struct CaseTimer: Hashable, Sendable {
             switch self {
             case .answer, .solution, .remind, .noReply: true
             case .close, .resume, .decline, .urgent, .erase, .forget, .settle, .emailReplies, .call,
-                .assistant:
+                .assistant, .sendReply:
                 false
             }
         }
@@ -70,6 +72,7 @@ package struct CaseTimer: Hashable, Sendable {
         case .call: .reportCall(CallReport(event: .timeout, at: sweep))
         case .noReply, .assistant: .noAnswer
         case .emailReplies: .emailReplies
+        case .sendReply: .sendScheduledReply(entry: 0)
         }
     }
 }
@@ -104,7 +107,7 @@ extension CaseRecord {
             (dueAt, kind), (answerClock?.nextAt, .answer), (solutionClock?.nextAt, .solution),
             (isUrgent ? queuedAt : nil, .urgent), (noReply?.remindAt, .remind),
             (moved?.standsAt, .settle), (chat?.emailAt, .emailReplies), (calls?.timeoutAt, .call),
-            (assistant?.dueAt, .assistant),
+            (assistant?.dueAt, .assistant), (replyDueAt, .sendReply),
         ]
         return times.compactMap { at, kind in at.map { CaseTimer(at: $0, kind: kind) } }
     }

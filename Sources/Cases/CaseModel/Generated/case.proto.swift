@@ -137,6 +137,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var merge: CaseMerge?
         internal var mergeSources: [MergeSource]
         internal var assistance: Assistance?
+        internal var schedule: ReplySchedule?
         internal var milestones: [Milestone]
         internal var mentions: [MentionRecord]
 
@@ -223,6 +224,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             merge: CaseMerge? = nil,
             mergeSources: [MergeSource] = [],
             assistance: Assistance? = nil,
+            schedule: ReplySchedule? = nil,
             milestones: [Milestone] = [],
             mentions: [MentionRecord] = []
         ) {
@@ -308,6 +310,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.merge = merge
             self.mergeSources = mergeSources
             self.assistance = assistance
+            self.schedule = schedule
             self.milestones = milestones
             self.mentions = mentions
         }
@@ -318,6 +321,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(190, self.assistance)
             writer.plain(171, self.hasAIAnswer)
             writer.optional(170, self.assistant)
+            writer.optional(150, self.schedule)
             writer.repeated(141, self.mergeSources)
             writer.optional(140, self.merge)
             writer.optional(105, self.calls)
@@ -479,6 +483,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.calls = try reader.optional(105)
             self.merge = try reader.optional(140)
             self.mergeSources = try reader.repeated(141)
+            self.schedule = try reader.optional(150)
             self.assistant = try reader.optional(170)
             self.hasAIAnswer = try reader.plain(171)
             self.assistance = try reader.optional(190)
@@ -569,6 +574,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.merge == right.merge else { return false }
             guard left.mergeSources == right.mergeSources else { return false }
             guard left.assistance == right.assistance else { return false }
+            guard left.schedule == right.schedule else { return false }
             guard left.milestones == right.milestones else { return false }
             guard left.mentions == right.mentions else { return false }
             return true
@@ -595,6 +601,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             if self.merge != nil { needed = max(needed, 5) }
             if !self.mergeSources.isEmpty { needed = max(needed, 5) }
             if self.assistance != nil { needed = max(needed, 5) }
+            if self.schedule != nil { needed = max(needed, 5) }
             if !self.milestones.isEmpty { needed = max(needed, 5) }
             if !self.mentions.isEmpty { needed = max(needed, 5) }
             return needed
@@ -1037,6 +1044,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.assistance }
         _modify { Box.makeUnique(&box); yield &box.value.assistance }
     }
+    /// The reply that waits for its time, or the draft that it has become.
+    package var schedule: ReplySchedule? {
+        get { box.value.schedule }
+        _modify { Box.makeUnique(&box); yield &box.value.schedule }
+    }
     /// The facts by which the statistics count the case, at most one of each kind. Empty if the case
     /// began below cluster version 5, is a sample, or is erased.
     package var milestones: [Milestone] {
@@ -1132,10 +1144,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         merge: CaseMerge? = nil,
         mergeSources: [MergeSource] = [],
         assistance: Assistance? = nil,
+        schedule: ReplySchedule? = nil,
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1210,6 +1223,47 @@ package struct MentionRecord: Hashable, Sendable, ProtoMessage {
         self.by = try reader.plain(2)
         self.entry = try reader.plain(3)
         self.at = try reader.plain(4)
+    }
+}
+
+/// The state of a scheduled reply. Its content is in the history, so that the case's row stays small.
+package struct ReplySchedule: Hashable, Sendable, ProtoMessage {
+    /// The number of the entry that holds the reply.
+    package var entry: UInt64
+    package var author: PrincipalID
+    package var role: Role
+    package var sendAt: Timestamp
+    /// Set once the reply is a draft, which has no timer.
+    package var holdReason: HoldReason?
+
+    package init(
+        entry: UInt64 = 0,
+        author: PrincipalID,
+        role: Role,
+        sendAt: Timestamp,
+        holdReason: HoldReason? = nil
+    ) {
+        self.entry = entry
+        self.author = author
+        self.role = role
+        self.sendAt = sendAt
+        self.holdReason = holdReason
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.holdReason)
+        writer.plain(4, self.sendAt)
+        writer.plain(3, self.role)
+        writer.plain(2, self.author)
+        writer.plain(1, self.entry)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.author = try reader.plain(2)
+        self.role = try reader.plain(3)
+        self.sendAt = try reader.plain(4)
+        self.holdReason = try reader.optional(5)
     }
 }
 

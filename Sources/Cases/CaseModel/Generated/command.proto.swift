@@ -67,6 +67,10 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case receiveMerge = 142
     case unlinkMerge = 143
     case redact = 145
+    case scheduleReply = 150
+    case sendScheduledReply = 151
+    case cancelScheduledReply = 152
+    case holdReply = 153
 
     package var label: String {
         switch self {
@@ -130,6 +134,10 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .receiveMerge: "receive-merge"
         case .unlinkMerge: "unlink-merge"
         case .redact: "redact"
+        case .scheduleReply: "schedule-reply"
+        case .sendScheduledReply: "send-scheduled-reply"
+        case .cancelScheduledReply: "cancel-scheduled-reply"
+        case .holdReply: "hold-reply"
         }
     }
 
@@ -147,6 +155,10 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .receiveMerge: 5
         case .unlinkMerge: 5
         case .redact: 5
+        case .scheduleReply: 5
+        case .sendScheduledReply: 5
+        case .cancelScheduledReply: 5
+        case .holdReply: 5
         default: .first
         }
     }
@@ -198,6 +210,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var articles: ArticleUse?
         internal var handOver: HandOverReason?
         internal var named: [Actor]
+        internal var isScheduled: Bool
 
         internal init(
             actor: Actor,
@@ -220,7 +233,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             chat: ChatFacts? = nil,
             articles: ArticleUse? = nil,
             handOver: HandOverReason? = nil,
-            named: [Actor] = []
+            named: [Actor] = [],
+            isScheduled: Bool = false
         ) {
             self.actor = actor
             self.target = target
@@ -243,12 +257,14 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.articles = articles
             self.handOver = handOver
             self.named = named
+            self.isScheduled = isScheduled
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(240, self.named)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
+            writer.plain(150, self.isScheduled)
             writer.optional(95, self.chat)
             writer.plain(90, self.titleFromLine)
             writer.plain(65, self.setsPending)
@@ -288,6 +304,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.setsPending = try reader.plain(65)
             self.titleFromLine = try reader.plain(90)
             self.chat = try reader.optional(95)
+            self.isScheduled = try reader.plain(150)
             self.articles = try reader.optional(190)
             self.handOver = try reader.optional(191)
             self.named = try reader.repeated(240)
@@ -315,6 +332,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.articles == right.articles else { return false }
             guard left.handOver == right.handOver else { return false }
             guard left.named == right.named else { return false }
+            guard left.isScheduled == right.isScheduled else { return false }
             return true
         }
 
@@ -333,6 +351,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             if self.handOver != nil { needed = max(needed, 5) }
             if !self.named.isEmpty { needed = max(needed, 5) }
             for item in self.named { needed = max(needed, item.versionNeeded) }
+            if !self.isScheduled.isProtoDefault { needed = max(needed, 5) }
             return needed
         }
     }
@@ -450,6 +469,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.named }
         _modify { Box.makeUnique(&box); yield &box.value.named }
     }
+    /// True if the shard has made this command from the case's scheduled reply.
+    package var isScheduled: Bool {
+        get { box.value.isScheduled }
+        _modify { Box.makeUnique(&box); yield &box.value.isScheduled }
+    }
 
     package init(
         actor: Actor,
@@ -472,9 +496,10 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         chat: ChatFacts? = nil,
         articles: ArticleUse? = nil,
         handOver: HandOverReason? = nil,
-        named: [Actor] = []
+        named: [Actor] = [],
+        isScheduled: Bool = false
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -706,6 +731,14 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case unlinkMerge(MergeSource)
     /// Permanently removes one message, or its attachment at a position that starts at 1.
     case redact(entry: UInt64, attachment: UInt32)
+    /// Stores a reply that a timer sends.
+    case scheduleReply(text: String, sendAt: Timestamp, resolves: Bool)
+    /// Sends the scheduled reply. The shard applies `CaseCommand.reply(scheduled:)` in its place.
+    case sendScheduledReply(entry: UInt64)
+    /// Makes the scheduled reply a draft, or removes it.
+    case cancelScheduledReply(entry: UInt64, discard: Bool)
+    /// The system makes a due reply that can't be sent a draft, and puts the case before its owner.
+    case holdReply(HoldReason)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -769,6 +802,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .receiveMerge: 142
         case .unlinkMerge: 143
         case .redact: 145
+        case .scheduleReply: 150
+        case .sendScheduledReply: 151
+        case .cancelScheduledReply: 152
+        case .holdReply: 153
         }
     }
 
@@ -978,6 +1015,23 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(145, since: end)
+        case .scheduleReply(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(150, since: end)
+        case .sendScheduledReply(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(151, since: end)
+        case .cancelScheduledReply(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(152, since: end)
+        case .holdReply(let value153):
+            writer.put(153, value153)
         }
     }
 
@@ -1227,6 +1281,23 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .redact(entry: try reader.plain(1), attachment: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 150:
+            let outer = try reader.enter()
+            self = .scheduleReply(text: try reader.plain(1), sendAt: try reader.plain(2), resolves: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 151:
+            let outer = try reader.enter()
+            self = .sendScheduledReply(entry: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 152:
+            let outer = try reader.enter()
+            self = .cancelScheduledReply(entry: try reader.plain(1), discard: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 153:
+            self = .holdReply(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -1280,6 +1351,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.receiveMerge(let left142), .receiveMerge(let right142)): return left142 == right142
         case (.unlinkMerge(let left143), .unlinkMerge(let right143)): return left143 == right143
         case (.redact(let left1, let left2), .redact(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.scheduleReply(let left1, let left2, let left3), .scheduleReply(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
+        case (.sendScheduledReply(let left1), .sendScheduledReply(let right1)): return left1 == right1
+        case (.cancelScheduledReply(let left1, let left2), .cancelScheduledReply(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.holdReply(let left153), .holdReply(let right153)): return left153 == right153
         default: return true
         }
     }
@@ -1406,6 +1481,14 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .unlinkMerge(_):
             needed = 5
         case .redact(_, _):
+            needed = 5
+        case .scheduleReply(_, _, _):
+            needed = 5
+        case .sendScheduledReply(_):
+            needed = 5
+        case .cancelScheduledReply(_, _):
+            needed = 5
+        case .holdReply(_):
             needed = 5
         }
         return needed

@@ -586,6 +586,12 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case mergeUnlinked(CaseID)
     /// A supervisor removed one message or attachment.
     indirect case redacted(EntryRedaction)
+    /// Staff wrote a reply to be sent later.
+    indirect case replyScheduled(ScheduledMessage)
+    /// The scheduled reply became a draft.
+    case replyHeld(HoldReason)
+    /// The scheduled reply was sent by this command, or else discarded.
+    case scheduleEnded(isSent: Bool)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -624,6 +630,9 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .mergeReceived: 142
         case .mergeUnlinked: 143
         case .redacted: 145
+        case .replyScheduled: 150
+        case .replyHeld: 151
+        case .scheduleEnded: 152
         }
     }
 
@@ -751,6 +760,14 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.put(143, value143)
         case .redacted(let value145):
             writer.put(145, value145)
+        case .replyScheduled(let value150):
+            writer.put(150, value150)
+        case .replyHeld(let value151):
+            writer.put(151, value151)
+        case .scheduleEnded(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(152, since: end)
         }
     }
 
@@ -881,6 +898,15 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             self = .mergeUnlinked(try reader.take())
         case 145:
             self = .redacted(try reader.take())
+        case 150:
+            self = .replyScheduled(try reader.take())
+        case 151:
+            self = .replyHeld(try reader.take())
+        case 152:
+            let outer = try reader.enter()
+            self = .scheduleEnded(isSent: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -920,6 +946,9 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.mergeReceived(let left142), .mergeReceived(let right142)): return left142 == right142
         case (.mergeUnlinked(let left143), .mergeUnlinked(let right143)): return left143 == right143
         case (.redacted(let left145), .redacted(let right145)): return left145 == right145
+        case (.replyScheduled(let left150), .replyScheduled(let right150)): return left150 == right150
+        case (.replyHeld(let left151), .replyHeld(let right151)): return left151 == right151
+        case (.scheduleEnded(let left1), .scheduleEnded(let right1)): return left1 == right1
         default: return true
         }
     }
@@ -997,9 +1026,149 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             needed = 5
         case .redacted(_):
             needed = 5
+        case .replyScheduled(let value150):
+            needed = 5
+            needed = max(needed, value150.versionNeeded)
+        case .replyHeld(_):
+            needed = 5
+        case .scheduleEnded(_):
+            needed = 5
         }
         return needed
     }
+}
+
+/// A reply to be sent later, with the settings that its command needs. A shard has no directory.
+package struct ScheduledMessage: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var text: String
+        internal var sendAt: Timestamp
+        internal var interaction: Interaction?
+        internal var resolves: Bool
+        internal var setsPending: Bool
+        internal var reopenWindow: TimeSpan
+        internal var articles: ArticleUse?
+        internal var mailDomain: String
+
+        internal init(
+            text: String = "",
+            sendAt: Timestamp,
+            interaction: Interaction? = nil,
+            resolves: Bool = false,
+            setsPending: Bool = false,
+            reopenWindow: TimeSpan,
+            articles: ArticleUse? = nil,
+            mailDomain: String = ""
+        ) {
+            self.text = text
+            self.sendAt = sendAt
+            self.interaction = interaction
+            self.resolves = resolves
+            self.setsPending = setsPending
+            self.reopenWindow = reopenWindow
+            self.articles = articles
+            self.mailDomain = mailDomain
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(8, self.mailDomain)
+            writer.optional(7, self.articles)
+            writer.plain(6, self.reopenWindow)
+            writer.plain(5, self.setsPending)
+            writer.plain(4, self.resolves)
+            writer.optional(3, self.interaction)
+            writer.plain(2, self.sendAt)
+            writer.plain(1, self.text)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.text = try reader.plain(1)
+            self.sendAt = try reader.plain(2)
+            self.interaction = try reader.optional(3)
+            self.resolves = try reader.plain(4)
+            self.setsPending = try reader.plain(5)
+            self.reopenWindow = try reader.plain(6)
+            self.articles = try reader.optional(7)
+            self.mailDomain = try reader.plain(8)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.text.hasSameBytes(as: right.text) else { return false }
+            guard left.sendAt == right.sendAt else { return false }
+            guard left.interaction == right.interaction else { return false }
+            guard left.resolves == right.resolves else { return false }
+            guard left.setsPending == right.setsPending else { return false }
+            guard left.reopenWindow == right.reopenWindow else { return false }
+            guard left.articles == right.articles else { return false }
+            guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
+            return true
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
+            return needed
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var text: String {
+        get { box.value.text }
+        _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
+    package var sendAt: Timestamp {
+        get { box.value.sendAt }
+        _modify { Box.makeUnique(&box); yield &box.value.sendAt }
+    }
+    /// The attachments, and in `info` the Cc and Bcc recipients.
+    package var interaction: Interaction? {
+        get { box.value.interaction }
+        _modify { Box.makeUnique(&box); yield &box.value.interaction }
+    }
+    /// True if the reply proposes a solution.
+    package var resolves: Bool {
+        get { box.value.resolves }
+        _modify { Box.makeUnique(&box); yield &box.value.resolves }
+    }
+    /// These are the fields of `CaseCommand`.
+    package var setsPending: Bool {
+        get { box.value.setsPending }
+        _modify { Box.makeUnique(&box); yield &box.value.setsPending }
+    }
+    package var reopenWindow: TimeSpan {
+        get { box.value.reopenWindow }
+        _modify { Box.makeUnique(&box); yield &box.value.reopenWindow }
+    }
+    package var articles: ArticleUse? {
+        get { box.value.articles }
+        _modify { Box.makeUnique(&box); yield &box.value.articles }
+    }
+    /// The Message-ID domain. Empty if the cluster sends no email.
+    package var mailDomain: String {
+        get { box.value.mailDomain }
+        _modify { Box.makeUnique(&box); yield &box.value.mailDomain }
+    }
+
+    package init(
+        text: String = "",
+        sendAt: Timestamp,
+        interaction: Interaction? = nil,
+        resolves: Bool = false,
+        setsPending: Bool = false,
+        reopenWindow: TimeSpan,
+        articles: ArticleUse? = nil,
+        mailDomain: String = ""
+    ) {
+        box = Box(Fields(text: text, sendAt: sendAt, interaction: interaction, resolves: resolves, setsPending: setsPending, reopenWindow: reopenWindow, articles: articles, mailDomain: mailDomain))
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The removal of one message or attachment.
@@ -1042,6 +1211,8 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
     package var clearsPreview: Bool
     /// True if the message was a reply whose email the case still waited for.
     package var cancelsReply: Bool
+    /// True if the case's scheduled reply is the message, or repeats it.
+    package var clearsSchedule: Bool
 
     package init(
         entry: UInt64 = 0,
@@ -1049,7 +1220,8 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
         rows: [EntryRedaction.Row] = [],
         clearsTitle: Bool = false,
         clearsPreview: Bool = false,
-        cancelsReply: Bool = false
+        cancelsReply: Bool = false,
+        clearsSchedule: Bool = false
     ) {
         self.entry = entry
         self.attachment = attachment
@@ -1057,9 +1229,11 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
         self.clearsTitle = clearsTitle
         self.clearsPreview = clearsPreview
         self.cancelsReply = cancelsReply
+        self.clearsSchedule = clearsSchedule
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.clearsSchedule)
         writer.plain(6, self.cancelsReply)
         writer.plain(5, self.clearsPreview)
         writer.plain(4, self.clearsTitle)
@@ -1075,6 +1249,7 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
         self.clearsTitle = try reader.plain(4)
         self.clearsPreview = try reader.plain(5)
         self.cancelsReply = try reader.plain(6)
+        self.clearsSchedule = try reader.plain(7)
     }
 }
 

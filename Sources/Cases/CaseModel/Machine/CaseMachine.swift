@@ -66,7 +66,8 @@ package enum CaseMachine {
             let row = try row(for: context)
             try ContentCheck.contents(of: command.action, in: record, at: at)
             for rule in row.guards { try context.check(rule) }
-            let events = try context.sent(command.recordingAssistance(in: context.events(of: row)))
+            var events = try context.sent(command.recordingAssistance(in: context.events(of: row)))
+            if record.awaitsSendTime { events += context.scheduleChange(after: events) }
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
             try command.checkBlindCopies(of: events)
@@ -182,7 +183,7 @@ package enum CaseMachine {
     ) -> [ActionName] {
         guard maySee(actor, record) else { return [] }
         let isMute = actor.role.isStaff && !record.reachesCustomer
-        let answers: Set<ActionName> = [.comment, .answerWithoutTaking, .requestInfo]
+        let answers: Set<ActionName> = [.comment, .answerWithoutTaking, .requestInfo, .scheduleReply]
         return ActionName.allCases.filter { action in
             if isMute, answers.contains(action) { return false }
             let relationship = Relationship.of(actor, in: record, doing: action)
@@ -200,7 +201,7 @@ package enum CaseMachine {
         let rules = row.guards.filter {
             [
                 .escalatedToActor, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
-                .merged, .notMerged,
+                .merged, .notMerged, .replyWaits, .hasScheduledReply,
             ].contains($0)
         }
         guard !rules.isEmpty || row.when != nil else { return true }

@@ -164,6 +164,14 @@ extension CommandContext {
             return [.linked(CaseLinkRecord(kind: .relatedTo, other: newID, entry: entry))]
         case .merge, .undoMerge, .receiveMerge, .unlinkMerge:
             return try mergeEvents(effects)
+        case .scheduleReply(let text, let sendAt, let resolves):
+            return [.replyScheduled(try scheduled(text, for: sendAt, resolves: resolves))]
+        case .sendScheduledReply:
+            return [.scheduleEnded(isSent: true)]
+        case .cancelScheduledReply(_, let discard):
+            return [discard ? .scheduleEnded(isSent: false) : .replyHeld(.cancelled)]
+        case .holdReply(let reason):
+            return [.replyHeld(reason)]
         case .followQueue(let team):
             guard team != record.team else { throw .alreadyDone(action: .followQueue) }
             return [.queueChanged(from: record.queue, to: QueueFacts(id: record.queue, team: team))]

@@ -119,6 +119,8 @@ struct CommandContext {
         case .merged:
             guard record.mergedInto == nil else { return }
             throw .wrongStatus(action: command.action.name, status: record.status)
+        case .replyWaits, .hasScheduledReply:
+            try checkSchedule(mustWait: rule == .replyWaits)
         case .notMerged:
             guard let merge = record.merge, merge.at == record.closedAt else { return }
             throw .wrongStatus(action: command.action.name, status: record.status)
@@ -200,6 +202,7 @@ struct CommandContext {
             }
             try demand(boundary, by: at)
         case (_, .emailReplies): try demand(record.chat?.emailAt, by: at)
+        case (_, .sendScheduledReply), (_, .holdReply): try demand(record.replyDueAt, by: at)
         case (_, .remind): try demand(record.noReply?.remindAt, by: at)
         case (_, .noAnswer):
             let times = [record.noReply == nil ? nil : record.dueAt, record.assistant?.dueAt]

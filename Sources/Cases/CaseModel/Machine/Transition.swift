@@ -165,6 +165,10 @@ package struct Transition: Hashable, Sendable {
         case merged
         /// The case was not closed by a merge.
         case notMerged
+        /// A scheduled reply waits for its time.
+        case replyWaits
+        /// The case has a scheduled reply, or the draft that it has become.
+        case hasScheduledReply
     }
 
     /// The side effects of a transition.

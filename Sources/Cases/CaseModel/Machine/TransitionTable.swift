@@ -17,7 +17,7 @@ extension CaseMachine {
     /// action and role against a separate, hand-written statement of the domain rules.
     /// `Deploy/Guide/lifecycle.md` is generated from this table.
     package static let table: [Transition] =
-        creation + distribution + handling + ending + merging + messages + calls + delivery + housekeeping
+        creation + distribution + handling + ending + merging + messages + calls + scheduling + delivery + housekeeping
 
     private static let creation: [Transition] = [
         Row([], .create, by: [.requester, .teamAgent, .supervisor, .aiAgent, .intake], to: .status(.new)),
@@ -141,6 +141,19 @@ extension CaseMachine {
         // An out-of-office reply to an ended case is stored there as an internal note. It does not
         // create a follow-up case.
         Row(ended, .automaticReply, by: .intake, to: .same, effects: .internalNote),
+    ]
+
+    /// Transitions for a reply that is sent later. Its author takes or accepts the case at once, or
+    /// the dispatcher would give it to somebody else.
+    private static let scheduling: [Transition] = [
+        Row(unowned, .scheduleReply, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.escalatedToActor, .carries(.text)], effects: .takes, since: 5),
+        Row([.assigned], .scheduleReply, by: .owner, to: .status(.open), guards: [.carries(.text)], since: 5),
+        Row(inProgress + [.resolved], .scheduleReply, by: [.owner, .supervisor], to: .same, guards: [.carries(.text)], since: 5),
+        Row(inProgress + [.resolved], .sendScheduledReply, by: [.owner, .supervisor], to: .same, guards: [.replyWaits], since: 5),
+        Row(inProgress + [.resolved], .sendScheduledReply, by: .system, to: .same, guards: [.due], since: 5),
+        Row(beforeClosed, .cancelScheduledReply, by: [.teamAgent, .supervisor], to: .same, guards: [.hasScheduledReply], since: 5),
+        Row([.assigned, .open], .holdReply, by: .system, to: .same, guards: [.due], since: 5),
+        Row([.parked, .pending, .resolved], .holdReply, by: .system, to: .work, guards: [.due], since: 5),
     ]
 
     /// Transitions for the events of a phone call. The agent who answers owns the case, even above

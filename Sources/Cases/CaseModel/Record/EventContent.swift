@@ -10,6 +10,7 @@ extension CaseEvent {
         case .noteAdded(_, let interaction): interaction
         case .interactionAttached(let interaction, _): interaction
         case .callChanged(let change): change.interaction
+        case .replyScheduled(let message): message.interaction
         default: nil
         }
     }
@@ -36,6 +37,9 @@ extension CaseEvent {
         case .callChanged(var change):
             change.interaction = changed
             return .callChanged(change)
+        case .replyScheduled(var message):
+            message.interaction = changed
+            return .replyScheduled(message)
         default: return self
         }
     }
@@ -51,7 +55,7 @@ extension CaseCommand {
         else { return events }
         let last = events.lastIndex {
             switch $0 {
-            case .created, .commentAdded, .noteAdded: true
+            case .created, .commentAdded, .noteAdded, .replyScheduled: true
             default: false
             }
         }

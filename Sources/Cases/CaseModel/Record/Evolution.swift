@@ -196,6 +196,16 @@ extension CaseRecord {
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
         case .callChanged(let change): apply(change, at: at)
         case .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked: applyMerge(event, at: at)
+        case .replyScheduled(let message):
+            // The reply is its command's first event.
+            schedule = ReplySchedule(
+                entry: entryCount + 1,
+                author: actor.id,
+                role: actor.role,
+                sendAt: message.sendAt
+            )
+        case .replyHeld(let reason): schedule?.holdReason = reason
+        case .scheduleEnded: schedule = nil
         case .triggered, .noteAdded, .repliesUnseen:
             break
         }
@@ -445,6 +455,7 @@ extension CaseRecord {
         calls = nil
         assistance = nil
         milestones = []
+        schedule = nil
         senders = []
         lastMessage = nil
         alsoFor = []
@@ -478,6 +489,7 @@ extension CaseRecord {
         assert((status == .parked) == (parkedReason != nil), "parked says why")
         assert(status == .resolved ? (dueAt == nil) == isReplyUnderway : true, "a resolve closes")
         assert(draftEntry == 0 || status.isLive, "after the end nobody answers")
+        assert(!awaitsSendTime || self.status.hasOwner, "a scheduled reply has an owner behind it")
         assert(alsoFor.isEmpty || status == .new, "others may take what nobody has begun")
         assert(
             dueAt == nil || noReply != nil

@@ -15,7 +15,7 @@ extension CaseEvent {
             .tagChanged,
             .deliveryEnded, .serviceLevel, .calledForHelp, .helped, .senderMarked, .reviewed,
             .repliesUnseen, .callChanged, .mergedInto, .mergeUndone, .mergeReceived, .mergeUnlinked,
-            .redacted:
+            .replyScheduled, .replyHeld, .scheduleEnded, .redacted:
             return nil
         case .queueChanged(let from, let to) where from == to.id:
             return nil  // Only the team changed.

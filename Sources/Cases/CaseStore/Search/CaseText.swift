@@ -35,6 +35,8 @@ extension CaseRecord {
 extension CaseEvent {
     /// The event's message or reason first, then its addresses and the names of its attachments.
     fileprivate var searchableTexts: [String] {
+        // AI agents search too, and must not find a reply before it is sent.
+        if case .replyScheduled = self { return [] }
         let texts: [String] =
             switch self {
             case .created(let new): [new.firstMessage.text, new.firstMessage.from]

@@ -21,7 +21,8 @@ struct TimerTable {
         var mask: Int64 { kinds.reduce(0) { $0 | 1 << $1.rawValue } }
     }
 
-    /// Holds the closings and reminders that fell due after their queue's mailboxes were last read.
+    /// Holds the closings, reminders and scheduled replies that fell due after their queue's
+    /// mailboxes were last read.
     struct UnreadMail {
         /// The longest wait. A mailbox that nobody repairs must not keep cases open for ever.
         static let waitMax = TimeSpan.days(3)
@@ -36,15 +37,28 @@ struct TimerTable {
         init(_ reads: [MailboxRead], now: Timestamp) { (self.reads, self.now) = (reads, now) }
 
         fileprivate func mayHold(_ timer: CaseTimer) -> Bool {
-            !reads.isEmpty && Hold.beforeMail.kinds.contains(timer.kind) && timer.at <= now
-                && timer.at + Self.waitMax > now
+            !reads.isEmpty && timer.at <= now && timer.at + Self.waitMax > now
+                && (timer.kind == .sendReply || Hold.beforeMail.kinds.contains(timer.kind))
+        }
+
+        /// Returns the time up to which all email that could stop the timer has been read.
+        func readAt(for timer: CaseTimer, in queue: String) -> Timestamp {
+            var awaited = reads.filter { $0.queue.rawValue.hasSameBytes(as: queue) }
+            if timer.kind == .sendReply {
+                // The customer of a transferred case writes to the former queue's address.
+                let isWithout = awaited.isEmpty
+                awaited += reads.filter { isWithout || $0.at + Self.workingAge > now }
+            }
+            return awaited.map(\.at).min() ?? .distantFuture
         }
 
         fileprivate mutating func holds(_ timer: CaseTimer, in queue: String) -> Bool {
-            let own = reads.lazy.filter { $0.queue.rawValue.hasSameBytes(as: queue) }
-            guard let readAt = own.map(\.at).min(), readAt < timer.at else { return false }
+            let readAt = readAt(for: timer, in: queue)
+            guard readAt < timer.at else { return false }
             let works = readAt + Self.workingAge > now
-            let next = now + TimeSpan(milliseconds: works ? 400 : 5_000)
+            // A reply's time is exact, also under a new coordinator that has read no mailbox yet.
+            let isUrgent = timer.kind == .sendReply && timer.at + Self.workingAge > now
+            let next = now + TimeSpan(milliseconds: isUrgent ? 50 : works ? 400 : 5_000)
             retryAt = min(retryAt ?? next, next)
             return true
         }

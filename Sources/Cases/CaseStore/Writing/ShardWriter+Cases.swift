@@ -112,6 +112,9 @@ extension ShardWriter {
             if case .redact(let entry, let attachment) = command.action, let stored {
                 return try redact(entry, attachment, command, on: stored, facts, &changes)
             }
+            if case .sendScheduledReply = command.action, let stored {
+                return try sendScheduledReply(of: stored.record, command, &changes)
+            }
             if case .split(let entry, let queue) = command.action {
                 // Create the new case before updating the case being split, so that nothing is
                 // written if the creation is refused.

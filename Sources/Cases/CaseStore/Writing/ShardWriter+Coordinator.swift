@@ -133,10 +133,17 @@ extension ShardWriter {
             try timers.remove(timer, of: id)
             if timer.kind.isByQueue { try renewTimes(of: id) }
             guard let record = try load(id)?.record else { continue }
-            guard let action = timer.action(on: record, asOf: asOf) else {
+            guard var action = timer.action(on: record, asOf: asOf) else {
                 if timer.kind == .settle { try settle(id) } else { try forget(id) }
                 count += 1
                 continue
+            }
+            if timer.kind == .sendReply {
+                if timer.at <= hold.through {
+                    action = .holdReply(.restored)
+                } else if unread.readAt(for: timer, in: record.queue.rawValue) < timer.at {
+                    action = .holdReply(.mailboxUnread)
+                }
             }
             let mail = record.mailFacts(
                 for: timer.kind,

@@ -50,7 +50,8 @@ extension CaseClient.Customers {
     /// trash. For supervisors.
     ///
     /// The document is `{"customer": …, "cases": [{"case": …, "entries": […]}]}`. It has internal
-    /// notes, marked `staff_only`, and each attachment's bytes in base64. Times are in UTC.
+    /// notes, marked `staff_only`, and each attachment's bytes in base64, but no reply that is only
+    /// scheduled. Times are in UTC.
     /// - Parameters:
     ///   - customer: an ID, an email address, a phone number, or the ID of one of their cases.
     ///   - options: deadline and token of each call.
@@ -92,6 +93,7 @@ extension CaseClient.Customers {
             var separator = "\n"
             for try await entry in client.cases.entries(of: id, wholeTexts: true, options: options)
             {
+                guard entry.kind != .scheduledReply else { continue }
                 var exported = ExportedEntry(entry)
                 for index in exported.attachments.indices {
                     exported.attachments[index].base64 = try await file(

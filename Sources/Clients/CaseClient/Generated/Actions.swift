@@ -16,6 +16,21 @@ extension CaseOperation {
         }))
     }
 
+    /// Send the scheduled reply now, as your own.
+    public static func sendScheduledReply(entry: UInt64 = 0) -> CaseOperation {
+        CaseOperation(.sendScheduledReply(.with {
+            $0.entry = entry
+        }))
+    }
+
+    /// Cancel the scheduled reply; it stays on the case as a draft.
+    public static func cancelScheduledReply(entry: UInt64 = 0, discard: Bool = false) -> CaseOperation {
+        CaseOperation(.cancelScheduledReply(.with {
+            $0.entry = entry
+            $0.discard = discard
+        }))
+    }
+
     /// As a supervisor, answer a waiting case and leave it in its queue.
     ///
     /// Withdrawn in cluster version 5.
@@ -315,6 +330,10 @@ extension CaseOperation {
         switch name {
         case "comment":
             self = .comment(value("text"))
+        case "send-scheduled-reply":
+            self = .sendScheduledReply(entry: UInt64(value("entry")) ?? 0)
+        case "cancel-scheduled-reply":
+            self = .cancelScheduledReply(entry: UInt64(value("entry")) ?? 0, discard: !value("discard").isEmpty)
         case "answer-without-taking":
             self = .answerWithoutTaking(value("text"))
         case "note":

@@ -77,6 +77,14 @@ extension Mention {
     }
 }
 
+extension ScheduledReply {
+    /// The time at which the reply is sent, or would have been.
+    public var sendAt: Date {
+        get { Date(milliseconds: sendAtMs) }
+        set { sendAtMs = newValue.milliseconds }
+    }
+}
+
 extension PhoneCall {
     /// The time of the earliest event.
     public var startedAt: Date {
@@ -336,6 +344,14 @@ extension SearchResponse {
     public var indexedSince: Date? {
         get { Date?(milliseconds: indexedSinceMs) }
         set { indexedSinceMs = newValue.milliseconds }
+    }
+}
+
+extension ScheduleAction {
+    /// The time at which the reply is sent: in the future, and at most 90 days from now. Required.
+    public var sendAt: Date {
+        get { Date(milliseconds: sendAtMs) }
+        set { sendAtMs = newValue.milliseconds }
     }
 }
 

@@ -14,7 +14,7 @@ struct Addressees {
             entry.interaction.filter { $0.name == name && known.insert($0.value).inserted }
                 .map(\.value).joined(separator: ", ")
         }
-        guard addresses("channel") == "email" else { return nil }
+        guard addresses("channel") == "email" || entry.kind == .scheduledReply else { return nil }
         // An incoming email's "to" has its Cc addresses too, so those are taken first.
         let (cc, bcc, to) = (addresses("cc"), addresses("bcc"), addresses("to"))
         let parts = [

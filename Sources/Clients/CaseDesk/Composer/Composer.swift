@@ -123,6 +123,7 @@ struct Composer: Component {
             buttons.append(button(.resolve, label, attributes))
         }
         guard !isInWidget else { return "\(buttons)\(chat)" }
+        buttons.append(SendLater(form: form, record: record, pends: pends && isTurn).html)
         let other: HTML = #"class="bare as-reply" data-command"#
         if pends, isTurn {
             buttons.append(button(.keepOpen, t("Send and keep open"), other))

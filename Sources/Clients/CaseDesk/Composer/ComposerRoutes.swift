@@ -55,7 +55,7 @@ extension DeskRoutes {
         let desk = Desk(client: client, session: session)
         let view = DeskView(values["view"]) ?? .mine
         let isCheck = values.given("check") != nil
-        var reply = ReplyForm(session.t, values)
+        var reply = ReplyForm(session.t, values, now: session.now)
         var status = HTTPResponse.Status.badRequest
         if reply.isValid, !isCheck {
             do {

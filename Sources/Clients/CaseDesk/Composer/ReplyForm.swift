@@ -1,4 +1,5 @@
 import CaseClient
+import Foundation
 import Translations
 import WebPages
 
@@ -6,7 +7,7 @@ import WebPages
 struct ReplyForm: Sendable {
     /// The button that was pressed.
     enum Step: String {
-        case send, resolve, wait, note
+        case send, resolve, wait, note, later
         case keepOpen = "keep-open"
 
         /// The action's name in `Case.actions`.
@@ -16,6 +17,7 @@ struct ReplyForm: Sendable {
             case .resolve: "propose-solution"
             case .wait: "request-info"
             case .note: "note"
+            case .later: "schedule-reply"
             }
         }
     }
@@ -27,17 +29,20 @@ struct ReplyForm: Sendable {
     private var copies: CopyFields?
     /// The steps of the macros that the user has chosen. A note has none.
     private(set) var steps = MacroSteps()
+    private var sendAt = Date.distantPast
 
-    init(_ t: Language, _ values: FormValues) {
+    init(_ t: Language, _ values: FormValues, now: Date) {
         form = Form(t, values)
+        let pressed = SendLater.isChosen(in: values) ? .later : Step(rawValue: values["step"])
         // A text marked as a note is saved as a note, regardless of the button pressed.
-        step = values["kind"] == "note" ? .note : Step(rawValue: values["step"]) ?? .send
+        step = values["kind"] == "note" ? .note : pressed ?? .send
         if step != .note {
             let chosen = MacroField.steps(in: values)
             if chosen == nil { form.reject("", t("This reply has too many steps. Remove some.")) }
             steps = chosen ?? steps
         }
         if steps.isEmpty || stepsToRun.status == .pending { _ = form.required("text") }
+        if step == .later { sendAt = SendLater.time(in: &form, now: now) }
         if step != .note { copies = CopyFields(&form, besides: Recipients.chosen(in: values)) }
     }
 
@@ -52,6 +57,7 @@ struct ReplyForm: Sendable {
             case .resolve: .proposeSolution(message: text)
             case .wait: .requestInfo(text)
             case .note: .note(text)
+            case .later: SendLater.operation(values, at: sendAt)
             }
         return completing(operation)
     }

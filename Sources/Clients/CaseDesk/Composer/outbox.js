@@ -232,7 +232,7 @@ document.addEventListener("submit", async event => {
   } else if (chatOf(form) && submitter?.value === "send" && form.elements.kind.value === "reply") {
     event.preventDefault();
     if (!("underWay" in form.dataset)) sendLine(form, submitter, { ...chatOf(form).dataset });
-  } else if (delay && form.elements.kind?.value !== "note") {
+  } else if (delay && form.elements.kind?.value !== "note" && !submitter?.value.startsWith("later")) {
     event.preventDefault();
     if (!("underWay" in form.dataset)) hold(form, submitter, delay.dataset);
   }

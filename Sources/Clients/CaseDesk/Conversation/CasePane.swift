@@ -76,12 +76,13 @@ struct CasePane {
             view: content.view,
             client: client
         )
+        let scheduled = ScheduledCard(log: log, view: content.view, client: client, now: session.now)
         let announces: HTML? = record.chat == nil ? nil : #" aria-live="polite""#
         return """
             <main class="talk">\(header)
             <div class="log" tabindex="0" role="region" aria-label="\(t("Conversation"))">
             <ol class="entries" id="log"\(announces)>\(cut)\(conversation)\
-            \(MentionReceipt(session: session, record: record))\(SampleNotice(session: session, record: record))</ol></div>\(VisitorStatus(t: t, record: record))\(notice)\
+            \(scheduled)\(MentionReceipt(session: session, record: record))\(SampleNotice(session: session, record: record))</ol></div>\(VisitorStatus(t: t, record: record))\(notice)\
             \(SuggestionBar(t: t, opened: opened))\(composer)</main>
             <aside class="about" id="about" aria-label="\(t("Customer and case details"))"><a class="button icon bare close" href="#"
             aria-label="\(t("Hide the details"))">\(Icon.close.html())</a>\(facts)</aside>

@@ -26,7 +26,8 @@ struct EventLine {
         guard let sentence else { return nil }
         let reason = entry.kind == .assignment ? transition?.text ?? "" : entry.text
         // The cluster stores its own reasons in English. The sentence says the same.
-        let hasReason = !isAutomatic && !reason.isEmpty && entry.kind != .comment
+        let isMessage = entry.kind == .comment || entry.kind == .scheduledReply
+        let hasReason = !isAutomatic && !reason.isEmpty && !isMessage
         return hasReason ? "\(sentence) <q>\(reason)</q>" : sentence
     }
 
@@ -52,6 +53,13 @@ struct EventLine {
                 ? t.markup("Transferred to \(log.queues.title(of: entry.to))")
                 : t.markup("Transferred to \(log.queues.title(of: entry.to)) by \(actor)")
         case (.delivery, "emailed"): t.markup("Unseen replies emailed to \(entry.to)")
+        case (.scheduledReply, "scheduled"):
+            namedTime.map { t.markup("Reply scheduled for \($0) by \(actor)") }
+        case (.scheduledReply, "held"):
+            entry.to == HoldReason.cancelled.label
+                ? t.markup("Scheduled reply cancelled by \(actor)")
+                : t.markup("Scheduled reply not sent")
+        case (.scheduledReply, "discarded"): t.markup("Scheduled reply removed by \(actor)")
         case (.field, _): fieldChange
         case (.survey, _): t.markup("\(actor) gave a satisfaction rating of \(entry.to) out of 5")
         case (.redaction, _):
@@ -64,11 +72,14 @@ struct EventLine {
         }
     }
 
-    /// `entry.to` is the end of the parking. It is empty, and does not parse, if there is none.
-    private var parking: HTML {
+    /// The time in `entry.to`, which is empty for a parking without an end.
+    private var namedTime: HTML? {
         let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        guard let end = try? format.parse(entry.to) else { return t.markup("Parked by \(actor)") }
-        let time = Frame.time(Int64(end.timeIntervalSince1970) * 1_000)
+        return (try? format.parse(entry.to)).map { Frame.time(Int64($0.timeIntervalSince1970) * 1_000) }
+    }
+
+    private var parking: HTML {
+        guard let time = namedTime else { return t.markup("Parked by \(actor)") }
         return t.markup("Parked until \(time) by \(actor)")
     }
 

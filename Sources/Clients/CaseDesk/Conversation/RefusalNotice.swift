@@ -37,7 +37,7 @@ struct RefusalNotice: Component {
         guard reply.collides else { return reply.form.errors[""].map { "<b>\($0)</b>" } }
         let anyway: HTML? =
             record.actions.contains(reply.step.action)
-            ? #"<button class="primary" form="composer" name="step" value="\#(reply.step.rawValue)">\#(t("Send anyway"))</button>"#
+            ? #"<button class="primary" form="composer" name="step" value="\#(reply.form["step"])">\#(t("Send anyway"))</button>"#
             : nil
         return collision(reply.collisionCheck(by: session.me.name), anyway)
     }

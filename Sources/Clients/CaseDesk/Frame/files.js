@@ -10,9 +10,9 @@ const make = (tag, properties) => Object.assign(document.createElement(tag), pro
 const chosen = new Map();
 
 // Returns the files selected for a form. Replies, notes and forwarded messages each have their own files.
-export function filesOf(form) {
+export function filesOf(form, kind = form?.elements.kind?.value) {
   if (!form?.querySelector(".attach")) return [];
-  return listOf(form.elements.kind?.value ?? (form.elements.to ? "forward" : "reply"));
+  return listOf(kind ?? (form.elements.to ? "forward" : "reply"));
 }
 
 function listOf(kind) {

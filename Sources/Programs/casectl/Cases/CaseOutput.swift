@@ -59,6 +59,18 @@ extension Session {
         lines.add("archived", Times.text(record.archivedAtMs))
         for delivery in record.deliveries { lines.add("sending", delivery.text) }
         if let draft = record.draft { lines.add("draft by \(draft.by)", draft.text) }
+        if let reply = record.scheduledReply {
+            let state = reply.isDraft ? ", now a draft: \(reply.holdReason.label)" : ""
+            let then = reply.resolves ? ", resolves" : reply.keepOpen ? ", keeps open" : ""
+            let time = Times.text(reply.sendAtMs)
+            lines.add("scheduled reply", "\(time) by \(reply.author)\(then)\(state)")
+            lines.add("  text", reply.message?.text ?? "")
+            let files = reply.message?.attachments.map(\.fileName) ?? []
+            lines.add("  attachments", files.joined(separator: ", "))
+            for fact in reply.message?.interaction ?? [] where ["cc", "bcc"].contains(fact.name) {
+                lines.add("  \(fact.name)", fact.value)
+            }
+        }
         if record.reopenCount > 0 { lines.add("reopened", "\(record.reopenCount) times") }
         for sender in record.senders {
             lines.add("sender", "\(sender.address): \(sender.kind.label)")

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CaseClient
 import CaseLabels
+import Foundation
 
 // These case subcommands are written by hand, because their options differ from the fields of their
 // protocol messages. Only their help texts are generated. All other case subcommands are generated
@@ -63,6 +64,38 @@ struct CommentVerb: CaseVerb {
         var use = ArticleUse(offered: [], suggested: [], leadThousandths: 0)
         use.article = ArticleReference(id: name, title: "", version: article.version)
         return operation(own.isEmpty ? quote : "\(own)\n\n\(quote)").using(use)
+    }
+}
+
+struct ScheduleReplyVerb: CaseVerb {
+    @Option(
+        help: .init(
+            "The time to send it, at most 90 days from now. Write '2030-01-31 08:00', or a duration such as 2h.",
+            valueName: "time"
+        )
+    )
+    var at: String
+
+    @Flag(help: "Resolve the case when the reply is sent.")
+    var resolve = false
+
+    @Flag(help: "Leave the case open then, instead of setting it to pending.")
+    var keepOpen = false
+
+    @OptionGroup var attached: FileOptions
+    var files: [String] { attached.paths }
+    @OptionGroup var copies: CopyOptions
+    @OptionGroup var target: VerbOptions
+    @OptionGroup var text: TextOptions<Self>
+
+    func validate() throws {
+        if resolve, keepOpen { throw ValidationError("Give --resolve or --keep-open, not both.") }
+    }
+
+    func action() throws -> CaseOperation {
+        let time = Date(timeIntervalSince1970: Double(try Times.future(at)) / 1_000)
+        return .scheduleReply(try text.read(), at: time, resolves: resolve, keepOpen: keepOpen)
+            .inCopy(copies)
     }
 }
 

@@ -71,8 +71,8 @@ extension CaseEntry {
         var parts: [String] = []
         if !field.isEmpty { parts.append(field) }
         if !from.isEmpty || !to.isEmpty {
-            // The nodes write the times of these two changes as text, in UTC.
-            let hasTimes = field == "parked" || field == "resolved"
+            // The nodes write the times of these changes as text, in UTC.
+            let hasTimes = ["parked", "resolved", "scheduled"].contains(field)
             let values = [from, to].map { value in
                 (hasTimes ? Times.calendarTime(value) : nil).map(Times.text)
                     ?? (value.isEmpty ? "-" : value)

@@ -5,7 +5,7 @@ import CaseClient
 
 extension CaseCommand {
     static let verbs = [
-        CommandGroup(name: "Write", subcommands: [CommentVerb.self, AnswerWithoutTakingVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
+        CommandGroup(name: "Write", subcommands: [CommentVerb.self, ScheduleReplyVerb.self, SendScheduledReplyVerb.self, CancelScheduledReplyVerb.self, AnswerWithoutTakingVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
         CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, ThanksVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, MarkSpamVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
@@ -13,6 +13,10 @@ extension CaseCommand {
     ]
     static let formerNames = [
         "case comment --file": "--attach",
+        "case schedule-reply": "send-later",
+        "case send-later --file": "--attach",
+        "case send-scheduled-reply": "send-now",
+        "case cancel-scheduled-reply": "cancel-send",
         "case answer-without-taking --file": "--attach",
         "case note --file": "--attach",
         "case request-info --file": "--attach",
@@ -56,6 +60,44 @@ extension CommentVerb: TextCommand {
     )
     static let textHelp = "The text."
     static let isTextRequired = true
+}
+
+extension ScheduleReplyVerb: TextCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "send-later",
+        abstract: "Reply to the customer at a later time.",
+        discussion: "You become the owner as with a reply now. The customer sees nothing until then. The reply becomes a draft if the customer writes first, or if the case gets another owner or reply, or ends. A case has one scheduled reply at a time. Needs cluster version 5.\n\nEXAMPLES\n  casectl case send-later ID \"Your parcel has left\" --at 2h\n  casectl case send-later ID \"It works again\" --at \"2030-03-01 08:00\" --resolve"
+    )
+    static let textHelp = "The reply."
+    static let isTextRequired = true
+}
+
+struct SendScheduledReplyVerb: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "send-now",
+        abstract: "Send the scheduled reply now, as your own."
+    )
+    @Option(name: .customLong("entry"), help: .init("Do it only if the scheduled reply has this number in the case's history.", valueName: "entry"))
+    var entry: UInt64 = 0
+    @OptionGroup var target: VerbOptions
+    func action() throws -> CaseOperation {
+        .sendScheduledReply(entry: entry)
+    }
+}
+
+struct CancelScheduledReplyVerb: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "cancel-send",
+        abstract: "Cancel the scheduled reply; it stays on the case as a draft."
+    )
+    @Option(name: .customLong("entry"), help: .init("Do it only if the scheduled reply has this number in the case's history.", valueName: "entry"))
+    var entry: UInt64 = 0
+    @Flag(name: .customLong("discard"), help: .init("Remove the reply or its draft from the case.", valueName: "discard"))
+    var discard: Bool = false
+    @OptionGroup var target: VerbOptions
+    func action() throws -> CaseOperation {
+        .cancelScheduledReply(entry: entry, discard: discard)
+    }
 }
 
 struct AnswerWithoutTakingVerb: CaseVerb, TextCommand {

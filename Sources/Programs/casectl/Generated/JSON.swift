@@ -46,6 +46,7 @@ extension Case {
             "first_response_at": Times.json(firstResponseAtMs),
             "deliveries": deliveries,
             "draft": draft,
+            "scheduled_reply": scheduledReply,
             "actions": actions,
             "is_sample": isSample,
             "spam": spam,
@@ -213,6 +214,21 @@ extension Draft: JSONConvertible {
             "text": text,
             "by": by,
             "at": Times.json(atMs)
+        ]
+    }
+}
+
+extension ScheduledReply: JSONConvertible {
+    var json: JSONValue {
+        [
+            "entry": entry,
+            "author": author,
+            "send_at": Times.json(sendAtMs),
+            "is_draft": isDraft,
+            "hold_reason": JSONValue.optional(holdReason.label),
+            "resolves": resolves,
+            "keep_open": keepOpen,
+            "message": message
         ]
     }
 }

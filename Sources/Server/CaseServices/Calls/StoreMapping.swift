@@ -39,7 +39,7 @@ extension CaseEntry {
             html = String(decoding: LinkSecrets.overwritten(Array(html.utf8)), as: UTF8.self)
             if !LayoutCost.isAffordable(html) { html = "" }
         }
-        if entry.role.isStaff, html.isEmpty, kind == .comment || kind == .note {
+        if entry.role.isStaff, html.isEmpty, [.comment, .note, .scheduledReply].contains(kind) {
             html = ReplyFormat.html(text) ?? ""
         }
         // The store keeps no text, so that search finds none. A client that doesn't know the flag

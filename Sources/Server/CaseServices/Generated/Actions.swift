@@ -10,6 +10,9 @@ extension ExecuteRequest {
         switch action {
         case nil: throw RequestError("action", "is required, or is not known here")
         case .comment(let body): try .comment(directory.resolve(Check.name(body.text, "comment.text", bytesMax: CaseLimits.textBytesMax), "comment.text"))
+        case .scheduleReply(let body): try body.action(directory)
+        case .sendScheduledReply(let body): .sendScheduledReply(entry: body.entry)
+        case .cancelScheduledReply(let body): .cancelScheduledReply(entry: body.entry, discard: body.discard)
         case .answerWithoutTaking(let body): try .answerWithoutTaking(Check.name(body.text, "answer_without_taking.text", bytesMax: CaseLimits.textBytesMax))
         case .note(let body): try .note(Check.name(body.text, "note.text", bytesMax: CaseLimits.textBytesMax))
         case .draft(let body): try .draft(Check.name(body.text, "draft.text", bytesMax: CaseLimits.textBytesMax))

@@ -202,6 +202,11 @@ enum Fixture {
         case .remind: return .remind
         case .noAnswer: return .noAnswer
         case .emailReplies: return .emailReplies
+        case .scheduleReply:
+            return .scheduleReply(text: "Change the fuse.", sendAt: now + .days(1), resolves: false)
+        case .sendScheduledReply: return .sendScheduledReply(entry: 0)
+        case .cancelScheduledReply: return .cancelScheduledReply(entry: 0, discard: true)
+        case .holdReply: return .holdReply(.refused)
         case .markRead: return .markRead
         case .update: return .update(FieldUpdate(title: "Broken lamp, hall"))
         case .addTag: return .addTag("hall")

@@ -262,6 +262,15 @@ struct RandomValues {
         record.workTime = .seconds(Int64(below(100)))
         record.answerClock = maybe { $0.clock() }
         record.solutionClock = maybe { $0.clock() }
+        record.schedule = maybe {
+            ReplySchedule(
+                entry: $0.number(),
+                author: $0.principal(),
+                role: $0.role(),
+                sendAt: $0.time(),
+                holdReason: $0.maybe { $0.pick(HoldReason.allCases) }
+            )
+        }
         record.draftEntry = number()
         record.copies = list { $0.text() }
         record.isUnread = flag()
@@ -321,6 +330,9 @@ struct RandomValues {
         case .automaticReply: .automaticReply(message())
         case .note: .note(text())
         case .draft: .draft(text())
+        case .scheduleReply: .scheduleReply(text: text(), sendAt: time(), resolves: flag())
+        case .cancelScheduledReply: .cancelScheduledReply(entry: number(), discard: flag())
+        case .holdReply: .holdReply(pick(HoldReason.allCases))
         case .answerWithoutTaking: .answerWithoutTaking(text())
         case .assign: .assign(agentFacts())
         case .decline: .decline(reason: text())
@@ -420,7 +432,19 @@ struct RandomValues {
         case 17: .surveySubmitted(survey())
         case 18: .deliveryEnded(report())
         case 19: .serviceLevel(pick(ServiceGoal.allCases), isLate: flag())
-        case 20: .drafted(text: text())
+        case 20:
+            pick([
+                .drafted(text: text()), .replyHeld(pick(HoldReason.allCases)),
+                .scheduleEnded(isSent: flag()),
+                .replyScheduled(
+                    ScheduledMessage(
+                        text: text(),
+                        sendAt: time(),
+                        interaction: maybe { $0.interaction() },
+                        reopenWindow: .days(7)
+                    )
+                ),
+            ])
         case 21: .calledForHelp(pick(HelpReason.allCases))
         case 22: .helped
         default: .erased(reason: text())

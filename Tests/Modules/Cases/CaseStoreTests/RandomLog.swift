@@ -218,6 +218,9 @@ struct RandomLog {
             .update(FieldUpdate(title: "urgent \(number)", priority: .urgent)),
             .submitSurvey(Survey(rating: 4, text: "fine")), .automaticReply(CaseMessage(text: "a")),
             .attachInteraction(mail, text: "a"),
+            .scheduleReply(text: "later \(number)", sendAt: until, resolves: chance(of: 30)),
+            chance(of: 50)
+                ? .sendScheduledReply(entry: 0) : .cancelScheduledReply(entry: 0, discard: chance(of: 50)),
         ])
     }
 

@@ -117,6 +117,7 @@ final class TimerCheck {
         // A widget's chat rings and waits by other rules than those below. `ChatBook` takes it.
         var result = result
         result.changes = world.chats.applied(command.command, result.changes)
+        result.changes = world.schedules.applied(command.command, result.changes)
         result.changes = world.merges.applied(command.command, result.changes)
         for item in result.changes { note(item, isGiven: command.command.isGift) }
         if case .onCase(let inner, let scope) = command.command {

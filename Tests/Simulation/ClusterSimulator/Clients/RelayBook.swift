@@ -33,7 +33,7 @@ final class RelayBook {
     }
 
     func check() {
-        for id in world.book.caseIDs + world.chats.caseIDs {
+        for id in world.book.caseIDs + world.chats.caseIDs + world.schedules.caseIDs {
             guard
                 let replica = world.leader(of: GroupID(shard: id.shard))
                     as? ReplicaHost<CheckedShard>
@@ -45,6 +45,7 @@ final class RelayBook {
                     let entries = try reader.entries(of: id, limit: 1_000, includeStaff: true)
                     check(id, entries.map(\.event))
                     world.chats.check(id, entries)
+                    world.schedules.check(id, entries)
                 }
             } catch {
                 world.fail("the mails of case \(id) can't be looked at: \(error)")

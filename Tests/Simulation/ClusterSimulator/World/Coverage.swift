@@ -61,6 +61,8 @@ package enum Encounter: String, CaseIterable, Sendable {
     case mailRefused = "answer refused by the relay"
     case chatReplySeen = "chat reply seen in time"
     case chatRepliesEmailed = "unseen chat replies emailed"
+    case scheduledReplySent = "scheduled reply sent"
+    case scheduledReplyHeld = "scheduled reply stopped by a message"
     case merged = "case merged into another"
     case mergeOvertaken = "merge begun again, as its case had changed"
     case mergeUndone = "merge undone"

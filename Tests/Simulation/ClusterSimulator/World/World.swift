@@ -60,6 +60,7 @@ package final class World: @unchecked Sendable {
     var typings: [String: Typing] = [:]
     private(set) lazy var relay = RelayBook(self)
     private(set) lazy var chats = ChatBook(self)
+    private(set) lazy var schedules = ScheduleBook(self)
     private(set) lazy var merges = MergeBook(self)
     private(set) var clients: [SimulatedClient] = []
     var random: SeededGenerator

@@ -161,6 +161,7 @@ package final class ServiceContext: Sendable {
         // The built-in AI agent's notes repeat the customer's words.
         case .note(let text) where version.state.clusterVersion >= 5 && actor.id != .assistant:
             command.named = version.state.people(namedIn: text, by: actor.id)
+        case .scheduleReply: command.setsPending = !keepsOpen
         case .comment where actor.role.isPerson:
             if version.state.clusterVersion >= 5 {
                 command.setsPending = !keepsOpen

@@ -29,6 +29,13 @@ extension Case {
         solutionDueMs = record.slaDueAt(.solution)?.rawValue ?? 0
         unread = record.isUnread
         stage = record.stage
+        scheduledReply = record.schedule.map { schedule in
+            .with {
+                ($0.entry, $0.author) = (schedule.entry, schedule.author.rawValue)
+                $0.sendAtMs = schedule.sendAt.rawValue
+                ($0.isDraft, $0.holdReason) = (schedule.holdReason != nil, schedule.holdReason)
+            }
+        }
         if let calls = record.calls {
             call = calls.current.map { PhoneCall(showing: $0) }
             (callCount, needsCallBack) = (calls.count, calls.needsCallBack)

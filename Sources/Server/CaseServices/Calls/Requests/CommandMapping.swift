@@ -187,6 +187,18 @@ extension TakeAction {
     }
 }
 
+extension ScheduleAction {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        let (field, limit) = ("schedule_reply.send_at", CaseLimits.textBytesMax)
+        let sendAt: Timestamp? = try directory.resolve(sendAtMs, field)
+        return .scheduleReply(
+            text: try Check.name(text, "schedule_reply.text", bytesMax: limit),
+            sendAt: try Check.present(sendAt, field),
+            resolves: resolves
+        )
+    }
+}
+
 extension SplitAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         .split(entry: entry, defaultQueue: try directory.resolve("", "split"))

@@ -55,6 +55,12 @@ extension CaseEntry {
         fill(event)
     }
 
+    /// Removes the content of a reply that has not been sent, for an AI agent.
+    mutating func hideScheduledReply() {
+        guard kind == .scheduledReply else { return }
+        (text, html, attachments, interaction, articles) = ("", "", [], [], nil)
+    }
+
     private mutating func fill(_ event: CaseEvent) {
         switch event {
         case .created(let new):
@@ -69,6 +75,12 @@ extension CaseEntry {
             self.text = text
             if let interaction { set(interaction) }
         case .drafted(let text): set(.draft, text: text)
+        case .replyScheduled(let reply):
+            set(.scheduledReply, text: reply.text, field: "scheduled", to: reply.sendAt.description)
+            if let interaction = reply.interaction { set(interaction) }
+            articles = reply.articles
+        case .replyHeld(let reason): set(.scheduledReply, field: "held", to: reason.label)
+        case .scheduleEnded(let isSent): set(.scheduledReply, field: isSent ? "sent" : "discarded")
         case .interactionAttached(let interaction, let text):
             kind = .interaction
             self.text = text

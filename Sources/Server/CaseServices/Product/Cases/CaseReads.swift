@@ -72,6 +72,13 @@ extension GetCase: CaseRead {
         answer.copies = record.copies.filter { ContactURI.mail($0) != nil }
         answer.noWay = record.status.isLive && !record.reachesCustomer
         answer.draft = try draft(on: record, in: shard)
+        if caller.role != .aiAgent, let entry = try shard.scheduledEntry(of: record),
+            case .replyScheduled(let reply) = entry.event
+        {
+            answer.scheduledReply?.message = CaseEntry(entry)
+            answer.scheduledReply?.resolves = reply.resolves
+            answer.scheduledReply?.keepOpen = !reply.resolves && !reply.setsPending
+        }
         guard record.undelivered > 0 || !record.copies.isEmpty else { return answer }
         answer.deliveries = try shard.deliveries(of: record.id).map { PendingDelivery($0) }
         return answer
@@ -169,6 +176,7 @@ extension GetHistory: CaseRead {
             for event in found {
                 var (entry, bytes) = try entry(event, of: record.id, in: shard)
                 try entry.addSummaryFacts(of: record, in: shard)
+                if caller.role == .aiAgent { entry.hideScheduledReply() }
                 if event.number <= record.publicAfter { entry.staffOnly = true }
                 if includesStaff, event.isChatReply {
                     entry.replyState = record.chat?.state(ofReply: event.number)

@@ -267,6 +267,7 @@ extension GetFile: CaseRead {
             let file = entry.event.interaction?.attachments.dropFirst(Int(request.index)).first,
             !file.isRedacted, request.chunk < file.chunkCount
         else { throw missing }
+        if case .replyScheduled = entry.event, caller.role == .aiAgent { throw missing }
         // A mail from before version 5 may have its attachments only in its raw bytes.
         let content =
             try shard.chunk(UInt64(request.chunk), of: file.sha256)

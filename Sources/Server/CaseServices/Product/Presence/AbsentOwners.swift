@@ -182,7 +182,8 @@ package struct OverdueCases: Sendable {
     /// The wait starts at the latest of three times: when the customer began waiting (or the case
     /// stopped being parked), when the owner got the case, and when the owner became absent.
     private func waitsTooLong(_ record: CaseRecord, _ owner: Absence) -> Bool {
-        guard let waitsSince = record.waitsSince ?? record.backSince,
+        // An owner who has scheduled the reply need not stay for it.
+        guard !record.awaitsSendTime, let waitsSince = record.waitsSince ?? record.backSince,
             let ownedSince = record.ownedSince, let queue = directory.queue(record.queue),
             !owner.typedOn.contains(record.id)
         else { return false }

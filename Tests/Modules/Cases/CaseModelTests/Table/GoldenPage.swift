@@ -22,6 +22,8 @@
 /// tested on cases that got no reply, and `email-replies` on chats with an unseen reply. `report-call` is tested with a colleague's answer.
 /// `undo-merge` is tested on merged cases, and `receive-merge` with a customer who waits.
 ///
+/// The actions on a scheduled reply are tested with one that is due, or with a draft if there is no owner.
+///
 /// Anything not listed is refused. Other requesters, agents of other teams, AI agents of other
 /// queues and admins are always refused.
 enum GoldenPage {
@@ -64,6 +66,8 @@ enum GoldenPage {
           merge               A>closed S>closed
           receive-merge       A= S=
           unlink-merge        A= S= SYS=
+          schedule-reply      A>open S>open
+          cancel-scheduled-reply A= S=
 
         escalated
           assign              S>assigned SYS>assigned
@@ -100,6 +104,8 @@ enum GoldenPage {
           merge               A>closed S>closed
           receive-merge       A= S=
           unlink-merge        A= S= SYS=
+          schedule-reply      A>open S>open
+          cancel-scheduled-reply A= S=
 
         assigned
           assign-to-me        A>open S>open
@@ -140,6 +146,10 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
           unlink-merge        A= O= B= S= SYS=
+          schedule-reply      O>open B>open S=
+          send-scheduled-reply O= B= S= SYS=
+          cancel-scheduled-reply A= O= B= S=
+          hold-reply          SYS=
 
         open
           assign-to-me        A>open S>open
@@ -182,6 +192,10 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
           unlink-merge        A= O= B= S= SYS=
+          schedule-reply      O= B= S=
+          send-scheduled-reply O= B= S= SYS=
+          cancel-scheduled-reply A= O= B= S=
+          hold-reply          SYS=
 
         parked
           escalate            O>escalated B>escalated S>escalated AIO>escalated
@@ -222,6 +236,10 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
+          schedule-reply      O= B= S=
+          send-scheduled-reply O= B= S= SYS=
+          cancel-scheduled-reply A= O= B= S=
+          hold-reply          SYS>open
 
         pending
           assign-to-me        A>open S>open
@@ -263,6 +281,10 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
+          schedule-reply      O= B= S=
+          send-scheduled-reply O= B= S= SYS=
+          cancel-scheduled-reply A= O= B= S=
+          hold-reply          SYS>open
 
         resolved
           assign-to-me        A>open S>open
@@ -294,6 +316,10 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
+          schedule-reply      O= B= S=
+          send-scheduled-reply O= B= S= SYS=
+          cancel-scheduled-reply A= O= B= S=
+          hold-reply          SYS>open
 
         closed
           archive             SYS>archived
@@ -356,6 +382,7 @@ enum GoldenPage {
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new
           receive-merge       A>new O>new B>new S>new
+          hold-reply          SYS>new
 
         pending
           resume              O>new B>new S>new AIO>new
@@ -364,6 +391,7 @@ enum GoldenPage {
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new E=
           receive-merge       A>new O>new B>new S>new
+          hold-reply          SYS>new
 
         resolved
           reject-solution     R>new
@@ -371,6 +399,7 @@ enum GoldenPage {
           comment             R>new O= B= S= C>new
           delivery-failed     SYS>new IN= C>new
           receive-merge       A>new O>new B>new S>new
+          hold-reply          SYS>new
 
         closed
           undo-merge          A>new O>new B>new S>new
@@ -391,6 +420,7 @@ enum GoldenPage {
           mark-spam           S>deleted
           merge               S>closed
           receive-merge       S=
+          schedule-reply      S>open
         """
 
     /// Overrides of the `moves` table if neither the reply nor the queue asks to keep the case open.

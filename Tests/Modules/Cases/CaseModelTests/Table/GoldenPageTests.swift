@@ -167,6 +167,15 @@ import Testing
                         if name == .unlinkMerge {
                             record.mergeSources = [MergeSource(id: Fixture.otherID, version: 1)]
                         }
+                        if [.sendScheduledReply, .cancelScheduledReply, .holdReply].contains(name) {
+                            record.schedule = ReplySchedule(
+                                entry: 1,
+                                author: Fixture.Who.owner.actor.id,
+                                role: .agent,
+                                sendAt: Fixture.now,
+                                holdReason: status.hasOwner ? nil : .newOwner
+                            )
+                        }
                         if name == .helped {
                             record.alerts = [
                                 SupervisorAlertRecord(reason: .urgent, since: Fixture.now)

@@ -132,6 +132,12 @@ private struct Life {
     ) -> (action: CaseAction, who: Fixture.Who, at: Timestamp)? {
         let mover = Fixture.Who.allCases.first { $0.actor.id == record.moved?.by }
         if let mover { return (.takeBack, mover, now) }
+        if let sendAt = record.replyDueAt, record.version % 4 > 0 {
+            let actions: [ActionName] = [.sendScheduledReply, .holdReply, .cancelScheduledReply]
+            let name = actions[Int(record.version % 4) - 1]
+            let who: Fixture.Who = name == .cancelScheduledReply ? .supervisor : .system
+            return (Fixture.action(name, by: who), who, max(now, sendAt))
+        }
         if let emailAt = record.chat?.emailAt, record.status != .deleted {
             return (.emailReplies, .system, max(now, emailAt))
         }
@@ -293,6 +299,10 @@ private struct Life {
         if role.isPerson, before?.owner == nil, action == .comment || action == .proposeSolution {
             demand(record.owner == command.actor.id, "an answer without an owner", step)
         }
+        // A scheduled reply outlasts neither its owner nor another message.
+        if before?.awaitsSendTime == true, record.awaitsSendTime {
+            demand(!changedOwner && !hasEnded && action != .comment, "a reply still waits", step)
+        }
         // Invariant 8: staff-only content never reaches the requester.
         checkSilence(step)
         checkAssistance(step, after: before)
@@ -333,7 +343,7 @@ private struct Life {
         }
         let due = waits.map { max($0.since, lastWord) + $0.window }
         demand(
-            step.record.dueAt == (answersUnderWay > 0 || isReplyUnseen ? nil : due),
+            step.record.dueAt == (answersUnderWay > 0 || isReplyUnseen || step.record.awaitsSendTime ? nil : due),
             "the 7 days",
             step
         )
@@ -404,6 +414,7 @@ private struct Life {
         case .automaticReply: return .automaticReply(CaseMessage(text: secret))
         case .note: return .note(secret)
         case .draft: return .draft(secret)
+        case .scheduleReply: return .scheduleReply(text: secret, sendAt: now + .days(1), resolves: false)
         case .decline: return .decline(reason: secret)
         case .escalate:
             let target = values.pick([

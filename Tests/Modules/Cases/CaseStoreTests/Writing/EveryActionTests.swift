@@ -30,11 +30,12 @@ import Testing
         try walkEnds(fixture, run)
         let byCoordinator: Set<ActionName> = [
             .closeByTimer, .archive, .release, .serviceLevel, .followQueue, .remind,
-            .noAnswer, .emailReplies,
+            .noAnswer, .emailReplies, .holdReply,
         ]
         // Check that every action was run, except those added here. `SplitTests` covers `split`,
-        // which does not fit this test because its receipt names a new case.
-        let others: Set<ActionName> = [.split, .forward, .answerWithoutTaking]
+        // which does not fit this test because its receipt names a new case. A scheduled reply is
+        // audited as a comment: see `ScheduledReplyTests`.
+        let others: Set<ActionName> = [.split, .forward, .sendScheduledReply, .answerWithoutTaking]
         #expect(seen.union(byCoordinator).union(others) == Set(ActionName.allCases))
         for id in ids {
             #expect(try fixture.verifiedVersions(of: id) != nil, "\(id)")
@@ -60,6 +61,8 @@ import Testing
         _ = try run(People.boss, .assign(People.facts(anna)), one)
         _ = try run(anna, .accept, one)
         _ = try run(anna, .note("old lamp"), one)
+        _ = try run(anna, .scheduleReply(text: "Soon.", sendAt: noon + .days(1), resolves: false), one)
+        _ = try run(anna, .cancelScheduledReply(entry: 0, discard: false), one)
         _ = try run(People.robot, .draft("Try a new bulb."), one)
         _ = try run(anna, .addTag("lamp"), one)
         _ = try run(anna, .removeTag("lamp"), one)
