@@ -81,7 +81,9 @@ extension CaseOperation {
         resolves: Bool = false,
         keepOpen: Bool = false
     ) -> CaseOperation {
-        let reply = ScheduleAction.with { ($0.text, $0.sendAt, $0.resolves) = (text, time, resolves) }
+        let reply = ScheduleAction.with {
+            ($0.text, $0.sendAt, $0.resolves) = (text, time, resolves)
+        }
         var wire = CaseOperation(.scheduleReply(reply)).wire
         wire.keepOpen = keepOpen
         return CaseOperation(wire)

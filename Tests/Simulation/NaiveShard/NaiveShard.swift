@@ -445,9 +445,17 @@ struct NaiveShard {
         return .claimed(caseID: nil)
     }
 
-    private mutating func sendScheduledReply(of record: CaseRecord, _ command: CaseCommand) -> ShardResult {
+    private mutating func sendScheduledReply(
+        of record: CaseRecord,
+        _ command: CaseCommand
+    ) -> ShardResult {
         guard let (message, by) = scheduled[record.id] else { return .refused(.notFound) }
-        let reply = command.reply(scheduled: message, on: record, scheduler: by, incarnation: epoch.incarnation)
+        let reply = command.reply(
+            scheduled: message,
+            on: record,
+            scheduler: by,
+            incarnation: epoch.incarnation
+        )
         guard command.actor.role == .system else { return carryOut(reply) }
         var hold = command
         hold.action = .holdReply(gone.contains(by.id) ? .authorRemoved : .refused)

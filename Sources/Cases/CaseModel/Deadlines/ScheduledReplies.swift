@@ -13,7 +13,9 @@ extension CaseRecord {
     package var awaitsSendTime: Bool { replyDueAt != nil }
 
     /// The time at which the scheduled reply is sent. Nil if there is none, or only a draft.
-    package var replyDueAt: Timestamp? { schedule.flatMap { $0.holdReason == nil ? $0.sendAt : nil } }
+    package var replyDueAt: Timestamp? {
+        schedule.flatMap { $0.holdReason == nil ? $0.sendAt : nil }
+    }
 }
 
 extension CaseCommand {
@@ -55,7 +57,8 @@ extension CaseCommand {
         return reply
     }
 
-    fileprivate func replying(_ text: String, resolves: Bool, on record: CaseRecord) -> CaseCommand {
+    fileprivate func replying(_ text: String, resolves: Bool, on record: CaseRecord) -> CaseCommand
+    {
         var reply = self
         reply.action =
             resolves && record.status != .resolved

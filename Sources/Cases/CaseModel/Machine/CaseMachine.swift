@@ -183,7 +183,9 @@ package enum CaseMachine {
     ) -> [ActionName] {
         guard maySee(actor, record) else { return [] }
         let isMute = actor.role.isStaff && !record.reachesCustomer
-        let answers: Set<ActionName> = [.comment, .answerWithoutTaking, .requestInfo, .scheduleReply]
+        let answers: Set<ActionName> = [
+            .comment, .answerWithoutTaking, .requestInfo, .scheduleReply,
+        ]
         return ActionName.allCases.filter { action in
             if isMute, answers.contains(action) { return false }
             let relationship = Relationship.of(actor, in: record, doing: action)

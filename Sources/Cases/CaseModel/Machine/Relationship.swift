@@ -107,7 +107,9 @@ package struct Relationship: OptionSet, Hashable, Sendable {
         guard record.isShared else { return true }
         var own = record
         own.moved = nil
-        if ![.assignToMe, .comment, .proposeSolution, .scheduleReply].contains(action) { own.alsoFor = [] }
+        if ![.assignToMe, .comment, .proposeSolution, .scheduleReply].contains(action) {
+            own.alsoFor = []
+        }
         return CaseMachine.maySee(actor, own)
     }
 

@@ -11,10 +11,16 @@ extension ShardWriter {
         _ command: CaseCommand,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
-        let select = "SELECT salt FROM changes WHERE case_id = ? AND last_entry >= ? ORDER BY last_entry LIMIT 1"
+        let select =
+            "SELECT salt FROM changes WHERE case_id = ? AND last_entry >= ? ORDER BY last_entry LIMIT 1"
         guard let entry = try ShardReader(db: sql.db).scheduledEntry(of: record),
             case .replyScheduled(let message) = entry.event,
-            let scheduler: SaltedActor = try sql.first(select, record.id, entry.number, read: { try $0.value(0) as SaltedActor })
+            let scheduler: SaltedActor = try sql.first(
+                select,
+                record.id,
+                entry.number,
+                read: { try $0.value(0) as SaltedActor }
+            )
         else { throw .corrupt(detail: "a scheduled reply without its entry") }
         let reply = command.reply(
             scheduled: message,

@@ -35,7 +35,9 @@ struct SendLater: Component {
         }
         var statuses: [Field.Option] = [("", pends ? t("Set to Pending") : t("Keep the status"))]
         if pends { statuses.append(("keep-open", t("Keep open"))) }
-        if record.actions.contains("propose-solution") { statuses.append(("resolve", t("Resolve"))) }
+        if record.actions.contains("propose-solution") {
+            statuses.append(("resolve", t("Resolve")))
+        }
         var form = form
         if form["time"].isEmpty { form.values["time"] = ParkTime.morning }
         let label = t("Send later")

@@ -76,7 +76,12 @@ struct CasePane {
             view: content.view,
             client: client
         )
-        let scheduled = ScheduledCard(log: log, view: content.view, client: client, now: session.now)
+        let scheduled = ScheduledCard(
+            log: log,
+            view: content.view,
+            client: client,
+            now: session.now
+        )
         let announces: HTML? = record.chat == nil ? nil : #" aria-live="polite""#
         return """
             <main class="talk">\(header)

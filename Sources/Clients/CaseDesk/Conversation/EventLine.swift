@@ -75,7 +75,9 @@ struct EventLine {
     /// The time in `entry.to`, which is empty for a parking without an end.
     private var namedTime: HTML? {
         let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        return (try? format.parse(entry.to)).map { Frame.time(Int64($0.timeIntervalSince1970) * 1_000) }
+        return (try? format.parse(entry.to)).map {
+            Frame.time(Int64($0.timeIntervalSince1970) * 1_000)
+        }
     }
 
     private var parking: HTML {

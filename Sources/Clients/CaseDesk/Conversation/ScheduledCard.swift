@@ -24,7 +24,9 @@ struct ScheduledCard: Component {
     }
 
     var html: HTML {
-        guard let reply = record.scheduledReply, let message = reply.message else { return .nothing }
+        guard let reply = record.scheduledReply, let message = reply.message else {
+            return .nothing
+        }
         let author = log.name(reply.author)
         let state: HTML =
             reply.isDraft
@@ -40,7 +42,9 @@ struct ScheduledCard: Component {
     private func remark(_ reply: ScheduledReply) -> String? {
         guard reply.isDraft else {
             if reply.sendAt + Self.lateSeconds < now {
-                return t("It waits until the mailbox has been read, in case the customer has written.")
+                return t(
+                    "It waits until the mailbox has been read, in case the customer has written."
+                )
             }
             return reply.resolves ? t("The case is resolved when it is sent.") : nil
         }
@@ -54,7 +58,8 @@ struct ScheduledCard: Component {
         case .merged: t("The case was merged with another one.")
         case .authorRemoved: t("Its author has left the team.")
         case .mailboxUnread: t("The mailbox could not be read, so the customer may have written.")
-        case .restored: t("A backup was restored. Check whether the customer has got this reply already.")
+        case .restored:
+            t("A backup was restored. Check whether the customer has got this reply already.")
         case .refused, nil: t("It could not be sent when it was due.")
         }
     }
@@ -76,7 +81,8 @@ struct ScheduledCard: Component {
             forms.append(form("cancel-scheduled-reply?edit", edit))
         }
         if record.actions.contains("send-scheduled-reply") {
-            let send: HTML = #"<button data-command="\#(t("Send the scheduled reply now"))">\#(t("Send now"))</button>"#
+            let send: HTML =
+                #"<button data-command="\#(t("Send the scheduled reply now"))">\#(t("Send now"))</button>"#
             forms.append(form("send-scheduled-reply", send))
         }
         let cancel: HTML =
@@ -99,6 +105,8 @@ struct ScheduledCard: Component {
             ("then", reply.resolves ? "resolve" : reply.keepOpen ? "keep-open" : ""),
         ]
         values += cc.map { (Recipients.without + $0, "") }
-        return values.map { "\(DeskView.encoded($0))=\(DeskView.encoded($1))" }.joined(separator: "&")
+        return values.map { "\(DeskView.encoded($0))=\(DeskView.encoded($1))" }.joined(
+            separator: "&"
+        )
     }
 }

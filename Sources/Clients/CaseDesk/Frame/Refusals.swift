@@ -89,7 +89,9 @@ extension Language {
         case "into": self("The other case can't take this one. It may have been closed or merged.")
         case "call": self("The phone still rings. Merge when the call is answered or over.")
         case "send_at":
-            self("Choose a time in the future, at most \(Int(CaseLimits.scheduleDaysMax)) days from now.")
+            self(
+                "Choose a time in the future, at most \(Int(CaseLimits.scheduleDaysMax)) days from now."
+            )
         case "scheduled_reply":
             self("The scheduled reply has changed in the meantime. Check the conversation.")
         case "sure": self("Tick the box to confirm.")

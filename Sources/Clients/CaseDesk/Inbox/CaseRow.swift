@@ -122,7 +122,8 @@ struct CaseRow {
         let count = Int(record.callCount)
         let calls: HTML? =
             count > 1 ? "<span>\(t("\(count) call", "\(count) calls", count: count))</span>" : nil
-        return #"<span class="marks">\#(calls)\#(ScheduledCard.mark(of: record, t))\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
+        return
+            #"<span class="marks">\#(calls)\#(ScheduledCard.mark(of: record, t))\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
     }
 
     /// The time at the right of the row: the due time if there is one, otherwise the time of the

@@ -61,7 +61,8 @@ struct RedactPage: Component {
     }
 
     private func choices(_ entry: CaseEntry) -> [HTML] {
-        guard [.created, .comment, .note, .interaction, .draft, .scheduledReply].contains(entry.kind),
+        guard
+            [.created, .comment, .note, .interaction, .draft, .scheduledReply].contains(entry.kind),
             !entry.isRedacted, !entry.text.isEmpty || !entry.attachments.isEmpty
         else { return [] }
         let log = ConversationLog(

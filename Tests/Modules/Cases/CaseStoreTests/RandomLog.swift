@@ -220,7 +220,8 @@ struct RandomLog {
             .attachInteraction(mail, text: "a"),
             .scheduleReply(text: "later \(number)", sendAt: until, resolves: chance(of: 30)),
             chance(of: 50)
-                ? .sendScheduledReply(entry: 0) : .cancelScheduledReply(entry: 0, discard: chance(of: 50)),
+                ? .sendScheduledReply(entry: 0)
+                : .cancelScheduledReply(entry: 0, discard: chance(of: 50)),
         ])
     }
 

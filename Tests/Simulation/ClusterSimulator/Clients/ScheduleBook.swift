@@ -44,7 +44,12 @@ final class ScheduleBook {
 
     private func keyed(_ action: CaseAction, by actor: Actor, _ id: CaseID?) -> ShardCommand {
         let key = "later-\(world.drawSeed())"
-        let scope = IdempotencyScope(principal: actor.id, method: "later", key: key, requestHash: .zero)
+        let scope = IdempotencyScope(
+            principal: actor.id,
+            method: "later",
+            key: key,
+            requestHash: .zero
+        )
         return .onCase(Conversation.make(actor, id, action, world), scope)
     }
 
@@ -69,7 +74,9 @@ final class ScheduleBook {
             if waiting.removeValue(forKey: id) != nil { world.coverage[.scheduledReplyHeld] += 1 }
         case (.comment, _):
             guard let reply = waiting.removeValue(forKey: id), asked != nil || reply.at <= item.at
-            else { return world.fail("case \(id): a reply is sent early, twice, or although stopped") }
+            else {
+                return world.fail("case \(id): a reply is sent early, twice, or although stopped")
+            }
             if asked == nil { world.coverage[.scheduledReplySent] += 1 }
             sent[id, default: []].append(reply.text)
         default: break

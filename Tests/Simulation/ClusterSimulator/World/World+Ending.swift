@@ -105,7 +105,8 @@ extension World {
                     + "its leader \(status.id) has \(status.lastIndex)"
             }
         }
-        return unfinishedMembership ?? unfinishedNotices ?? chats.unfinished ?? schedules.unfinished ?? relay.unfinished
+        return unfinishedMembership ?? unfinishedNotices ?? chats.unfinished ?? schedules.unfinished
+            ?? relay.unfinished
             ?? undispatched
     }
 

@@ -343,7 +343,8 @@ private struct Life {
         }
         let due = waits.map { max($0.since, lastWord) + $0.window }
         demand(
-            step.record.dueAt == (answersUnderWay > 0 || isReplyUnseen || step.record.awaitsSendTime ? nil : due),
+            step.record.dueAt
+                == (answersUnderWay > 0 || isReplyUnseen || step.record.awaitsSendTime ? nil : due),
             "the 7 days",
             step
         )
@@ -414,7 +415,8 @@ private struct Life {
         case .automaticReply: return .automaticReply(CaseMessage(text: secret))
         case .note: return .note(secret)
         case .draft: return .draft(secret)
-        case .scheduleReply: return .scheduleReply(text: secret, sendAt: now + .days(1), resolves: false)
+        case .scheduleReply:
+            return .scheduleReply(text: secret, sendAt: now + .days(1), resolves: false)
         case .decline: return .decline(reason: secret)
         case .escalate:
             let target = values.pick([

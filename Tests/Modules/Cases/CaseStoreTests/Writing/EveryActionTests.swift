@@ -61,7 +61,11 @@ import Testing
         _ = try run(People.boss, .assign(People.facts(anna)), one)
         _ = try run(anna, .accept, one)
         _ = try run(anna, .note("old lamp"), one)
-        _ = try run(anna, .scheduleReply(text: "Soon.", sendAt: noon + .days(1), resolves: false), one)
+        _ = try run(
+            anna,
+            .scheduleReply(text: "Soon.", sendAt: noon + .days(1), resolves: false),
+            one
+        )
         _ = try run(anna, .cancelScheduledReply(entry: 0, discard: false), one)
         _ = try run(People.robot, .draft("Try a new bulb."), one)
         _ = try run(anna, .addTag("lamp"), one)

@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseModel
 import Primitives
 import Testing
@@ -10,8 +11,12 @@ import Testing
     private let fixture: ShardFixture
     private let due = noon + .days(10)
     private let bytes = Array("a delivery note".utf8)
-    private var file: Attachment {
-        Attachment(fileName: "note.txt", byteCount: UInt64(bytes.count), sha256: SHA256Digest(hashing: bytes))
+    private var file: CaseAPI.Attachment {
+        .init(
+            fileName: "note.txt",
+            byteCount: UInt64(bytes.count),
+            sha256: SHA256Digest(hashing: bytes)
+        )
     }
 
     init() throws {
@@ -28,7 +33,11 @@ import Testing
     ) throws -> CaseID {
         let id = try id ?? fixture.succeed(People.kim, newCase()).id
         try fixture.apply(.putChunk(file: file.sha256, number: 0, bytes: bytes, upload: nil))
-        var later = command(actor, .scheduleReply(text: Self.text, sendAt: due, resolves: resolves), on: id)
+        var later = command(
+            actor,
+            .scheduleReply(text: Self.text, sendAt: due, resolves: resolves),
+            on: id
+        )
         (later.files, later.setsPending) = ([file], true)
         later.mail = MailFacts(domain: "example.com", incarnation: 1)
         later.copies = CopyChoice(added: ["cc@example.net"], blind: ["bcc@example.net"])
@@ -38,10 +47,20 @@ import Testing
         return id
     }
 
-    private func sweep(at time: Timestamp, reads: [MailboxRead] = [], restoredAt: Timestamp = .zero) throws {
+    private func sweep(
+        at time: Timestamp,
+        reads: [MailboxRead] = [],
+        restoredAt: Timestamp = .zero
+    ) throws {
         fixture.log.now = time
         try fixture.apply(
-            .sweepReadMail(epoch: firstEpoch, asOf: time, limit: 99, heldThrough: restoredAt, reads: reads)
+            .sweepReadMail(
+                epoch: firstEpoch,
+                asOf: time,
+                limit: 99,
+                heldThrough: restoredAt,
+                reads: reads
+            )
         )
     }
 
@@ -51,11 +70,17 @@ import Testing
 
     private func sent(_ id: CaseID) throws -> [HistoryEntry] {
         try entries(id).filter { entry in
-            if case .commentAdded(let message, _) = entry.event { message.text == Self.text } else { false }
+            if case .commentAdded(let message, _) = entry.event {
+                message.text == Self.text
+            } else {
+                false
+            }
         }
     }
 
-    private func holdReason(_ id: CaseID) throws -> HoldReason? { try fixture.record(id).schedule?.holdReason }
+    private func holdReason(_ id: CaseID) throws -> HoldReason? {
+        try fixture.record(id).schedule?.holdReason
+    }
 
     @Test func replyLeavesOnceAtItsTimeAsItsAuthorsOwn() throws {
         let id = try schedule()
@@ -82,8 +107,14 @@ import Testing
 
     @Test func sendNowTakesTheTimersPlace() throws {
         let id = try schedule(resolves: true)
-        #expect(try fixture.act(People.bo, .sendScheduledReply(entry: 0), on: id) == .refused(.notOwner(action: .sendScheduledReply)))
-        #expect(try fixture.succeed(People.boss, .sendScheduledReply(entry: 0), on: id).status == .resolved)
+        #expect(
+            try fixture.act(People.bo, .sendScheduledReply(entry: 0), on: id)
+                == .refused(.notOwner(action: .sendScheduledReply))
+        )
+        #expect(
+            try fixture.succeed(People.boss, .sendScheduledReply(entry: 0), on: id).status
+                == .resolved
+        )
         try sweep(at: due)
         #expect(try sent(id).map(\.by) == [People.boss.id])
     }
@@ -97,7 +128,8 @@ import Testing
             (People.boss, .reassign(People.facts(People.bo), reason: ""), .newOwner),
             (People.anna, .transferToQueue(People.otherQueue, reason: ""), .newOwner),
             (People.anna, .update(FieldUpdate(requesterAddress: "lee@example.org")), .newRecipient),
-            (People.kim, .close(notes: ""), .caseEnded), (People.anna, .delete(reason: ""), .caseEnded),
+            (People.kim, .close(notes: ""), .caseEnded),
+            (People.anna, .delete(reason: ""), .caseEnded),
             (People.anna, .merge(MergeOrder(target: other, version: 2)), .merged),
             (People.anna, .receiveMerge(MergeSource(id: other, version: 1)), .merged),
             (People.bo, .cancelScheduledReply(entry: 0, discard: false), .cancelled),
@@ -136,7 +168,10 @@ import Testing
     @Test func replyWaitsForOtherQueuesMailboxesOnlyWhileTheyWork() throws {
         let id = try schedule()
         func reads(other: Timestamp) -> [MailboxRead] {
-            [MailboxRead(queue: People.queue.id, at: due), MailboxRead(queue: People.otherQueue.id, at: other)]
+            [
+                MailboxRead(queue: People.queue.id, at: due),
+                MailboxRead(queue: People.otherQueue.id, at: other),
+            ]
         }
         try sweep(at: due, reads: reads(other: due - .seconds(1)))
         #expect(try sent(id).isEmpty)
@@ -152,10 +187,16 @@ import Testing
 
     @Test func badTimesAndASecondReplyAreRefused() throws {
         func refusedField(_ time: Timestamp, on id: CaseID) throws -> String? {
-            let result = try fixture.act(People.anna, .scheduleReply(text: "x", sendAt: time, resolves: false), on: id)
+            let result = try fixture.act(
+                People.anna,
+                .scheduleReply(text: "x", sendAt: time, resolves: false),
+                on: id
+            )
             return if case .refused(.invalid(let field, _)) = result { field } else { nil }
         }
-        let (id, last) = (try fixture.succeed(People.kim, newCase()).id, noon + .days(CaseLimits.scheduleDaysMax))
+        let (id, last) = (
+            try fixture.succeed(People.kim, newCase()).id, noon + .days(CaseLimits.scheduleDaysMax)
+        )
         let fields = try [noon, last + .seconds(1), last, due].map { try refusedField($0, on: id) }
         #expect(fields == ["send_at", "send_at", nil, "scheduled_reply"])
     }
@@ -180,7 +221,10 @@ import Testing
         let id = try schedule()
         try fixture.succeed(People.boss, .erase(reason: ""), on: id)
         try sweep(at: due)
-        #expect(try fixture.record(id).schedule == nil && !"\(entries(id).map(\.event))".contains("depot"))
+        #expect(
+            try fixture.record(id).schedule == nil
+                && !"\(entries(id).map(\.event))".contains("depot")
+        )
         #expect(try fixture.read { try $0.chunk(0, of: file.sha256) } == nil)
     }
 }
