@@ -57,7 +57,7 @@ struct ReplyForm: Sendable {
             case .resolve: .proposeSolution(message: text)
             case .wait: .requestInfo(text)
             case .note: .note(text)
-            case .later: SendLater.operation(values, at: sendAt)
+            case .later: SendLater.operation(form.values, at: sendAt)
             }
         return completing(operation)
     }
