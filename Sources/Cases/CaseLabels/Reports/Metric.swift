@@ -38,7 +38,8 @@ package enum Metric: String, CaseIterable, Sendable {
             times.count == 0 ? nil : Double(times[keyPath: which]) / 1_000
         }
         return switch self {
-        case .created: Double(row.created)
+        // A new case has no agent yet.
+        case .created: row.agent.isEmpty ? Double(row.created) : nil
         case .resolved: Double(row.resolved)
         case .closed: Double(row.closed)
         case .reopened: Double(row.reopened)
@@ -111,12 +112,28 @@ package enum Metric: String, CaseIterable, Sendable {
         case .responseP90: t("Nine in ten first responses were at least this fast.")
         case .resolutionAverage:
             t("The time from a case's creation to its last resolution, around the clock.")
-        case .slaMet: t("The share of replies and resolutions that met their SLA target.")
+        case .slaMet:
+            t(
+                "The share of SLA targets that were met: first response, later replies and resolution."
+            )
         case .csat: t("The share of satisfaction ratings that are 4 or 5 out of 5.")
         case .open: t("Assigned and open cases at the end of the period.")
         case .pending: t("Pending and parked cases at the end of the period.")
         case .backlog: t("Unassigned, open and pending cases at the end of the period.")
         case .closed, .resolutionMedian, .resolutionP90, .rating, .surveys, .unassigned: nil
         }
+    }
+}
+
+extension CaseReport {
+    /// Names the agent of a filter in each row, so that a count that agents don't have is left out.
+    package func attributed(to agent: String) -> CaseReport {
+        guard !agent.isEmpty else { return self }
+        var report = self
+        report.total.agent = agent
+        for index in series.indices { report.series[index].agent = agent }
+        for index in groups.indices { report.groups[index].agent = agent }
+        report.busiestHours = []
+        return report
     }
 }

@@ -115,7 +115,7 @@ package struct PeriodError: Error, Equatable {
 }
 
 extension ClosedRange<ReportDay> {
-    /// The longest period that the cluster reports on, in days.
+    /// The longest period that the cluster reports on, in days. It keeps statistics for as long.
     package static let lengthMax = 400
 
     /// The number of days.

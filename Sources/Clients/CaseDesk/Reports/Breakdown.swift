@@ -62,11 +62,13 @@ struct Breakdown: Component {
 
     private var table: Table {
         let rows = Metric.resolutionAverage.ranking(groups).prefix(Self.rowsMax)
-        let columns = Self.metrics.map { cells($0, Array(rows)) }
+        let isOfAgents = address.by == .agent || address.filters[.agent] != nil
+        let metrics = Self.metrics.filter { $0 != .created || !isOfAgents }
+        let columns = metrics.map { cells($0, Array(rows)) }
         return Table(
             label: heading(address.by),
             columns: [.init(title: t.word(for: address.by))]
-                + Self.metrics.map { .init(title: $0.title(t), isNumber: $0.unit != .seconds) },
+                + metrics.map { .init(title: $0.title(t), isNumber: $0.unit != .seconds) },
             rows: rows.enumerated().map { index, row in [link(to: row)] + columns.map { $0[index] }
             },
             empty: t("No data for this period.")

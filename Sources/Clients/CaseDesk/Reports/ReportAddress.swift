@@ -49,6 +49,11 @@ struct ReportAddress {
         dimension != .tag || filters[.tag] == nil
     }
 
+    /// False if the cluster has dropped some of these days' statistics.
+    func isKept(_ days: ClosedRange<ReportDay>) -> Bool {
+        today - days.lowerBound < ClosedRange<ReportDay>.lengthMax
+    }
+
     func showing(_ period: ReportPeriod) -> ReportAddress {
         var address = self
         (address.period, address.days) = (period, period.days(today: today))

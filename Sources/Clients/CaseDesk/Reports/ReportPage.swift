@@ -61,8 +61,23 @@ struct ReportPage {
             }
         }
         return """
-            <p><b>\(t.text(of: address.days))\(chosen.joined())</b> <span class="soft">\(t.markup("Time zone: \(zone)"))\(compared ?? "")</span></p>
+            <p><b>\(t.text(of: address.days))\(chosen.joined())</b> <span class="soft">\(t.markup("Time zone: \(zone)"))\(compared ?? "")</span></p>\(limits)
             """
+    }
+
+    /// Says why numbers are missing.
+    private var limits: [HTML] {
+        let ofAgent = t(
+            "New cases have no agent yet, so Created and the busiest hours are left out."
+        )
+        let ofAge = t(
+            "Statistics are kept for \(ClosedRange<ReportDay>.lengthMax) days. Earlier days are empty."
+        )
+        return [
+            address.filters[.agent] == nil ? nil : ofAgent,
+            address.isKept(address.days) ? nil : ofAge,
+        ]
+        .compactMap { $0.map { #"<p class="soft">\#($0)</p>"# } }
     }
 
     private var filters: HTML {
@@ -98,6 +113,7 @@ struct ReportPage {
         let report = results.report
         let breakdown = Breakdown(address: address, names: names, groups: report.groups)
         let hours = BusiestHours(report)
+        let heatMap = HeatMap(t: t, hours: hours, csv: address.csv("hours"))
         let charts = ReportChart.allCases.filter { $0 != .aiAgent || report.total.resolvedByAI > 0 }
             .map {
                 $0.chart(of: report, now: session.now, t, csv: address.csv($0.rawValue)).html
@@ -107,7 +123,7 @@ struct ReportPage {
             <dl class="figures">\(Self.figures.map { figure($0, results).html })</dl><p class="row">\
             <a class="csv" href="#definitions">\(t("How the metrics are defined"))</a>\
             \(Chart.download(t, address.csv("summary"), of: t("Summary")))</p></section>
-            \(breakdown)\(HeatMap(t: t, hours: hours, csv: address.csv("hours")))<div class="charts">\(charts)</div>\(definitions)
+            \(breakdown)\(address.filters[.agent] == nil ? heatMap.html : nil)<div class="charts">\(charts)</div>\(definitions)
             """
     }
 

@@ -56,14 +56,19 @@ extension DeskRoutes {
     ) async throws -> ReportPage.Results {
         var request = address.request(for: address.days)
         request.by = address.by
-        async let report = client.cases.report(request, options: options)
+        async let report = client.cases.report(request, options: options).attributed(
+            to: request.agent
+        )
         var previous: CaseReport?
         if address.days.length <= Self.comparedDaysMax,
-            let days = ReportPeriod.previous(to: address.days, named: address.period)
+            let days = ReportPeriod.previous(to: address.days, named: address.period),
+            address.isKept(days)
         {
             var request = address.request(for: days)
             request.interval = .month
-            previous = try await client.cases.report(request, options: options)
+            previous = try await client.cases.report(request, options: options).attributed(
+                to: request.agent
+            )
         }
         return (try await report, previous)
     }
@@ -83,7 +88,9 @@ extension DeskRoutes {
         if let message = form.errors.values.min() { throw HTTPError(.badRequest, message: message) }
         var request = address.request(for: address.days)
         if file == "breakdown.csv" { request.by = address.by }
-        let report = try await client.cases.report(request, options: options)
+        let report = try await client.cases.report(request, options: options).attributed(
+            to: request.agent
+        )
         let text =
             if let chart {
                 ReportCSV.table(

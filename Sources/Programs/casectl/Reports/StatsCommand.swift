@@ -97,6 +97,12 @@ struct StatsCommand: SessionCommand {
         }
     }
 
+    /// True if the daily statistics can answer, which know neither dates nor filters.
+    private var isOfLastDays: Bool {
+        intervals.allSatisfy { $0 == .day } && period == nil && from == nil
+            && filters == ReportRequest()
+    }
+
     func validate() throws {
         guard [period != nil, days != nil, from != nil].count(where: \.self) <= 1 else {
             throw ValidationError("--period, --days and --from exclude each other")
@@ -108,10 +114,11 @@ struct StatsCommand: SessionCommand {
         guard [!by.isEmpty, total, busiestHours].count(where: \.self) <= 1 else {
             throw ValidationError("--by, --total and --busiest-hours exclude each other")
         }
+        if busiestHours, !agent.isEmpty {
+            throw ValidationError("--busiest-hours counts new cases, which have no --agent yet")
+        }
         guard by.count > 1 else { return }
-        guard intervals.allSatisfy({ $0 == .day }), period == nil, from == nil,
-            filters == ReportRequest()
-        else {
+        guard isOfLastDays else {
             throw ValidationError(
                 "a repeated --by gives a row for each day: it takes --days, and no filters"
             )
@@ -120,11 +127,19 @@ struct StatsCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         let output = StatsOutput(session: session, isCSV: csv)
-        guard by.count <= 1 else {
+        func writeDays() async throws {
             let rows = try await session.client.cases.statistics(days: days ?? 7, by: dimensions)
-            return try output.write(rows, keys: [.day] + dimensions.map { .group($0) })
+            try output.write(rows, keys: [.day] + dimensions.map { .group($0) })
         }
-        let report = try await session.client.cases.report(request(session))
+        guard by.count <= 1 else { return try await writeDays() }
+        let report: CaseReport
+        do {
+            report = try await session.client.cases.report(request(session)).attributed(to: agent)
+        } catch let error as CaseClientError {
+            // A cluster that is not upgraded yet has only the rows of the last days.
+            guard error.kind == .version, isOfLastDays, !total, !busiestHours else { throw error }
+            return try await writeDays()
+        }
         if busiestHours {
             try output.write(BusiestHours(report), of: report)
         } else if total {

@@ -72,6 +72,11 @@ struct ReportTests {
         #expect(unit.text(value, .english) == text)
     }
 
+    @Test func anAgentsReportHasNoCountOfCreatedCases() {
+        let total = CaseReport().attributed(to: "eva").total
+        #expect([Metric.created, .resolved].map { $0.value(in: total) } == [nil, 0])
+    }
+
     @Test func csvHasPlainNumbersAndNoFormulas() {
         let rows = ["=1+1", " @x", "a,\"b\"", "vip"].map { tag in
             Statistics.with { ($0.tag, $0.resolved, $0.solvedAtOnce) = (tag, 3, 1) }
